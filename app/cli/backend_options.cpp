@@ -1,6 +1,6 @@
 #include "app/cli/backend_options.h"
 
-#include "app/backend/local/own_lines.h"
+#include "app/backend/local/extra_config.h"
 
 namespace qs::app {
 
@@ -12,30 +12,31 @@ SimulatorBackendOptions simulatorOptions(const Options& options, quint16 clientP
     simulator.simulator.seed = options.seed;
     simulator.clientPort = clientPort;
     simulator.listen = options.listen;
-    if (options.headless) simulator.whenBusy = WhenBusy::Refuse;
+    if (options.headless) simulator.busyPortPolicy = BusyPortPolicy::Fail;
     simulator.speed = Speed{options.paused, !options.headless && !options.speed, options.speed.value_or(1.0)};
     return simulator;
 }
 
-Result<std::optional<LocalEnsembleOptions>> localOptions(const Options& options, quint16 clientPort) {
-    using Out = std::optional<LocalEnsembleOptions>;
+Result<std::optional<LocalBackendOptions>> localOptions(const Options& options, quint16 clientPort) {
+    using Out = std::optional<LocalBackendOptions>;
     if (!options.dataDir.isEmpty()) {
-        const auto held = ServerFiles::heldIn(options.dataDir);
-        if (!held) return held.error();
-        OwnServers out{options.replicas, options.observers, clientPort, options.dataDir, options.ownLines.join(u'\n')};
-        if (*held && !options.ensembleChosen) {
-            out.voters = (*held)->membership.voters.size();
-            out.observers = (*held)->membership.observers.size();
+        const auto existing = ServerFiles::readClusterInfo(options.dataDir);
+        if (!existing) return existing.error();
+        ManagedServers out{options.replicas, options.observers, clientPort, options.dataDir,
+                           options.extraConfig.join(u'\n')};
+        if (*existing && !options.ensembleChosen) {
+            out.voters = (*existing)->membership.voters.size();
+            out.observers = (*existing)->membership.observers.size();
         }
-        if (*held && !options.clientPort && (*held)->clientPort != 0) out.clientPort = (*held)->clientPort;
-        if (*held && options.ownLines.isEmpty()) out.ownLines = (*held)->ownLines;
-        if (options.productionTimes) out.ownLines = withProductionTimes(out.ownLines, true);
-        return Out(LocalEnsembleOptions{out, replicaProgram(), options.keepRunning, options.listen});
+        if (*existing && !options.clientPort && (*existing)->clientPort != 0) out.clientPort = (*existing)->clientPort;
+        if (*existing && options.extraConfig.isEmpty()) out.extraConfig = (*existing)->extraConfig;
+        if (options.productionTimeouts) out.extraConfig = withProductionTimeouts(out.extraConfig, true);
+        return Out(LocalBackendOptions{out, replicaProgram(), options.detach, options.listen});
     }
     if (options.configs.isEmpty()) return Out();
     const auto set = openServerSet(options.configs);
     if (!set) return set.error();
-    return Out(LocalEnsembleOptions{*set, replicaProgram(), options.keepRunning});
+    return Out(LocalBackendOptions{*set, replicaProgram(), options.detach});
 }
 
 }  // namespace qs::app

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "app/backend/world.h"
+#include "app/backend/backend_kind.h"
 #include "app/cli/options.h"
 
 namespace qs::app {
@@ -15,6 +15,6 @@ SimulatorBackendOptions simulatorOptions(const Options& options, quint16 clientP
 /// data folder holds servers already, their number, their client ports and their additional lines of zoo.cfg apply
 /// unless the command line gives others. `clientPort`: client port of server 1 in a new folder. Errors: the zoo.cfg
 /// files in the folder cannot be used.
-Result<std::optional<LocalEnsembleOptions>> localOptions(const Options& options, quint16 clientPort);
+Result<std::optional<LocalBackendOptions>> localOptions(const Options& options, quint16 clientPort);
 
 }  // namespace qs::app

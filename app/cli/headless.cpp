@@ -13,19 +13,19 @@ namespace {
 constexpr int CannotWrite = 2;
 
 /// `report`: becomes how the scenario `play` has ended.
-int run(const World& world, const QString& traceFile, bool keep, const std::optional<scenario::Scenario>& play,
+int run(const BackendKind& kind, const QString& traceFile, bool asDaemon, const std::optional<scenario::Scenario>& play,
         std::optional<scenario::Report>& report) {
     std::unique_ptr<TraceFile> trace;
     if (!traceFile.isEmpty()) {
         // A trace inside a new cluster directory would make that directory look like someone else's.
-        const auto* local = std::get_if<LocalEnsembleOptions>(&world);
-        if (const auto* own = local ? std::get_if<OwnServers>(&local->servers) : nullptr) {
-            if (const auto error = ServerFiles::claimFolder(own->folder)) return failWith(error->message());
+        const auto* local = std::get_if<LocalBackendOptions>(&kind);
+        if (const auto* managed = local ? std::get_if<ManagedServers>(&local->servers) : nullptr) {
+            if (const auto error = ServerFiles::claimDirectory(managed->directory)) return failWith(error->message());
         }
-        trace = std::make_unique<TraceFile>(traceFile, settingOf(world));
-        if (!trace->problem().isEmpty()) return failWith(trace->problem().toStdString());
+        trace = std::make_unique<TraceFile>(traceFile, settingOf(kind));
+        if (!trace->errorString().isEmpty()) return failWith(trace->errorString().toStdString());
     }
-    HeadlessRun run(world, std::move(trace), keep, play);
+    HeadlessRun run(kind, std::move(trace), asDaemon, play);
     run.start();
     const int status = QCoreApplication::exec();
     run.stop();
@@ -35,25 +35,25 @@ int run(const World& world, const QString& traceFile, bool keep, const std::opti
 
 }  // namespace
 
-int runHeadless(const World& world, const QString& traceFile, bool keep) {
+int runHeadless(const BackendKind& kind, const QString& traceFile, bool asDaemon) {
     std::optional<scenario::Report> none;
-    return run(world, traceFile, keep, std::nullopt, none);
+    return run(kind, traceFile, asDaemon, std::nullopt, none);
 }
 
-int playHeadless(const std::vector<HeadlessPlay>& futures, const QString& traceFile, JunitFile& junit) {
+int playHeadless(const std::vector<HeadlessScenario>& branches, const QString& traceFile, JunitFile& junit) {
     std::vector<scenario::ScenarioResult> played;
     int worst = 0;
-    for (const HeadlessPlay& future : futures) {
+    for (const HeadlessScenario& branch : branches) {
         std::optional<scenario::Report> report;
-        const int status = run(future.world, traceFile, false, future.scenario, report);
-        if (QuitSignals::received() != 0 && (!report || &future != &futures.back()))
+        const int status = run(branch.kind, traceFile, false, branch.scenario, report);
+        if (QuitSignals::received() != 0 && (!report || &branch != &branches.back()))
             return failWith("interrupted before the scenario finished", 128 + QuitSignals::received());
         if (!report) return status;
         worst = std::max(worst, status);
-        played.push_back({future.scenario, *report});
+        played.push_back({branch.scenario, *report});
     }
-    const QString problem = junit.save(scenario::toJunitXml(played));
-    return problem.isEmpty() ? worst : failWith(problem.toStdString());
+    const QString error = junit.save(scenario::toJunitXml(played));
+    return error.isEmpty() ? worst : failWith(error.toStdString());
 }
 
 }  // namespace qs::app

@@ -50,34 +50,34 @@ int writeAll(const QByteArray& bytes) {
 
 }  // namespace
 
-HeadlessRun::HeadlessRun(const World& world, std::unique_ptr<TraceFile> trace, bool keep,
+HeadlessRun::HeadlessRun(const BackendKind& kind, std::unique_ptr<TraceFile> trace, bool asDaemon,
                          const std::optional<scenario::Scenario>& play)
     : m_trace(std::move(trace)),
-      m_ensemble(makeBackend(world)),
-      m_dispatcher(m_ensemble),
-      m_play(play),
+      m_backend(makeBackend(kind)),
+      m_dispatcher(m_backend),
+      m_scenario(play),
       m_input(STDIN_FILENO),
-      m_host(hostFor(listenOf(world))),
-      m_warning(warningAbout(listenOf(world))),
-      m_takesUp(capabilitiesOf(world).runsInBackground),
-      m_isLeaderless(settingOf(world).protocol == Protocol::Eventual) {
+      m_host(advertisedHost(listenAddressOf(kind))),
+      m_warning(exposureWarning(listenAddressOf(kind))),
+      m_attached(capabilitiesOf(kind).runsInBackground),
+      m_isLeaderless(settingOf(kind).protocol == Protocol::Eventual) {
     connectEnsemble();
-    if (keep) {
-        const QString folder = folderOf(std::get<LocalEnsembleOptions>(world));
-        m_daemonServer = std::make_unique<DaemonServer>(folder, settingOf(world), m_ensemble, m_dispatcher);
+    if (asDaemon) {
+        const QString directory = directoryOf(std::get<LocalBackendOptions>(kind));
+        m_daemonServer = std::make_unique<DaemonServer>(directory, settingOf(kind), m_backend, m_dispatcher);
         connect(m_daemonServer.get(), &DaemonServer::shutdownRequested, this, [this] { finish(0); });
     }
-    if (m_play) {
-        playWith(world);
+    if (m_scenario) {
+        playWith(kind);
     } else {
         connectInput();
     }
-    connect(&m_quit, &QuitSignals::quitRequested, this, [this] { finish(m_play ? 1 : 0); });
+    connect(&m_quit, &QuitSignals::quitRequested, this, [this] { finish(m_scenario ? 1 : 0); });
 }
 
 void HeadlessRun::connectInput() {
-    connect(&m_input, &LineInput::line, this, &HeadlessRun::takeLine);
-    connect(&m_input, &LineInput::overlong, this, [this] {
+    connect(&m_input, &LineInput::lineRead, this, &HeadlessRun::takeLine);
+    connect(&m_input, &LineInput::lineTooLong, this, [this] {
         m_lines.enqueue(QByteArray(LineInput::MaxLine + 1, ' '));
         proceed();
     });
@@ -93,19 +93,19 @@ void HeadlessRun::connectInput() {
 
 // --- A scenario ----------------------------------------------------------------------------------------------------
 
-void HeadlessRun::playWith(const World& world) {
+void HeadlessRun::playWith(const BackendKind& kind) {
     m_input.setEnabled(false);
     const auto end = [this](const scenario::Report& report) { endPlay(report); };
-    connect(&m_ensemble.backend(), &Backend::scenarioEnded, this, end);
-    if (capabilitiesOf(world).playsScenarios) return;
-    m_serverPlay = std::make_unique<ServerPlay>(*m_play, settingOf(world), m_dispatcher, end);
-    connect(&m_ensemble.backend(), &Backend::clientResponseReceived, this,
-            [this](const client::NamedResponse& response) { m_serverPlay->take(response); });
+    connect(&m_backend.backend(), &Backend::scenarioEnded, this, end);
+    if (capabilitiesOf(kind).playsScenarios) return;
+    m_localRunner = std::make_unique<LocalScenarioRunner>(*m_scenario, settingOf(kind), m_dispatcher, end);
+    connect(&m_backend.backend(), &Backend::clientResponseReceived, this,
+            [this](const client::NamedResponse& response) { m_localRunner->observe(response); });
 }
 
 void HeadlessRun::endPlay(const scenario::Report& report) {
     if (m_finished) return;
-    print(QString::fromStdString(scenario::toText(*m_play, report)).trimmed());
+    print(QString::fromStdString(scenario::toText(*m_scenario, report)).trimmed());
     m_report = report;
     finish(report.exitCode());
 }
@@ -113,16 +113,16 @@ void HeadlessRun::endPlay(const scenario::Report& report) {
 HeadlessRun::~HeadlessRun() = default;
 
 void HeadlessRun::connectEnsemble() {
-    Backend* ensemble = &m_ensemble.backend();
-    connect(ensemble, &Backend::endpointsChanged, this, &HeadlessRun::onEndpoints);
-    connect(ensemble, &Backend::leaderChanged, this, [this](NodeId leader) {
+    Backend* backend = &m_backend.backend();
+    connect(backend, &Backend::endpointsChanged, this, &HeadlessRun::onEndpoints);
+    connect(backend, &Backend::leaderChanged, this, [this](NodeId leader) {
         if (leader) serve();
     });
-    connect(ensemble, &Backend::batchReady, this, &HeadlessRun::onBatch);
-    connect(ensemble, &Backend::logged, this,
+    connect(backend, &Backend::batchReady, this, &HeadlessRun::onBatch);
+    connect(backend, &Backend::logged, this,
             [](const Text& line) { printDiagnostic(QString::fromStdString(line.english)); });
-    connect(ensemble, &Backend::portsBusy, this, [this](const Text& text) { finish(failWith(text.english)); });
-    connect(ensemble, &Backend::failed, this, [this](const Text& text) {
+    connect(backend, &Backend::startFailed, this, [this](const Text& text) { finish(failWith(text.english)); });
+    connect(backend, &Backend::failed, this, [this](const Text& text) {
         if (m_finished) return;
         printDiagnostic(QStringLiteral("quorumscope: the ensemble stopped: ") + QString::fromStdString(text.english));
         QTimer::singleShot(0, this, [this] { finish(1); });  // after the answer to the command that broke the ensemble
@@ -131,19 +131,19 @@ void HeadlessRun::connectEnsemble() {
 
 void HeadlessRun::start() {
     if (!m_warning.isEmpty()) printDiagnostic(m_warning);
-    m_ensemble.start();
-    const int timeoutMs = m_takesUp ? ReattachTimeoutMs : StartTimeoutMs;
+    m_backend.start();
+    const int timeoutMs = m_attached ? ReattachTimeoutMs : StartTimeoutMs;
     QTimer::singleShot(timeoutMs, this, [this, timeoutMs] {
         if (m_serving || m_finished) return;
         printDiagnostic(QStringLiteral("no leader elected within %1 s; running commands anyway").arg(timeoutMs / 1000));
-        m_goesOn = true;
-        if (m_serverPlay) m_serverPlay->begin();
+        m_startTimedOut = true;
+        if (m_localRunner) m_localRunner->startSteps();
         proceed();
     });
 }
 
 void HeadlessRun::stop() {
-    m_ensemble.stop();
+    m_backend.stop();
     QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);
 }
 
@@ -155,9 +155,9 @@ void HeadlessRun::takeLine(const QByteArray& text) {
 }
 
 void HeadlessRun::proceed() {
-    while ((m_serving || m_goesOn) && !m_busy && !m_finished && !m_lines.isEmpty())
+    while ((m_serving || m_startTimedOut) && !m_busy && !m_finished && !m_lines.isEmpty())
         handle(m_lines.dequeue());
-    m_input.setEnabled(!m_play && !m_finished && m_lines.size() < MaxWaitingLines);
+    m_input.setEnabled(!m_scenario && !m_finished && m_lines.size() < MaxWaitingLines);
 }
 
 void HeadlessRun::handle(const QByteArray& text) {
@@ -168,7 +168,7 @@ void HeadlessRun::handle(const QByteArray& text) {
         finish(0);
     } else if (text == "end") {
         respond(true, QStringLiteral("end"));
-        m_ensemble.call(&DaemonControl::end);
+        m_backend.call(&DaemonControl::stopCluster);
         finish(0);
     } else if (text == "help") {
         respond(true, QString::fromUtf8(Help));
@@ -199,29 +199,29 @@ void HeadlessRun::onEndpoints(const QList<Endpoint>& endpoints) {
         if (each.port != 0) m_addresses.append(QStringLiteral("%1:%2").arg(m_host, QString::number(each.port)));
     if (m_isLeaderless && !m_addresses.isEmpty()) serve();
     if (!m_daemonServer || m_finished) return;
-    if (const Text problem = m_daemonServer->listen(); !problem.empty()) finish(failWith(problem.english));
+    if (const Text error = m_daemonServer->listen(); !error.empty()) finish(failWith(error.english));
 }
 
 void HeadlessRun::serve() {
     if (m_serving) return;
     m_serving = true;
     print(QStringLiteral("serving ") + m_addresses.join(QLatin1Char(',')));
-    if (!m_goesOn && m_serverPlay) m_serverPlay->begin();
+    if (!m_startTimedOut && m_localRunner) m_localRunner->startSteps();
     proceed();
 }
 
 void HeadlessRun::onBatch(const trace::BatchPtr& batch) {
-    m_ensemble.backend().acknowledge();
+    m_backend.backend().acknowledge();
     for (const trace::Violation& violation : batch->violations) {
         printDiagnostic(QStringLiteral("invariant %1 violated at record %2: %3")
                             .arg(QString::fromStdString(violation.checkerId))
                             .arg(violation.record)
                             .arg(QString::fromStdString(violation.text.english)));
     }
-    if (m_serverPlay) m_serverPlay->take(*batch);
+    if (m_localRunner) m_localRunner->observe(*batch);
     if (m_daemonServer) m_daemonServer->feed(*batch);
     if (m_trace && !m_trace->write(*batch)) {
-        printDiagnostic(QStringLiteral("quorumscope: ") + m_trace->problem());
+        printDiagnostic(QStringLiteral("quorumscope: ") + m_trace->errorString());
         m_trace.reset();
         m_traceFailed = true;
         finish(2);
@@ -229,7 +229,7 @@ void HeadlessRun::onBatch(const trace::BatchPtr& batch) {
 }
 
 void HeadlessRun::respond(bool ok, const QString& text) {
-    m_refused = m_refused || !ok;
+    m_hadError = m_hadError || !ok;
     QString line = (ok ? QStringLiteral("ok ") : QStringLiteral("error ")) + text;
     line.replace(QLatin1Char('\n'), QLatin1Char(' '));
     print(line.trimmed());
@@ -240,7 +240,7 @@ void HeadlessRun::print(const QString& line) {
     const int error = writeAll(QByteArray::fromStdString(printableLines(line.toStdString()) + '\n'));
     if (error == 0) return;
     failStream("write to standard output", error);
-    if (!m_play) finish(0);
+    if (!m_scenario) finish(0);
 }
 
 void HeadlessRun::failStream(const char* what, int error) {
@@ -252,7 +252,7 @@ void HeadlessRun::finish(int status) {
     if (m_finished) return;
     m_finished = true;
     if (m_daemonServer) m_daemonServer->close();
-    QCoreApplication::exit(status == 0 && m_takesUp && m_refused ? 1 : status);
+    QCoreApplication::exit(status == 0 && m_attached && m_hadError ? 1 : status);
 }
 
 }  // namespace qs::app

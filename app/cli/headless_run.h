@@ -8,11 +8,11 @@
 #include <memory>
 
 #include "app/backend/api/backend_handle.h"
+#include "app/backend/backend_kind.h"
 #include "app/backend/daemon/daemon_server.h"
-#include "app/backend/world.h"
 #include "app/cli/line_input.h"
+#include "app/cli/local_scenario_runner.h"
 #include "app/cli/quit_signals.h"
-#include "app/cli/server_play.h"
 #include "app/cli/trace_file.h"
 #include "engine/simulation/scenario/report.h"
 
@@ -23,7 +23,7 @@ class HeadlessRun : public QObject {
 public:
     /// `trace` may be null. `keep`: see runHeadless(). `play`: a scenario that is played in place of commands, and has
     /// no branches; a Lab has it in its options, too.
-    HeadlessRun(const World& world, std::unique_ptr<TraceFile> trace, bool keep,
+    HeadlessRun(const BackendKind& kind, std::unique_ptr<TraceFile> trace, bool asDaemon,
                 const std::optional<scenario::Scenario>& play = std::nullopt);
     ~HeadlessRun() override;
 
@@ -42,7 +42,7 @@ private:
 
     void connectEnsemble();
     void connectInput();
-    void playWith(const World& world);
+    void playWith(const BackendKind& kind);
     void endPlay(const scenario::Report& report);
     void takeLine(const QByteArray& text);
     /// Handles waiting lines until one has to wait for the ensemble. Nothing is answered before the ensemble serves.
@@ -58,25 +58,26 @@ private:
     void finish(int status);
 
     std::unique_ptr<TraceFile> m_trace;
-    BackendHandle m_ensemble;
+    BackendHandle m_backend;
     CommandDispatcher m_dispatcher;
     std::unique_ptr<DaemonServer> m_daemonServer;  ///< accepts windows; null: windows cannot connect
-    const std::optional<scenario::Scenario> m_play;
+    const std::optional<scenario::Scenario> m_scenario;
     std::optional<scenario::Report> m_report;
-    std::unique_ptr<ServerPlay> m_serverPlay;  ///< plays the scenario with server processes; null: a Lab plays it
+    std::unique_ptr<LocalScenarioRunner>
+        m_localRunner;  ///< plays the scenario with server processes; null: a Lab plays it
     LineInput m_input;
     const QString m_host;       ///< address for clients, without the port
     const QString m_warning;    ///< warning that other computers can connect; empty: they cannot
-    const bool m_takesUp;       ///< another process runs the ensemble, and this one only gives commands
+    const bool m_attached;      ///< another process runs the ensemble, and this one only gives commands
     const bool m_isLeaderless;  ///< the ensemble serves without a leader, from the start
     QuitSignals m_quit;
     /// Waiting lines; a null entry is the end of input.
     QQueue<QByteArray> m_lines;
-    QStringList m_addresses;  ///< addresses for clients, like "127.0.0.1:2181"
-    bool m_refused = false;   ///< a command was answered with `error`
-    bool m_serving = false;   ///< the ensemble has served, and the line `serving` was printed
-    bool m_goesOn = false;    ///< commands are carried out, though no leader has served
-    bool m_busy = false;      ///< a command waits for its answer
+    QStringList m_addresses;       ///< addresses for clients, like "127.0.0.1:2181"
+    bool m_hadError = false;       ///< a command was answered with `error`
+    bool m_serving = false;        ///< the ensemble has served, and the line `serving` was printed
+    bool m_startTimedOut = false;  ///< commands are carried out, though no leader has served
+    bool m_busy = false;           ///< a command waits for its answer
     bool m_finished = false;
     bool m_traceFailed = false;
     bool m_streamFailed = false;

@@ -22,7 +22,7 @@ bool isJunitReport(const QString& path) {
     return header.startsWith('<') && header.contains("<testsuite");
 }
 
-bool renameBeside(const io::DirectoryEntry& entry, const std::string& from, const std::string& to) {
+bool renameInDirectory(const io::DirectoryEntry& entry, const std::string& from, const std::string& to) {
     return ::renameat(entry.directory(), from.c_str(), entry.directory(), to.c_str()) == 0;
 }
 
@@ -33,7 +33,7 @@ QString JunitFile::renameEarlierReport() {
     Result<io::DirectoryEntry> file = io::DirectoryEntry::resolve(nativePath(m_path));
     if (!file) return QString::fromStdString(file.error().message());
     if (file->isDescriptor()) return {};  // The caller may have opened it for appending.
-    if (!renameBeside(*file, file->name(), file->name() + EarlierReportSuffix))
+    if (!renameInDirectory(*file, file->name(), file->name() + EarlierReportSuffix))
         return m_path + QStringLiteral(": cannot replace the earlier report: ") +
                QString::fromLocal8Bit(std::strerror(errno));
     m_renamed = std::move(file).value();
@@ -42,7 +42,7 @@ QString JunitFile::renameEarlierReport() {
 
 QString JunitFile::save(const std::string& xml) {
     if (m_path.isEmpty()) return {};
-    if (m_renamed) renameBeside(*m_renamed, m_renamed->name() + EarlierReportSuffix, m_renamed->name());
+    if (m_renamed) renameInDirectory(*m_renamed, m_renamed->name() + EarlierReportSuffix, m_renamed->name());
     return saveFile(m_path, xml);
 }
 

@@ -29,10 +29,10 @@ void LineInput::read() {
         return;
     }
     m_pending.append(buffer, static_cast<qsizetype>(count));
-    cut();
+    splitLines();
 }
 
-void LineInput::cut() {
+void LineInput::splitLines() {
     qsizetype from = 0;
     for (qsizetype end = m_pending.indexOf('\n'); end >= 0; end = m_pending.indexOf('\n', from)) {
         QByteArray text = m_pending.mid(from, end - from);
@@ -40,9 +40,9 @@ void LineInput::cut() {
         from = end + 1;
         if (m_skipping || text.size() > MaxLine) {
             m_skipping = false;
-            emit overlong();
+            emit lineTooLong();
         } else {
-            emit line(text);
+            emit lineRead(text);
         }
     }
     m_pending.remove(0, from);
@@ -55,8 +55,8 @@ void LineInput::cut() {
 void LineInput::finish() {
     m_ended = true;
     m_notifier.setEnabled(false);
-    if (m_skipping) emit overlong();
-    if (!m_skipping && !m_pending.isEmpty()) emit line(m_pending);
+    if (m_skipping) emit lineTooLong();
+    if (!m_skipping && !m_pending.isEmpty()) emit lineRead(m_pending);
     emit ended();
 }
 

@@ -20,9 +20,9 @@ public:
 
 signals:
     /// A line has arrived; `text` does not contain its line break. The last line of the input may have none.
-    void line(const QByteArray& text);
+    void lineRead(const QByteArray& text);
     /// A line of more than MaxLine bytes was skipped.
-    void overlong();
+    void lineTooLong();
     /// The input has ended.
     void ended();
     /// Reading failed with the errno value `error`. An incomplete last line is discarded, and ended() follows.
@@ -30,7 +30,7 @@ signals:
 
 private:
     void read();
-    void cut();
+    void splitLines();
     void finish();
 
     QSocketNotifier m_notifier;

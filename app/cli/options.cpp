@@ -5,7 +5,7 @@
 #include <QRegularExpression>
 #include <functional>
 
-#include "app/backend/local/own_lines.h"
+#include "app/backend/local/extra_config.h"
 #include "app/backend/net/port_block.h"
 #include "app/backend/simulator/simulator_backend.h"
 #include "app/common/save_file.h"
@@ -97,7 +97,7 @@ private:
         "Standard ZooKeeper clients can connect to it.",
         "quorumscope"};
     Options m_options;
-    QString m_world = u"sim"_s;
+    QString m_backend = u"sim"_s;
     QString m_protocol;
     QString m_file;
     bool m_version = false;
@@ -114,7 +114,7 @@ ArgumentParser::ArgumentParser() {
         return *out.speed >= 0.001 && *out.speed <= 1000;
     };
     const auto configLine = [&out](const QString& text) {
-        out.ownLines << text;
+        out.extraConfig << text;
         return true;
     };
 
@@ -125,7 +125,7 @@ ArgumentParser::ArgumentParser() {
     addOption("COMPARISON", "", "Comparison file for the 'compare' subcommand", anyText(out.comparison));
     auto* headless = addFlag("--headless", "Run without a GUI and read commands from standard input", out.headless);
     addOption("--backend", "BACKEND", "sim (the simulator, default) or local (a local cluster of server processes)",
-              oneOf(m_world, {u"sim"_s, u"local"_s}));
+              oneOf(m_backend, {u"sim"_s, u"local"_s}));
     addOption("--protocol", "PROTOCOL", "zab (default), or eventual for a simulated AP store",
               oneOf(m_protocol, {u"zab"_s, u"eventual"_s}));
     addOption("--replicas", "N", "Number of voters, 1 to 9 (default: taken from --data-dir, or 3)",
@@ -133,7 +133,7 @@ ArgumentParser::ArgumentParser() {
     addOption("--observers", "K", "Number of observers, 0 to 9 (default: taken from --data-dir, or 0)",
               integer(out.observers, sim::bounds::Observers));
     addOption("--client-port", "P", "Client port of node 1; the other nodes use consecutive ports (default: 2181)",
-              integer(out.clientPort, sim::Bounds<quint16>{1, LastPort}));
+              integer(out.clientPort, sim::Bounds<quint16>{1, MaxPort}));
     addOption("--listen", "ADDRESS",
               "Listen address for clients, or 0.0.0.0 for all interfaces (default: 127.0.0.1).\n"
               "A non-loopback address gives other computers unauthenticated access",
@@ -154,12 +154,12 @@ ArgumentParser::ArgumentParser() {
     addFlag("--production-times",
             "With --data-dir: use production timeouts (2 s ticks, 4 to 40 s sessions).\n"
             "A leader failure then blocks writes for more than half a second",
-            out.productionTimes)
+            out.productionTimeouts)
         ->needs(dataDir);
     addFlag("--detach",
             "With --backend local: keep the servers running after the GUI closes or input ends.\n"
             "To reattach, start quorumscope with the same directory",
-            out.keepRunning);
+            out.detach);
     addOption("--trace", "FILE", "With --headless: write the trace to FILE", anyText(out.traceFile))->needs(headless);
     addOption("--junit", "OUT", "With --headless FILE: write the result as JUnit XML", fileName(out.junit))
         ->needs(headless);
@@ -242,10 +242,10 @@ void ArgumentParser::forbid(std::initializer_list<const char*> names, const QStr
 void ArgumentParser::checkBackend() {
     Options& out = m_options;
     if (const QString lines = qEnvironmentVariable(ConfigLinesVariable); !lines.isEmpty()) {
-        out.ownLines.removeAll(QString());
-        out.ownLines << lines;
+        out.extraConfig.removeAll(QString());
+        out.extraConfig << lines;
     }
-    if (m_world == u"sim") {
+    if (m_backend == u"sim") {
         forbid({"--detach", "--configs", "--data-dir"}, u"the simulator; add --backend local"_s);
     } else {
         requireThat(!out.dataDir.isEmpty() || !out.configs.isEmpty(),
@@ -260,12 +260,12 @@ void ArgumentParser::checkBackend() {
     }
     if (m_protocol == u"eventual") {
         out.protocol = Protocol::Eventual;
-        requireThat(m_world == u"sim", u"--protocol eventual requires --backend sim"_s);
+        requireThat(m_backend == u"sim", u"--protocol eventual requires --backend sim"_s);
         forbid({"--observers"}, u"--protocol eventual, which has no observers"_s);
     }
     const int port = out.clientPort.value_or(SimulatorBackendOptions{}.clientPort);
     const int nodes = out.replicas + out.observers;
-    requireThat(port + nodes - 1 <= LastPort,
+    requireThat(port + nodes - 1 <= MaxPort,
                 u"--client-port %1 is too high for %2 replicas; the highest port is 65535"_s.arg(port).arg(nodes));
     out.ensembleChosen = given("--replicas") || given("--observers") || given("--seed") || given("--protocol");
 }
@@ -303,8 +303,8 @@ void ArgumentParser::checkFiles() {
 void ArgumentParser::checkConnect() const {
     if (!given("--connect")) return;
     if (const auto address = client::parseConnectString(m_options.connect.toStdString()); !address) {
-        const QString problem = QString::fromStdString(address.error().message());
-        requireThat(false, u"--connect '%1': %2"_s.arg(m_options.connect, problem));
+        const QString error = QString::fromStdString(address.error().message());
+        requireThat(false, u"--connect '%1': %2"_s.arg(m_options.connect, error));
     }
     for (const CLI::Option* option : m_app.parse_order()) {
         const std::string name = option->get_name();
@@ -324,9 +324,9 @@ std::optional<VirtualTime> parseDuration(const QString& text) {
     const auto match = pattern.match(text);
     if (!match.hasMatch()) return std::nullopt;
     const qint64 whole = match.captured(1).toLongLong();
-    const qint64 thousandths = match.captured(2).leftJustified(3, u'0').toLongLong();
+    const qint64 fraction = match.captured(2).leftJustified(3, u'0').toLongLong();
     const qint64 unitUs = match.captured(3) == u"s" ? 1'000'000 : 1'000;
-    return VirtualTime{whole * unitUs + thousandths * unitUs / 1000};
+    return VirtualTime{whole * unitUs + fraction * unitUs / 1000};
 }
 
 }  // namespace qs::app

@@ -19,11 +19,11 @@ struct Options {
     Protocol protocol = Protocol::Zab;  ///< Zab, or in a Lab also Eventual
     int replicas = 3;                   ///< number of voters, 1..9
     int observers = 0;                  ///< number of observers, 0..9
-    QString dataDir;               ///< data folder of server processes; if it and `configs` are empty, the Lab runs
-    QString configs;               ///< folder with zoo.cfg files whose servers are started as they are; empty: none
-    QStringList ownLines;          ///< additional lines of zoo.cfg for the servers in dataDir
-    bool productionTimes = false;  ///< those servers get the lines of productionTimes(), too
-    bool keepRunning = false;      ///< servers continue after the window closes or, headless, after the end of input
+    QString dataDir;                  ///< data folder of server processes; if it and `configs` are empty, the Lab runs
+    QString configs;                  ///< folder with zoo.cfg files whose servers are started as they are; empty: none
+    QStringList extraConfig;          ///< additional lines of zoo.cfg for the servers in dataDir
+    bool productionTimeouts = false;  ///< those servers get the lines of productionTimeouts(), too
+    bool detach = false;              ///< servers continue after the window closes or, headless, after the end of input
     std::optional<quint16> clientPort;  ///< client port of replica 1; none: the port in the settings, 2181 if headless
     QHostAddress listen{QHostAddress::LocalHost};  ///< address of this computer at which clients connect
     quint64 seed = 1;

@@ -18,11 +18,11 @@ bool TraceFile::write(const trace::Batch& batch) {
     if (!error) error = m_file->commit();
     if (error) fail(*error);
     m_bytes.clear();
-    return m_problem.isEmpty();
+    return m_errorString.isEmpty();
 }
 
 void TraceFile::fail(const Error& error) {
-    m_problem =
+    m_errorString =
         QString::fromStdString("cannot write the trace to " + error.location.english + ": " + error.text.english);
 }
 

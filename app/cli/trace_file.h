@@ -13,14 +13,14 @@ namespace qs::app {
 
 class TraceFile {
 public:
-    /// Prepares to write the file `name`; problem() reports a failure. An existing file stays intact until the first
-    /// batch has been written.
+    /// Prepares to write the file `name`; errorString() reports a failure. An existing file stays intact until the
+    /// first batch has been written.
     TraceFile(const QString& name, const trace::EnsembleSettings& setting);
 
-    /// Appends the batch. False: the file could not be written; problem() says why.
+    /// Appends the batch. False: the file could not be written; errorString() says why.
     bool write(const trace::Batch& batch);
     /// The reason for which the file cannot be written, in one line; empty: no error so far.
-    const QString& problem() const { return m_problem; }
+    const QString& errorString() const { return m_errorString; }
 
 private:
     void fail(const Error& error);
@@ -28,7 +28,7 @@ private:
     std::optional<io::OutputFile> m_file;
     std::string m_bytes;  ///< encoded bytes that are not written yet
     trace::StreamWriter m_writer;
-    QString m_problem;
+    QString m_errorString;
 };
 
 }  // namespace qs::app

@@ -22,17 +22,17 @@ struct Challenge {
     struct Defeat {
         std::string value;  ///< the only value that could still win; empty: the try was not lost
         NodeSet holders;    ///< acceptors that had accepted it
-        NodeId told;        ///< proposer that had to propose it in place of its own; none: there was none
-        NodeId teller;      ///< the acceptor that told `told` of it
+        NodeId adopter;     ///< proposer that had to propose it in place of its own; none: there was none
+        NodeId reporter;    ///< the acceptor that told `told` of it
         bool operator==(const Defeat&) const = default;
     };
 
     Kind kind = Kind::None;
     ProtocolVariant variant = ProtocolVariant::None;  ///< the rules by which the ensemble plays
     std::uint8_t acceptors = 3;                       ///< number of acceptors, if the rules need no other: 3 or 5
-    int number = 1;                                   ///< number of this try: 1, 2 ...
-    Defeat before = {};                               ///< end of the try before this one
-    bool isShown = false;                             ///< the program plays the shortest way, and the user watches
+    int attempt = 1;                                  ///< number of this try: 1, 2 ...
+    Defeat previousDefeat = {};                       ///< end of the try before this one
+    bool showsSolution = false;                       ///< the program plays the shortest way, and the user watches
     /// The try that ended for this one, with all its moves; null: there was none, or it had no move.
     std::shared_ptr<const ReplayedTry> replaced = {};
 

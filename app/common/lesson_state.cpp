@@ -12,7 +12,7 @@ void LessonState::setPosition(const LessonPosition& position) {
     if (position == m_position) return;
     if (position.page != m_position.page) m_guess = -1;
     m_position = position;
-    m_leaves = false;
+    m_continuePending = false;
     emit changed();
 }
 
@@ -20,21 +20,21 @@ void LessonState::choose(int choice) {
     if (m_position.stage != Stage::Question && m_position.stage != Stage::Task) return;
     m_guess = choice;
     emit changed();
-    if (m_position.stage == Stage::Question && !page()->task.text.empty()) leave();
+    if (m_position.stage == Stage::Question && !page()->task.text.empty()) requestContinue();
 }
 
 /// A second click must not leave the place that comes next.
-void LessonState::leave() {
-    if (!std::exchange(m_leaves, true)) emit continueRequested();
+void LessonState::requestContinue() {
+    if (!std::exchange(m_continuePending, true)) emit continueRequested();
 }
 
-bool LessonState::mayGoOn() const {
+bool LessonState::canContinue() const {
     return m_position.stage == Stage::Explanation ||
            (m_position.stage == Stage::Question && m_guess >= 0 && page()->task.text.empty());
 }
 
 void LessonState::next() {
-    if (mayGoOn()) leave();
+    if (canContinue()) requestContinue();
 }
 
 }  // namespace qs::app

@@ -33,7 +33,7 @@ public:
     /// Does nothing once the answer can be seen. A guess lets a lesson with a task go on to this task.
     void choose(int choice);
     /// Whether next() may be called: a guess is made where one is asked for, and the task is done.
-    bool mayGoOn() const;
+    bool canContinue() const;
     void next();
 
 signals:
@@ -42,12 +42,12 @@ signals:
     void taskRequested();
 
 private:
-    void leave();
+    void requestContinue();
 
     const Lesson m_lesson;
     LessonPosition m_position;
     int m_guess = -1;
-    bool m_leaves = false;  ///< continueRequested() was emitted, and the place is still the same
+    bool m_continuePending = false;  ///< continueRequested() was emitted, and the place is still the same
 };
 
 }  // namespace qs::app

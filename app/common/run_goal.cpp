@@ -3,23 +3,23 @@
 namespace qs::app {
 
 bool RunGoal::metBy(const trace::Record& record) const {
-    const bool there = !node || record.node == node;
-    switch (what) {
-        case What::Event:
-            return there && record.event.index() == event;
-        case What::RoleChange: {
+    const bool nodeMatches = !node || record.node == node;
+    switch (kind) {
+        case Kind::Event:
+            return nodeMatches && record.event.index() == event;
+        case Kind::RoleChange: {
             // Every role begins with one of these phases, and does not return to it.
             const auto* changed = trace::as<trace::RoleChanged>(record);
-            return there && changed &&
+            return nodeMatches && changed &&
                    (changed->phase == trace::Phase::Election || changed->phase == trace::Phase::Discovery);
         }
-        case What::Committed: {
+        case Kind::Committed: {
             const auto* committed = trace::as<trace::Committed>(record);
             return committed && committed->zxid == zxid;
         }
-        case What::Time:
-        case What::Violation:
-        case What::ScenarioEnd:
+        case Kind::Time:
+        case Kind::Violation:
+        case Kind::ScenarioEnd:
             return false;
     }
     return false;

@@ -9,7 +9,7 @@
 namespace qs::app {
 
 struct RunGoal {
-    enum class What {
+    enum class Kind {
         Time,         ///< virtual time has come to `moment`
         Event,        ///< a record has the kind `event`
         RoleChange,   ///< a replica changed its role, not only the phase within its role
@@ -17,12 +17,12 @@ struct RunGoal {
         Violation,    ///< a check found a violation
         ScenarioEnd,  ///< the scenario has ended: no step is left, or one has failed
     };
-    What what = What::Time;
+    Kind kind = Kind::Time;
     VirtualTime time = {};
     std::size_t event = 0;  ///< Event: index of the event in the variant trace::Event
     NodeId node = {};       ///< Event, RoleChange: the replica concerned; none: any
     Zxid zxid = {};
-    bool flatOut = true;  ///< the run goes as fast as the machine can, not at the speed that is set
+    bool fullSpeed = true;  ///< the run goes as fast as the machine can, not at the speed that is set
 
     /// True: the record meets the goal. Always false for Moment, Finding and ScenarioEnd, which no single record meets.
     bool metBy(const trace::Record& record) const;
@@ -33,7 +33,7 @@ struct RunGoal {
 template <class E>
 RunGoal next(NodeId node = {}) {
     RunGoal goal;
-    goal.what = RunGoal::What::Event;
+    goal.kind = RunGoal::Kind::Event;
     goal.event = trace::Event(E{}).index();
     goal.node = node;
     return goal;

@@ -15,7 +15,7 @@ bool slow_motion::isEarlyCommit(const trace::Record& record, int voters) {
     return committed && std::popcount(committed->acks) < voters;
 }
 
-bool slow_motion::isTakenOver(const trace::Record& record) {
+bool slow_motion::isValueAdopted(const trace::Record& record) {
     const auto* proposed = trace::as<trace::ValueProposed>(record);
     return proposed && proposed->reporter;
 }

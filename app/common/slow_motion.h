@@ -16,13 +16,13 @@ inline constexpr double ElectionUs = 1'200'000;
 inline constexpr qint64 CommitUs = 1'000'000;
 /// Time for which the run stands where a proposer of Paxos takes over a value. The sentence about it is the point of
 /// the protocol, and the messages that follow at once would push it away.
-inline constexpr qint64 TakenOverUs = 5'000'000;
+inline constexpr qint64 ValueAdoptedUs = 5'000'000;
 
 /// Whether the record is about heartbeats or timers, of which no view shows anything in a hurry.
 bool isRoutine(const trace::Record& record);
 /// Whether a leader commits a write before all of its `voters` have acknowledged it.
 bool isEarlyCommit(const trace::Record& record, int voters);
 /// Whether a proposer of Paxos proposes a value because a promise told it of that.
-bool isTakenOver(const trace::Record& record);
+bool isValueAdopted(const trace::Record& record);
 
 }  // namespace qs::app::slow_motion

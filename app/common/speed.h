@@ -9,11 +9,11 @@ namespace qs::app {
 struct Speed {
     bool paused = false;
     bool automatic = true;  ///< calm: each message is long enough on its way to be seen; real time between messages
-    double speed = 1.0;     ///< virtual time per wall time when not automatic; > 0
+    double factor = 1.0;    ///< virtual time per wall time when not automatic; > 0
     /// Each message waits for the user to deliver it. Requires: paused. Virtual time stands, so no timer runs out; but
     /// disks, connections and clients finish at once what they are at.
-    bool byHand = false;
-    bool stopsAtSentences = false;  ///< the window pauses the run whenever it has a new sentence to say
+    bool manualDelivery = false;
+    bool pausesAtCaptions = false;  ///< the window pauses the run whenever it has a new sentence to say
     bool operator==(const Speed&) const = default;
 };
 

@@ -7,7 +7,7 @@ namespace qs::app {
 void CanvasClock::setSpeed(double speed, qint64 wallUs) {
     if (speed == m_speed) return;
     // The new speed applies from the time shown so far, which was computed at the old speed.
-    m_known = std::max(m_known, shownAt(wallUs));
+    m_known = std::max(m_known, displayTimeAt(wallUs));
     m_knownAtUs = wallUs;
     m_speed = speed;
 }
@@ -17,10 +17,10 @@ void CanvasClock::batchArrived(VirtualTime upTo, qint64 wallUs) {
     m_knownAtUs = wallUs;
 }
 
-VirtualTime CanvasClock::shownAt(qint64 wallUs) {
-    const qint64 ahead = glides() ? std::clamp<qint64>(wallUs - m_knownAtUs, 0, MaxAheadUs) : 0;
-    const VirtualTime carried{m_known.us + static_cast<std::int64_t>(static_cast<double>(ahead) * m_speed)};
-    m_shown = std::max(m_shown, carried);
+VirtualTime CanvasClock::displayTimeAt(qint64 wallUs) {
+    const qint64 ahead = isExtrapolating() ? std::clamp<qint64>(wallUs - m_knownAtUs, 0, MaxAheadUs) : 0;
+    const VirtualTime extrapolated{m_known.us + static_cast<std::int64_t>(static_cast<double>(ahead) * m_speed)};
+    m_shown = std::max(m_shown, extrapolated);
     return m_shown;
 }
 

@@ -21,9 +21,9 @@ public:
     /// `upTo` is the virtual time at the end of the batch.
     void batchArrived(VirtualTime upTo, qint64 wallUs);
     /// Whether the time to show goes on between two batches. If not, it stands until the next batch arrives.
-    bool glides() const { return m_speed > 0 && m_speed < 1; }
+    bool isExtrapolating() const { return m_speed > 0 && m_speed < 1; }
     /// The virtual time to show; never decreases.
-    VirtualTime shownAt(qint64 wallUs);
+    VirtualTime displayTimeAt(qint64 wallUs);
 
 private:
     double m_speed = 0;

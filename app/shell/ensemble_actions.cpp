@@ -7,46 +7,46 @@
 
 #include "app/shell/presenter_mode.h"
 #include "app/views/faults/fault_history.h"
-#include "app/views/playback/luck.h"
+#include "app/views/playback/fault_trigger.h"
 
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
 EnsembleActions::EnsembleActions(const WindowInfo& info, const Context& context, FaultHistory& history,
-                                 Transport& transport, std::function<void()> writeNext, QWidget& window)
+                                 PlaybackController& playback, std::function<void()> writeNext, QWidget& window)
     : QObject(&window),
       m_info(info),
       m_context(context),
       m_history(history),
-      m_transport(transport),
+      m_playback(playback),
       m_writeNext(std::move(writeNext)),
       m_window(window),
-      m_luck(new Luck(transport, context.sink, context.run.index, context.live, this)) {}
+      m_faultTrigger(new FaultTrigger(playback, context.sink, context.run.index, context.live, this)) {}
 
 void EnsembleActions::addUndoTo(QMenu& menu) {
     m_undo = menu.addAction(tr("&Undo"), QKeySequence::Undo);
     m_redo = menu.addAction(tr("&Redo"), QKeySequence::Redo);
     m_undo->setObjectName(u"undoFault"_s);
     m_redo->setObjectName(u"redoFault"_s);
-    if (m_info.challenge.kind == Challenge::Kind::None) return followHistory();
+    if (m_info.challenge.kind == Challenge::Kind::None) return connectFaultHistory();
     m_undo->setText(tr("Und&o last move"));
-    setCanMoveBack(m_info.challenge.replaced != nullptr);
+    setCanUndoMove(m_info.challenge.replaced != nullptr);
     connect(m_undo, &QAction::triggered, &m_context.live, &LiveStatus::undoMoveRequested);
     m_redo->setVisible(false);
 }
 
-void EnsembleActions::setCanMoveBack(bool can) {
-    m_undo->setEnabled(can);
+void EnsembleActions::setCanUndoMove(bool enabled) {
+    m_undo->setEnabled(enabled);
 }
 
-void EnsembleActions::followHistory() {
+void EnsembleActions::connectFaultHistory() {
     connect(m_undo, &QAction::triggered, this, [this] {
-        stepHistory(&FaultHistory::undo, m_history.undoKills(),
+        stepHistory(&FaultHistory::undo, m_history.undoKillsNode(),
                     tr("Undoing %1 will kill at least one server process.").arg(commandLabel(m_history.undoText())));
     });
     connect(m_redo, &QAction::triggered, this, [this] {
-        stepHistory(&FaultHistory::redo, m_history.redoKills(),
+        stepHistory(&FaultHistory::redo, m_history.redoKillsNode(),
                     tr("Redoing %1 will kill at least one server process.").arg(commandLabel(m_history.redoText())));
     });
     const auto refresh = [this] {
@@ -77,16 +77,18 @@ void EnsembleActions::addCommandsTo(QMenu& menu) {
         menu.addAction(title, keys, this, [this, what] { m_context.sink.submit(what); })->setToolTip(commandText(what));
     };
     menu.setToolTipsVisible(true);
-    menu.addActions(m_transport.actions());
-    menu.addAction(m_transport.recordAction());
+    menu.addActions(m_playback.actions());
+    menu.addAction(m_playback.recordAction());
     menu.addSeparator();
     const bool isPaxos = m_context.run.index.setting().protocol == Protocol::Paxos;
     menu.addAction(isPaxos ? tr("&Propose next value") : tr("&Write next value"), QKeySequence(u"Ctrl+Shift+W"_s), this,
                    m_writeNext);
     if (!isPaxos) {
         addCommand(tr("Crash &leader"), QKeySequence(u"Ctrl+Shift+L"_s), command::Kill{{NodeSelector::leader()}});
-        QAction* atAck = menu.addAction(tr("Crash leader at next &ACK"), m_luck, &Luck::killLeaderAtNextAck);
-        QAction* votes = menu.addAction(tr("W&ithhold the best candidate's votes"), m_luck, &Luck::withholdBestVote);
+        QAction* atAck =
+            menu.addAction(tr("Crash leader at next &ACK"), m_faultTrigger, &FaultTrigger::killLeaderAtNextAck);
+        QAction* votes =
+            menu.addAction(tr("W&ithhold the best candidate's votes"), m_faultTrigger, &FaultTrigger::withholdBestVote);
         for (QAction* action : {atAck, votes})
             action->setVisible(m_info.capabilities.timeControl);
         addCommand(tr("F&reeze leader"), {}, command::Freeze{{NodeSelector::leader()}});
@@ -112,18 +114,18 @@ void EnsembleActions::addKeysTo(PresenterMode& presenter) {
     using command::NodeSelector;
     const auto submit = [this](const command::Command& what) { return [this, what] { m_context.sink.submit(what); }; };
     const std::initializer_list<PresenterMode::Key> keys{
-        {Qt::Key_Period, tr("Pause or resume (also Space)"), [this] { m_transport.pauseAction()->trigger(); }},
-        {Qt::Key_Right, tr("Pause, then step to the next message"), [this] { m_transport.step(); }},
+        {Qt::Key_Period, tr("Pause or resume (also Space)"), [this] { m_playback.pauseAction()->trigger(); }},
+        {Qt::Key_Right, tr("Pause, then step to the next message"), [this] { m_playback.step(); }},
         {Qt::Key_W, tr("Write the next value"), m_writeNext},
         {Qt::Key_K, tr("Crash the leader"), submit(command::Kill{{NodeSelector::leader()}})},
         {Qt::Key_F, tr("Freeze the leader"), submit(command::Freeze{{NodeSelector::leader()}})},
         {Qt::Key_T, tr("Thaw all nodes"), submit(command::Thaw{{NodeSelector::all()}})},
         {Qt::Key_R, tr("Restart all crashed nodes"), submit(command::Restart{{NodeSelector::all()}})},
         {Qt::Key_H, tr("Heal all links"), submit(command::HealAll{})},
-        {Qt::Key_L, tr("Crash the leader at its next ACK"), [this] { m_luck->killLeaderAtNextAck(); }},
+        {Qt::Key_L, tr("Crash the leader at its next ACK"), [this] { m_faultTrigger->killLeaderAtNextAck(); }},
         {Qt::Key_V, tr("Hold the best candidate's votes until another node wins"),
-         [this] { m_luck->withholdBestVote(); }},
-        {Qt::Key_D, tr("Disarm the fault trigger"), [this] { m_luck->disarm(); }},
+         [this] { m_faultTrigger->withholdBestVote(); }},
+        {Qt::Key_D, tr("Disarm the fault trigger"), [this] { m_faultTrigger->disarm(); }},
         {Qt::Key_N, tr("Add a caption (saved in recordings)"), [this] { promptForNarration(); }}};
     for (const PresenterMode::Key& key : keys)
         presenter.addKey(key);

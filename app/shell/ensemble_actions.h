@@ -14,15 +14,15 @@ class QMenu;
 namespace qs::app {
 
 class FaultHistory;
-class Luck;
+class FaultTrigger;
 class PresenterMode;
-class Transport;
+class PlaybackController;
 
 class EnsembleActions : public QObject {
     Q_OBJECT
 public:
     /// `writeNext` writes or proposes the next value. `window` owns this object and its dialogs.
-    EnsembleActions(const WindowInfo& info, const Context& context, FaultHistory& history, Transport& transport,
+    EnsembleActions(const WindowInfo& info, const Context& context, FaultHistory& history, PlaybackController& playback,
                     std::function<void()> writeNext, QWidget& window);
 
     /// Adds Undo and Redo. In a challenge, Undo takes back a move instead of a fault.
@@ -30,14 +30,14 @@ public:
     void addCommandsTo(QMenu& menu);
     void addKeysTo(PresenterMode& presenter);
     /// Enables Undo in a challenge. Requires an earlier call of addUndoTo().
-    void setCanMoveBack(bool can);
+    void setCanUndoMove(bool enabled);
 
 signals:
     /// The user has confirmed that the servers that run in the background should stop.
     void stopServersRequested();
 
 private:
-    void followHistory();
+    void connectFaultHistory();
     /// Undoes or redoes a fault. Asks `question` first if the step `kills` a real process.
     void stepHistory(void (FaultHistory::*step)(), bool kills, const QString& question);
     void confirmStopServers();
@@ -46,10 +46,10 @@ private:
     const WindowInfo& m_info;
     const Context& m_context;
     FaultHistory& m_history;
-    Transport& m_transport;
+    PlaybackController& m_playback;
     const std::function<void()> m_writeNext;
     QWidget& m_window;
-    Luck* m_luck;
+    FaultTrigger* m_faultTrigger;
     QAction* m_undo = nullptr;
     QAction* m_redo = nullptr;
 };

@@ -10,7 +10,7 @@
 #include <QTextTable>
 #include <QVBoxLayout>
 
-#include "app/ui/widgets/screen_room.h"
+#include "app/ui/widgets/window_placement.h"
 
 namespace qs::app {
 
@@ -48,14 +48,14 @@ GuideWindow::GuideWindow(QWidget* parent) : QDialog(parent), m_page(new QTextBro
     connect(contents, &QPushButton::clicked, m_page, &QTextBrowser::home);
     connect(back, &QPushButton::clicked, m_page, &QTextBrowser::backward);
     connect(m_page, &QTextBrowser::backwardAvailable, back, &QPushButton::setEnabled);
-    connect(m_page, &QTextBrowser::anchorClicked, this, &GuideWindow::follow);
-    connect(m_page, &QTextBrowser::sourceChanged, this, &GuideWindow::dress);
-    resize(QSize(em * 46, em * 44).boundedTo(roomOnScreen(*this)));
+    connect(m_page, &QTextBrowser::anchorClicked, this, &GuideWindow::openLink);
+    connect(m_page, &QTextBrowser::sourceChanged, this, &GuideWindow::applySpacing);
+    resize(QSize(em * 46, em * 44).boundedTo(maxSizeOnScreen(*this)));
     m_page->setSource(QUrl(u"qrc:/guide/%1/index.md"_s.arg(tr("en", "folder of the guide in this language"))));
     m_page->setFocus();
 }
 
-void GuideWindow::follow(const QUrl& link) {
+void GuideWindow::openLink(const QUrl& link) {
     const QUrl page = m_page->source().resolved(link);
     if (page.scheme() != u"qrc"_s) {
         QDesktopServices::openUrl(page);
@@ -75,7 +75,7 @@ void GuideWindow::scrollTo(const QString& heading) {
     }
 }
 
-void GuideWindow::dress() {
+void GuideWindow::applySpacing() {
     const int em = fontMetrics().height();
     for (QTextFrame* frame : m_page->document()->rootFrame()->childFrames()) {
         auto* table = qobject_cast<QTextTable*>(frame);

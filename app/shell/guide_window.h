@@ -16,11 +16,11 @@ public:
 private:
     /// Shows the page of the guide to which `link` leads. A fragment ("#outside-the-model") names a heading as
     /// GitHub does. Opens other addresses outside this program.
-    void follow(const QUrl& link);
+    void openLink(const QUrl& link);
     void scrollTo(const QString& heading);
     /// Formats the page beyond what Markdown can express: the space in and around tables, between lines and above
     /// headings.
-    void dress();
+    void applySpacing();
 
     QTextBrowser* m_page;
 };

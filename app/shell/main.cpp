@@ -13,13 +13,13 @@
 #include "app/cli/backend_options.h"
 #include "app/cli/diagnostic.h"
 #include "app/cli/headless.h"
+#include "app/cli/local_scenario_runner.h"
 #include "app/cli/options.h"
-#include "app/cli/server_play.h"
 #include "app/common/save_file.h"
-#include "app/shell/language_choice.h"
+#include "app/shell/language_manager.h"
 #include "app/shell/live_window.h"
 #include "app/shell/settings_file.h"
-#include "app/shell/still_window.h"
+#include "app/shell/snapshot_window.h"
 #include "app/ui/style/theme.h"
 #include "app/workspaces/compare/compare_report.h"
 #include "app/workspaces/learn/worksheet.h"
@@ -32,7 +32,7 @@ using namespace Qt::StringLiterals;
 
 constexpr const char* Program = "quorumscope";
 
-void nameTheApplication() {
+void setApplicationInfo() {
     QCoreApplication::setApplicationName(u"quorumscope"_s);
     QCoreApplication::setOrganizationName(u"Quorumscope"_s);
     QCoreApplication::setApplicationVersion(QStringLiteral(QS_VERSION));
@@ -50,29 +50,30 @@ void maskSecret(char* argument) {
 
 /// Plays each future of a scenario without a window, in a Lab or with server processes.
 int play(Options options, quint16 port, JunitFile& junit) {
-    const auto futures = readFutures(options.scenario);
-    if (!futures) return failWith(futures.error().message());
-    const qs::scenario::Scenario& first = futures->front();
+    const auto branches = readBranches(options.scenario);
+    if (!branches) return failWith(branches.error().message());
+    const qs::scenario::Scenario& first = branches->front();
     options.replicas = first.config.voters;
     options.observers = first.config.observers;
     options.ensembleChosen = true;
     const auto local = localOptions(options, port);
     if (!local) return failWith(local.error().message());
     const std::string file = options.scenario.toStdString();
-    if (futures->size() > 1 && !options.traceFile.isEmpty())
+    if (branches->size() > 1 && !options.traceFile.isEmpty())
         return failWith(file +
                         ": cannot write a trace for a scenario with several branches; select one with quorumscope-sim "
                         "run --branch");
-    if (futures->size() > 1 && *local)
+    if (branches->size() > 1 && *local)
         return failWith(file + ": a local cluster cannot play several branches because its data persists between them");
     if (*local) {
-        if (const std::string problem = ServerPlay::problemOf(first); !problem.empty()) return failWith(problem);
+        if (const std::string problem = LocalScenarioRunner::validate(first); !problem.empty())
+            return failWith(problem);
     }
-    std::vector<HeadlessPlay> plays;
-    for (const qs::scenario::Scenario& future : *futures) {
+    std::vector<HeadlessScenario> plays;
+    for (const qs::scenario::Scenario& branch : *branches) {
         SimulatorBackendOptions simulator = simulatorOptions(options, port);
-        simulator.scenario = future;
-        plays.push_back({*local ? World(**local) : World(simulator), future});
+        simulator.scenario = branch;
+        plays.push_back({*local ? BackendKind(**local) : BackendKind(simulator), branch});
     }
     return playHeadless(plays, options.traceFile, junit);
 }
@@ -83,32 +84,32 @@ int headless(int argc, char** argv, const Options& options, JunitFile& junit) {
     if (!options.scenario.isEmpty()) return play(options, port, junit);
     const auto local = localOptions(options, port);
     if (!local) return failWith(local.error().message());
-    World world = simulatorOptions(options, port);
+    BackendKind backendOptions = simulatorOptions(options, port);
     if (*local) {
-        LocalEnsembleOptions servers = **local;
-        const bool isAlreadyRunning = isDaemonRunning(folderOf(servers));
-        if (isAlreadyRunning && options.keepRunning)
-            return failWith("the cluster in " + folderOf(servers).toStdString() +
+        LocalBackendOptions servers = **local;
+        const bool isAlreadyRunning = isDaemonRunning(directoryOf(servers));
+        if (isAlreadyRunning && options.detach)
+            return failWith("the cluster in " + directoryOf(servers).toStdString() +
                             " is already running in the background");
-        servers.keepRunning =
-            isAlreadyRunning;  // true: take over the running servers; false: run them from this process
-        world = servers;
+        servers.detach = isAlreadyRunning;  // true: take over the running servers; false: run them from this process
+        backendOptions = servers;
     }
-    return runHeadless(world, options.traceFile, options.keepRunning);
+    return runHeadless(backendOptions, options.traceFile, options.detach);
 }
 
 /// Plays a comparison, and writes its report.
 int report(const Options& options) {
-    const LanguageChoice language(options.language);
+    const LanguageManager language(options.language);
     applyTheme(lightTheme());
-    const QString problem = playAndReport(options.comparison, options.report);
+    const QString problem = runAndWriteReport(options.comparison, options.report);
     return problem.isEmpty() ? 0 : failWith(problem.toStdString());
 }
 
 /// Renders the main window at one virtual time of a scenario to a PNG file. No display, clock or thread is involved, so
 /// the image is reproducible. Returns 0 on success, 1 if the file cannot be written, or 2 for an invalid scenario.
 int renderScreenshot(const Options& options) {
-    const auto scene = StillWindow::open({options.scenario, options.at, options.theme, options.language, options.size});
+    const auto scene =
+        SnapshotWindow::open({options.scenario, options.at, options.theme, options.language, options.size});
     if (!scene) return failWith(scene.error().message());
     const QPixmap image = (*scene)->window().grab();
     const QString problem = saveFile(options.screenshot, [&image](QIODevice& out) { image.save(&out, "PNG"); });
@@ -118,7 +119,7 @@ int renderScreenshot(const Options& options) {
 /// Writes the worksheet of a lesson to a PDF file. Returns 0 on success, 1 if the file cannot be written, or 2 if the
 /// scenario is invalid or has no questions.
 int printWorksheet(const Options& options) {
-    const LanguageChoice language(options.language);
+    const LanguageManager language(options.language);
     const auto scenario = readScenario(options.scenario, qs::io::Pipes::Allow);
     if (!scenario) return failWith(scenario.error().message());
     const Lesson lesson{options.scenario, scenario->name, lessonPages(*scenario)};
@@ -132,8 +133,8 @@ int printWorksheet(const Options& options) {
 /// Returns true if the installed fonts can draw the user interface in `language`. The list of font families cannot
 /// answer this, because it contains aliases such as "Sans Serif" even if no font is installed.
 bool hasFontFor(const QString& language) {
-    const LanguageChoice choice(language);
-    const QString translatedSample = LanguageChoice::choices().first().second;
+    const LanguageManager choice(language);
+    const QString translatedSample = LanguageManager::choices().first().second;
     const QFontMetrics metrics(QApplication::font());
     return std::ranges::all_of(translatedSample, [&](QChar letter) { return metrics.inFont(letter); });
 }
@@ -188,7 +189,7 @@ int dispatch(int argc, char** argv, const ParsedArguments& parsed) {
 int main(int argc, char** argv) {
     qs::io::prepareStandardStreams();
     escapeQtMessages();
-    nameTheApplication();
+    setApplicationInfo();
     useJsonSettings();
     QStringList arguments;
     for (int i = 0; i < argc; ++i) {

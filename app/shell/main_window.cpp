@@ -8,26 +8,26 @@
 #include "app/backend/net/listen_address.h"
 #include "app/common/plain_text.h"
 #include "app/model/store/text.h"
-#include "app/shell/dressed.h"
+#include "app/shell/backend_button.h"
 #include "app/shell/ensemble_actions.h"
 #include "app/shell/presenter_mode.h"
 #include "app/shell/run_files.h"
 #include "app/shell/settings_dialog.h"
 #include "app/shell/start_controller.h"
+#include "app/shell/themed.h"
 #include "app/shell/window_menus.h"
 #include "app/shell/window_panels.h"
-#include "app/shell/world_chip.h"
 #include "app/ui/frame/panel_column.h"
 #include "app/ui/frame/window_frame.h"
-#include "app/ui/widgets/enter_presses.h"
-#include "app/ui/widgets/screen_room.h"
+#include "app/ui/widgets/enter_key_filter.h"
+#include "app/ui/widgets/window_placement.h"
 #include "app/views/faults/fault_history.h"
 #include "app/views/history/timeline/time_band.h"
 #include "app/views/history/timeline/timeline_panel.h"
 #include "app/views/playback/narrator.h"
-#include "app/views/playback/proposing.h"
+#include "app/views/playback/playback_controller.h"
+#include "app/views/playback/propose_controller.h"
 #include "app/views/playback/time_controls.h"
-#include "app/views/playback/transport.h"
 #include "app/views/playback/writer.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/workspaces/compare/compare.h"
@@ -44,7 +44,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr QSize UsualSize{1440, 900};
+constexpr QSize DefaultSize{1440, 900};
 constexpr QSize MinSize{1024, 640};
 constexpr int RowMargin = 16;
 
@@ -69,7 +69,7 @@ RunGoal firstResultOf(command::Recipe recipe) {
 
 }  // namespace
 
-MainWindow::MainWindow(const WindowInfo& info, const Context& context, ThemeChoice& theme, LanguageChoice& language,
+MainWindow::MainWindow(const WindowInfo& info, const Context& context, ThemeManager& theme, LanguageManager& language,
                        QWidget* parent)
     : QMainWindow(parent),
       m_info(info),
@@ -80,45 +80,45 @@ MainWindow::MainWindow(const WindowInfo& info, const Context& context, ThemeChoi
       m_history(new FaultHistory(context.sink, m_run.index.records(), m_run.clients.requests, this)),
       m_sink(*m_history, m_run.index),
       m_context{context.run, m_sink, context.live},
-      m_transport(new Transport(m_run.index, m_run.state, m_live, *this)),
+      m_playback(new PlaybackController(m_run.index, m_run.state, m_live, *this)),
       m_actions(new EnsembleActions(
-          m_info, m_context, *m_history, *m_transport, [this] { writeNext(); }, *this)),
+          m_info, m_context, *m_history, *m_playback, [this] { writeNext(); }, *this)),
       m_writer(new Writer(m_context, *this)),
-      m_proposing(new Proposing(m_context, this)),
+      m_proposing(new ProposeController(m_context, this)),
       m_narrator(new Narrator(m_context, this)),
       m_files(new RunFiles(m_run, m_preferences, *this)),
-      m_timeline(dressed(new TimelinePanel(m_run.index, m_run.state), m_live)),
+      m_timeline(themed(new TimelinePanel(m_run.index, m_run.state), m_live)),
       m_frame(makeFrame()),
       m_presenter(new PresenterMode(*this, *m_frame)) {
     setObjectName(u"mainWindow"_s);
-    const QString title = inWindowLanguage(info.title);
+    const QString title = translated(info.title);
     setWindowTitle(title.isEmpty() ? tr("Quorumscope") : tr("%1 - Quorumscope").arg(abbreviated(title)));
-    setMinimumSize(MinSize.boundedTo(roomOnScreen(*this)));
-    resize(UsualSize.boundedTo(roomOnScreen(*this)));
+    setMinimumSize(MinSize.boundedTo(maxSizeOnScreen(*this)));
+    resize(DefaultSize.boundedTo(maxSizeOnScreen(*this)));
     m_timeline->setClients(m_run.clients);
     m_live.setCapabilities(info.capabilities);
-    m_files->setOver(!info.capabilities.savesRuns);
+    m_files->setSavingDisabled(!info.capabilities.savesRuns);
     if (info.lesson) m_files->setIsLesson();
-    if (info.challenge.kind != Challenge::Kind::None) m_files->setIsTry();
-    new EnterPresses(this);
-    connect(&m_sink, &PresentSink::refused, &m_live, &LiveStatus::noticed);
-    connect(m_files, &RunFiles::said, &m_live, &LiveStatus::noticed);
-    connect(m_transport, &Transport::manualStepRequested, this,
+    if (info.challenge.kind != Challenge::Kind::None) m_files->setIsAttempt();
+    new EnterKeyFilter(this);
+    connect(&m_sink, &LiveCommandSink::rejected, &m_live, &LiveStatus::noticePosted);
+    connect(m_files, &RunFiles::noticePosted, &m_live, &LiveStatus::noticePosted);
+    connect(m_playback, &PlaybackController::manualStepRequested, this,
             [this](const command::Command& it) { m_sink.submit(it); });
-    connect(&m_live, &LiveStatus::failed, this, [this] { m_files->setOver(true); });
+    connect(&m_live, &LiveStatus::failed, this, [this] { m_files->setSavingDisabled(true); });
     connect(&m_live, &LiveStatus::connectionsChanged, this, [this] { m_files->setEndpoints(m_live.endpoints()); });
-    connect(&m_live, &LiveStatus::challengeRequested, m_files, &RunFiles::beginChallenge);
-    connect(&m_run.state, &ViewState::cursorChanged, this, &MainWindow::showCursor);
-    connect(&m_run.index, &TraceIndex::updated, this, [this] { m_history->follow(); });
+    connect(&m_live, &LiveStatus::challengeRequested, m_files, &RunFiles::startChallenge);
+    connect(&m_run.state, &ViewState::cursorChanged, this, &MainWindow::seekToCursor);
+    connect(&m_run.index, &TraceIndex::updated, this, [this] { m_history->readNewRecords(); });
     connect(&m_run.index, &TraceIndex::updated, this, &MainWindow::refreshBadges);
     connect(&m_run.index, &TraceIndex::cursorChanged, this, &MainWindow::refreshBadges);
-    connect(&m_live, &LiveStatus::trapChanged, this, &MainWindow::refreshBadges);
-    connect(&m_theme, &ThemeChoice::themeChanged, this, &MainWindow::setLooks);
-    connect(&m_preferences, &Preferences::changed, this, &MainWindow::setLooks);
-    setLooks();
-    m_history->follow();
+    connect(&m_live, &LiveStatus::armedTriggerChanged, this, &MainWindow::refreshBadges);
+    connect(&m_theme, &ThemeManager::themeChanged, this, &MainWindow::updateAppearance);
+    connect(&m_preferences, &Preferences::changed, this, &MainWindow::updateAppearance);
+    updateAppearance();
+    m_history->readNewRecords();
     m_files->setEndpoints(m_live.endpoints());
-    showCursor();
+    seekToCursor();
     setCentralWidget(m_frame);
     m_panels = new WindowPanels(m_info, m_context, *m_frame);
     addWorkspaces();
@@ -128,7 +128,7 @@ MainWindow::MainWindow(const WindowInfo& info, const Context& context, ThemeChoi
     const auto* menus = new WindowMenus(*this, targets, m_info.lesson.get(), hasZnodes);
     connect(menus, &WindowMenus::settingsRequested, this, &MainWindow::showSettings);
     connect(m_actions, &EnsembleActions::stopServersRequested, this, &MainWindow::stopClusterRequested);
-    m_files->setTextCheck([this] { return m_panels->znodes().unsavedTexts(); });
+    m_files->setUnsavedTextCheck([this] { return m_panels->znodes().unsavedChangesText(); });
     m_frame->currentView()->setFocus();
 }
 
@@ -138,33 +138,33 @@ MainWindow::~MainWindow() {
 }
 
 WindowFrame* MainWindow::makeFrame() {
-    auto* bar = new SentenceBar({m_narrator->back(), m_narrator->forward(), m_narrator->why(), m_narrator->present(),
-                                 m_transport->stopsAction()});
-    const auto say = [this, bar] {
+    auto* bar = new CaptionBar({m_narrator->backAction(), m_narrator->forwardAction(), m_narrator->whyAction(),
+                                m_narrator->goToLiveAction(), m_playback->pauseAtCaptionsAction()});
+    const auto updateCaption = [this, bar] {
         const Narrator::Text& text = m_narrator->captionText();
-        bar->say({text.title, text.what, text.why});
+        bar->setCaption({text.title, text.description, text.explanation});
         // A lesson has questions of its own.
-        const bool tells = !m_info.lesson && !m_run.index.captions().isUsersTurn(m_run.index.shown().seq());
-        bar->setTopic(tells ? inWindowLanguage(m_info.question) : QString());
+        const bool showsTopic = !m_info.lesson && !m_run.index.captions().isUserInControl(m_run.index.shown().seq());
+        bar->setTopic(showsTopic ? translated(m_info.question) : QString());
     };
-    connect(m_narrator, &Narrator::changed, bar, say);
-    say();
+    connect(m_narrator, &Narrator::changed, bar, updateCaption);
+    updateCaption();
     auto* band = new TimeBand(m_run.index, m_run.state);
     band->setClients(m_run.clients);
-    auto* controls = new TimeControls(m_run.index, m_live, *m_transport);
+    auto* controls = new TimeControls(m_run.index, m_live, *m_playback);
     QWidget* time = makeTimeRow(controls, Qt::AlignVCenter, band, {RowMargin, 0, 0, 0});
     QWidget* lanes = makeTimeRow(m_timeline->tools(), Qt::AlignTop, m_timeline, {RowMargin, 8, RowMargin, 8});
     auto* frame = new WindowFrame(bar, lanes, time, this);
     time->setFocusProxy(band);
-    connect(band, &TimeBand::diagramRequested, frame, &WindowFrame::toggleLanes);
+    connect(band, &TimeBand::diagramRequested, frame, &WindowFrame::toggleDiagram);
     connect(m_narrator, &Narrator::noticeChanged, frame, [this, frame] { frame->setNotice(m_narrator->notice()); });
-    connect(frame, &WindowFrame::noticeCloseRequested, m_narrator, &Narrator::dropNotice);
+    connect(frame, &WindowFrame::noticeCloseRequested, m_narrator, &Narrator::dismissNotice);
     return frame;
 }
 
 /// The workspaces, in the order of their tabs. A further one is one more line.
 void MainWindow::addWorkspaces() {
-    m_frame->setCorner(new WorldChip(m_info, m_run, *m_files));
+    m_frame->setCorner(new BackendButton(m_info, m_run, *m_files));
     const auto makeStart = [this] {
         StartPage* page = makeStartPage(*m_files, nullptr);
         connect(page, &StartPage::comparisonRequested, this, [this] { m_frame->open(u"compare"_s); });
@@ -172,40 +172,41 @@ void MainWindow::addWorkspaces() {
     };
     m_frame->addWorkspace({u"start"_s, tr("Start"), 1, makeStart, {}, false, false});
     const Workspace explore = exploreWorkspace(m_context, *m_writer, *m_proposing, m_info.challenge);
-    const Workspace recipes =
-        recipesWorkspace(m_context, {[this](const command::RunRecipe& recipe) { beginRecipe(recipe); },
-                                     [this] { m_frame->open(u"explore"_s); }, [this] { m_transport->setPaused(false); },
-                                     [this](command::Recipe recipe) { m_transport->hurryTo(firstResultOf(recipe)); }});
+    const Workspace recipes = recipesWorkspace(
+        m_context, {[this](const command::RunRecipe& recipe) { startRecipe(recipe); },
+                    [this] { m_frame->open(u"explore"_s); }, [this] { m_playback->setPaused(false); },
+                    [this](command::Recipe recipe) { m_playback->fastForwardTo(firstResultOf(recipe)); }});
     m_frame->addWorkspace(
-        learnWorkspace(m_context, m_info.lesson.get(), makeLearnController(*m_files, explore.make, recipes)));
+        learnWorkspace(m_context, m_info.lesson.get(), makeLearnController(*m_files, explore.createView, recipes)));
     m_frame->addWorkspace(explore);
-    m_frame->addWorkspace(
-        compareWorkspace(m_live, m_info.comparison, [this](const scenario::Scenario& run) { m_files->goOnWith(run); }));
-    constexpr int UsualVoters = 3;
+    m_frame->addWorkspace(compareWorkspace(m_live, m_info.comparison,
+                                           [this](const scenario::Scenario& run) { m_files->continueRun(run); }));
+    constexpr int DefaultVoters = 3;
     const bool isZab = m_run.index.setting().protocol == Protocol::Zab;
-    const auto beginZab = [this] { m_files->startSimulator(UsualVoters); };
-    m_frame->addWorkspace(isZab ? recipes : noRecipesWorkspace(beginZab));
-    const DebugHooks debug{hostFor(m_info.listen), [this] { return m_frame->panels().lend(u"znodes"_s); },
+    const auto startZab = [this] { m_files->startSimulator(DefaultVoters); };
+    m_frame->addWorkspace(isZab ? recipes : recipesPlaceholderWorkspace(startZab));
+    const DebugHooks debug{advertisedHost(m_info.listen),
+                           [this] { return m_frame->panels().releasePanel(u"znodes"_s); },
                            [this](const std::string& path) { m_panels->znodes().expandTo(path); },
                            [this](const std::string& path) {
                                m_frame->open(u"recipes"_s);
                                qobject_cast<RecipePage*>(m_frame->currentView())->showLock(path);
                            }};
-    m_frame->addWorkspace(isZab ? debugWorkspace(m_context, debug) : noDebugWorkspace(beginZab));
+    m_frame->addWorkspace(isZab ? debugWorkspace(m_context, debug) : debugPlaceholderWorkspace(startZab));
     connect(m_frame, &WindowFrame::opened, this, [this](const Workspace& workspace) {
         const bool hasLocks = workspace.name == u"recipes"_s || workspace.name == u"debug"_s;
-        findChild<TimeBand*>()->showHolders(hasLocks);
-        m_narrator->dropOlderNotice();
+        findChild<TimeBand*>()->setShowHolders(hasLocks);
+        m_narrator->dismissStaleNotice();
     });
     m_frame->open(u"explore"_s);
 }
 
 /// Lets clients begin a recipe, and the run hurry to their first result. A scenario is left as it is.
-void MainWindow::beginRecipe(const command::RunRecipe& recipe) {
+void MainWindow::startRecipe(const command::RunRecipe& recipe) {
     if (!m_info.title.text.empty()) return;
-    m_run.excuse(recipe);
+    m_run.markAutomatic(recipe);
     m_context.sink.submit(recipe);
-    m_transport->hurryTo(firstResultOf(recipe.recipe));
+    m_playback->fastForwardTo(firstResultOf(recipe.recipe));
 }
 
 void MainWindow::writeNext() {
@@ -213,16 +214,16 @@ void MainWindow::writeNext() {
     m_writer->writeNext();
 }
 
-void MainWindow::setLooks() {
-    m_live.setLooks({m_theme.theme(), m_preferences.reducedMotion()});
+void MainWindow::updateAppearance() {
+    m_live.setAppearance({m_theme.theme(), m_preferences.reducedMotion()});
 }
 
 void MainWindow::refreshBadges() {
     m_frame->rail().refreshBadges();
 }
 
-void MainWindow::takeTextsOf(MainWindow& before) {
-    m_panels->takeTextsOf(*before.m_panels);
+void MainWindow::takeUnsavedTextFrom(MainWindow& previous) {
+    m_panels->takeUnsavedTextFrom(*previous.m_panels);
 }
 
 void MainWindow::showSettings() {
@@ -234,20 +235,20 @@ void MainWindow::showSettings() {
     m_settings->activateWindow();
 }
 
-void MainWindow::feed(const trace::Batch& batch) {
+void MainWindow::appendBatch(const trace::Batch& batch) {
     m_run.append(batch);
-    for (const trace::Narration& saying : batch.narrations)
-        m_live.tell(inWindowLanguage(saying.message));
+    for (const trace::Narration& narration : batch.narrations)
+        m_live.appendLine(translated(narration.message));
 }
 
 /// Shows the moment that the user chose in some view.
-void MainWindow::showCursor() {
+void MainWindow::seekToCursor() {
     TraceIndex& index = m_run.index;
     const auto& cursor = m_run.state.cursor();
     if (!cursor) {
-        index.showLive();
+        index.goLive();
     } else if (index.records().contains(cursor->record)) {
-        index.showRecord(cursor->record);
+        index.seekToRecord(cursor->record);
     } else {
         index.seekToTime(cursor->time);
     }
@@ -255,28 +256,28 @@ void MainWindow::showCursor() {
 
 void MainWindow::restoreLayout() {
     const QSettings settings;
-    m_frame->body().setPanelWidth(settings.value(u"window/panelWidth"_s, FrameBody::UsualPanelWidth).toInt());
-    m_frame->setLanesHeight(settings.value(u"window/lanesHeight"_s).toInt());
+    m_frame->body().setPanelWidth(settings.value(u"window/panelWidth"_s, FrameBody::DefaultPanelWidth).toInt());
+    m_frame->setDiagramHeight(settings.value(u"window/lanesHeight"_s).toInt());
     QStringList open = settings.value(u"window/panels"_s).toStringList();
-    open.removeIf([this](const QString& name) { return !m_frame->panels().offers(name); });
-    if (!open.isEmpty()) m_frame->panels().openOnly(open);
+    open.removeIf([this](const QString& name) { return !m_frame->panels().isAvailable(name); });
+    if (!open.isEmpty()) m_frame->panels().setOpenPanels(open);
 }
 
 void MainWindow::saveLayout() {
     m_presenter->setOn(false);
     QSettings settings;
     settings.setValue(u"window/panelWidth"_s, m_frame->body().panelWidth());
-    settings.setValue(u"window/lanesHeight"_s, m_frame->lanesHeight());
-    settings.setValue(u"window/panels"_s, m_frame->body().notePanels());
+    settings.setValue(u"window/lanesHeight"_s, m_frame->diagramHeight());
+    settings.setValue(u"window/panels"_s, m_frame->body().saveOpenPanels());
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
     // During closed(), the application closes its windows while it quits; that second event is accepted.
-    event->setAccepted(m_leaving);
-    if (m_leaving) return;
-    m_files->end([this] {
+    event->setAccepted(m_isClosing);
+    if (m_isClosing) return;
+    m_files->confirmEnd([this] {
         if (!closeAttachWindows()) return;
-        const QScopedValueRollback leaving(m_leaving, true);  // any other window can still call the end off
+        const QScopedValueRollback guard(m_isClosing, true);  // any other window can still call the end off
         emit closed();
     });
 }

@@ -7,10 +7,10 @@
 #include <QPointer>
 
 #include "app/model/run/context.h"
-#include "app/model/run/present_sink.h"
-#include "app/shell/language_choice.h"
+#include "app/model/run/live_command_sink.h"
+#include "app/shell/language_manager.h"
 #include "app/shell/preferences.h"
-#include "app/shell/theme_choice.h"
+#include "app/shell/theme_manager.h"
 #include "app/shell/window_info.h"
 #include "engine/trace/command/command.h"
 
@@ -20,10 +20,10 @@ class EnsembleActions;
 class FaultHistory;
 class Narrator;
 class PresenterMode;
-class Proposing;
+class ProposeController;
 class RunFiles;
 class TimelinePanel;
-class Transport;
+class PlaybackController;
 class WindowFrame;
 class WindowPanels;
 class Writer;
@@ -33,14 +33,14 @@ class MainWindow : public QMainWindow {
 public:
     /// If the run of `context` has records already, the window shows them. Requires: everything in `context`, `theme`
     /// and `language` outlive the window.
-    MainWindow(const WindowInfo& info, const Context& context, ThemeChoice& theme, LanguageChoice& language,
+    MainWindow(const WindowInfo& info, const Context& context, ThemeManager& theme, LanguageManager& language,
                QWidget* parent = nullptr);
     ~MainWindow() override;
 
     /// Takes over what was typed into a window that is about to be deleted, and was neither saved nor given.
-    void takeTextsOf(MainWindow& before);
+    void takeUnsavedTextFrom(MainWindow& previous);
     /// Appends a batch to the run.
-    void feed(const trace::Batch& batch);
+    void appendBatch(const trace::Batch& batch);
 
     void showSettings();
     bool settingsShown() const { return !m_settings.isNull(); }
@@ -51,7 +51,7 @@ public:
 
     WindowFrame& frame() { return *m_frame; }
     PresenterMode& presenter() { return *m_presenter; }
-    Transport& transport() { return *m_transport; }
+    PlaybackController& playback() { return *m_playback; }
     RunFiles& files() { return *m_files; }
 
 signals:
@@ -66,26 +66,26 @@ protected:
 private:
     WindowFrame* makeFrame();
     void addWorkspaces();
-    void beginRecipe(const command::RunRecipe& recipe);
-    void setLooks();
-    void showCursor();
+    void startRecipe(const command::RunRecipe& recipe);
+    void updateAppearance();
+    void seekToCursor();
     void refreshBadges();
     /// Writes the next value, or proposes it in a Paxos ensemble.
     void writeNext();
 
     const WindowInfo m_info;
-    ThemeChoice& m_theme;
-    LanguageChoice& m_language;
+    ThemeManager& m_theme;
+    LanguageManager& m_language;
     Preferences m_preferences;
     Run& m_run;
     LiveStatus& m_live;
     FaultHistory* m_history;
-    PresentSink m_sink;
+    LiveCommandSink m_sink;
     const Context m_context;  ///< the context of all views: their commands pass m_sink
-    Transport* m_transport;
+    PlaybackController* m_playback;
     EnsembleActions* m_actions;
     Writer* m_writer;
-    Proposing* m_proposing;
+    ProposeController* m_proposing;
     Narrator* m_narrator;
     RunFiles* m_files;
     TimelinePanel* m_timeline;
@@ -93,7 +93,7 @@ private:
     PresenterMode* m_presenter;
     WindowPanels* m_panels = nullptr;
     QPointer<QWidget> m_settings;
-    bool m_leaving = false;  ///< closed() is being emitted, so close events are accepted
+    bool m_isClosing = false;  ///< closed() is being emitted, so close events are accepted
 };
 
 }  // namespace qs::app

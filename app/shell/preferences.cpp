@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "app/backend/net/port_block.h"
-#include "app/workspaces/start/new_ensemble.h"
+#include "app/workspaces/start/ensemble_options.h"
 
 namespace qs::app {
 
@@ -21,26 +21,26 @@ Preferences::Preferences(QObject* parent) : QObject(parent) {
     const QSettings settings;
     m_reducedMotion = settings.value(MotionKey, false).toBool();
     m_askBeforeEnding = settings.value(AskKey, true).toBool();
-    const quint16 usual = NewEnsemble{}.clientPort;
-    const uint stored = settings.value(PortKey, usual).toUInt();
-    m_clientPort = stored >= 1 && stored <= LastPort ? static_cast<quint16>(stored) : usual;
+    const quint16 defaultPort = EnsembleOptions{}.clientPort;
+    const uint stored = settings.value(PortKey, defaultPort).toUInt();
+    m_clientPort = stored >= 1 && stored <= MaxPort ? static_cast<quint16>(stored) : defaultPort;
 }
 
-void Preferences::keep(const QString& key, const QVariant& value) {
+void Preferences::saveSetting(const QString& key, const QVariant& value) {
     QSettings().setValue(key, value);
     emit changed();
 }
 
 void Preferences::setReducedMotion(bool on) {
-    if (std::exchange(m_reducedMotion, on) != on) keep(MotionKey, on);
+    if (std::exchange(m_reducedMotion, on) != on) saveSetting(MotionKey, on);
 }
 
 void Preferences::setAskBeforeEnding(bool on) {
-    if (std::exchange(m_askBeforeEnding, on) != on) keep(AskKey, on);
+    if (std::exchange(m_askBeforeEnding, on) != on) saveSetting(AskKey, on);
 }
 
 void Preferences::setClientPort(quint16 port) {
-    if (std::exchange(m_clientPort, port) != port) keep(PortKey, uint{port});
+    if (std::exchange(m_clientPort, port) != port) saveSetting(PortKey, uint{port});
 }
 
 }  // namespace qs::app

@@ -1,5 +1,5 @@
-// Persistent settings of the user, except colours and language (ThemeChoice, LanguageChoice). Menu and settings dialog
-// share one object; each change is saved at once.
+// Persistent settings of the user, except colours and language (ThemeManager, LanguageManager). Menu and settings
+// dialog share one object; each change is saved at once.
 #pragma once
 
 #include <QObject>
@@ -26,7 +26,7 @@ signals:
     void changed();
 
 private:
-    void keep(const QString& key, const QVariant& value);
+    void saveSetting(const QString& key, const QVariant& value);
 
     bool m_reducedMotion;
     bool m_askBeforeEnding;

@@ -12,7 +12,7 @@ namespace qs::app {
 
 namespace {
 
-constexpr qreal UsualHeight = 720;  ///< height of a screen on which the type needs not be larger than at a desk
+constexpr qreal ReferenceHeight = 720;  ///< height of a screen on which the type needs not be larger than at a desk
 constexpr qreal MinScale = 1.25;
 
 }  // namespace
@@ -35,18 +35,19 @@ void PresenterMode::setOn(bool on) {
     emit changed(on);
 }
 
-bool PresenterMode::acts(const Key& key) const {
+bool PresenterMode::isActive(const Key& key) const {
     const Workspace& open = m_frame.workspaces().at(m_frame.current());
-    return key.workspace.isEmpty() ? open.hasTime || !key.isOfRun : key.workspace == open.name;
+    return key.workspace.isEmpty() ? open.hasTimeBar || !key.needsRun : key.workspace == open.name;
 }
 
 void PresenterMode::enter() {
-    m_before = m_window.window()->windowState();
+    m_savedState = m_window.window()->windowState();
     m_focus = m_window.focusWidget();
-    m_lanesHeight = m_frame.lanesHeight();
-    m_type = std::make_unique<LargeType>(std::max(MinScale, m_window.screen()->size().height() / UsualHeight));
+    m_lanesHeight = m_frame.diagramHeight();
+    m_largeFont =
+        std::make_unique<ScopedFontScale>(std::max(MinScale, m_window.screen()->size().height() / ReferenceHeight));
     m_window.menuBar()->hide();
-    m_frame.setOnStage(true);
+    m_frame.setPresenterMode(true);
     m_window.window()->showFullScreen();
     qApp->installEventFilter(this);
 }
@@ -54,10 +55,10 @@ void PresenterMode::enter() {
 void PresenterMode::leave() {
     qApp->removeEventFilter(this);
     m_window.menuBar()->show();
-    m_window.window()->setWindowState(m_before);
-    m_type.reset();
-    m_frame.setOnStage(false);
-    m_frame.setLanesHeight(m_lanesHeight);
+    m_window.window()->setWindowState(m_savedState);
+    m_largeFont.reset();
+    m_frame.setPresenterMode(false);
+    m_frame.setDiagramHeight(m_lanesHeight);
     if (m_focus) m_focus->setFocus(Qt::OtherFocusReason);
 }
 
@@ -72,9 +73,9 @@ bool PresenterMode::eventFilter(QObject* watched, QEvent* event) {
     const auto modifiers = key->modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier);
     if (!ours || modifiers != Qt::NoModifier) return QObject::eventFilter(watched, event);
     for (const Key& each : m_keys) {
-        if (each.key != key->key() || !acts(each)) continue;
+        if (each.key != key->key() || !isActive(each)) continue;
         event->accept();
-        if (press && !key->isAutoRepeat()) each.act();
+        if (press && !key->isAutoRepeat()) each.action();
         return true;
     }
     return QObject::eventFilter(watched, event);

@@ -8,7 +8,7 @@
 #include <functional>
 #include <memory>
 
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 
 namespace qs::app {
 
@@ -18,11 +18,11 @@ class PresenterMode : public QObject {
     Q_OBJECT
 public:
     struct Key {
-        int key;          ///< a Qt::Key, pressed without modifiers other than Shift
-        QString meaning;  ///< text for the list of keys
-        std::function<void()> act;
-        bool isOfRun = true;     ///< the key does nothing in a workspace that does not show the run
-        QString workspace = {};  ///< name of the only workspace in which the key acts; empty: `isOfRun` tells
+        int key;              ///< a Qt::Key, pressed without modifiers other than Shift
+        QString description;  ///< text for the list of keys
+        std::function<void()> action;
+        bool needsRun = true;    ///< the key does nothing in a workspace that does not show the run
+        QString workspace = {};  ///< name of the only workspace in which the key acts; empty: `needsRun` tells
     };
 
     PresenterMode(QMainWindow& window, WindowFrame& frame);
@@ -31,7 +31,7 @@ public:
     void addKey(const Key& key) { m_keys.append(key); }
     const QList<Key>& keys() const { return m_keys; }
     /// Whether the key acts in the open workspace.
-    bool acts(const Key& key) const;
+    bool isActive(const Key& key) const;
     bool isOn() const { return m_on; }
     void setOn(bool on);
 
@@ -49,9 +49,9 @@ private:
     WindowFrame& m_frame;
     QList<Key> m_keys;
     bool m_on = false;
-    std::unique_ptr<LargeType> m_type;
+    std::unique_ptr<ScopedFontScale> m_largeFont;
     /// The state before the mode was entered: window, widget with the keyboard, height of the timeline.
-    Qt::WindowStates m_before;
+    Qt::WindowStates m_savedState;
     QPointer<QWidget> m_focus;
     int m_lanesHeight = 0;
 };

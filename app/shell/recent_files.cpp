@@ -26,17 +26,17 @@ void RecentFiles::store() const {
     for (int i = 0; i < m_files.size(); ++i) {
         settings.setArrayIndex(i);
         settings.setValue(u"path"_s, m_files.at(i).path);
-        settings.setValue(u"repeat"_s, m_files.at(i).repeat);
+        settings.setValue(u"repeat"_s, m_files.at(i).replay);
         settings.setValue(u"seconds"_s, m_files.at(i).seconds);
     }
 }
 
-void RecentFiles::add(const QString& path, bool repeat, qint64 seconds) {
+void RecentFiles::add(const QString& path, bool replay, qint64 seconds) {
     const QString absolute = QFileInfo(path).absoluteFilePath();
     for (const RecentFile& each : m_files)
         if (each.path == absolute && seconds == 0) seconds = each.seconds;
     m_files.removeIf([&](const RecentFile& each) { return each.path == absolute; });
-    m_files.prepend({absolute, repeat, seconds});
+    m_files.prepend({absolute, replay, seconds});
     if (m_files.size() > MaxFiles) m_files.resize(MaxFiles);
     store();
 }
@@ -51,7 +51,7 @@ void RecentFiles::clear() {
     store();
 }
 
-QStringList namesApart(const QStringList& paths) {
+QStringList uniqueDisplayNames(const QStringList& paths) {
     QStringList out(paths.size());
     QList<int> parts(paths.size(), 1);
     for (bool clash = true; clash;) {

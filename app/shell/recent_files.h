@@ -9,7 +9,7 @@ namespace qs::app {
 
 struct RecentFile {
     QString path;         ///< absolute path
-    bool repeat = false;  ///< the file was saved as a run, or opened as one; false: a scenario
+    bool replay = false;  ///< the file was saved as a run, or opened as one; false: a scenario
     qint64 seconds = 0;   ///< length of a saved run in virtual time; 0: unknown
     bool operator==(const RecentFile&) const = default;
 };
@@ -23,7 +23,7 @@ public:
     const QList<RecentFile>& files() const { return m_files; }
     /// Moves the file to the front of the list, or adds it there. `path` may be relative. `seconds`: as in RecentFile;
     /// 0 keeps the length that the list has.
-    void add(const QString& path, bool repeat, qint64 seconds = 0);
+    void add(const QString& path, bool replay, qint64 seconds = 0);
     void remove(const QString& path);
     void clear();
 
@@ -35,6 +35,6 @@ private:
 
 /// For each path the file name, preceded by as many of its folders as are needed to make all results distinct.
 /// Requires: all paths differ.
-QStringList namesApart(const QStringList& paths);
+QStringList uniqueDisplayNames(const QStringList& paths);
 
 }  // namespace qs::app

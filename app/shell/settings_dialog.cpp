@@ -8,21 +8,22 @@
 #include <QSpinBox>
 #include <limits>
 
-#include "app/shell/language_choice.h"
+#include "app/shell/language_manager.h"
 #include "app/shell/preferences.h"
-#include "app/shell/theme_choice.h"
+#include "app/shell/theme_manager.h"
 
 namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-SettingsDialog::SettingsDialog(Preferences& preferences, ThemeChoice& theme, LanguageChoice& language, QWidget* parent)
+SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, LanguageManager& language,
+                               QWidget* parent)
     : QDialog(parent),
       m_preferences(preferences),
       m_theme(theme),
       m_language(language),
-      m_themes(makeChoice(ThemeChoice::choices(), u"settingsTheme"_s, tr("Theme"))),
-      m_languages(makeChoice(LanguageChoice::choices(), u"settingsLanguage"_s, tr("Language"))),
+      m_themes(makeComboBox(ThemeManager::choices(), u"settingsTheme"_s, tr("Theme"))),
+      m_languages(makeComboBox(LanguageManager::choices(), u"settingsLanguage"_s, tr("Language"))),
       m_motion(new QCheckBox(tr("Reduced &motion"), this)),
       m_ask(new QCheckBox(tr("&Ask before ending an unsaved run"), this)),
       m_port(new QSpinBox(this)) {
@@ -44,20 +45,20 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeChoice& theme, Lan
     form->addRow(tr("First client &port"), m_port);
     form->addRow(buttons);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_themes, &QComboBox::activated, this, [this] { m_theme.choose(m_themes->currentData().toString()); });
+    connect(m_themes, &QComboBox::activated, this, [this] { m_theme.setTheme(m_themes->currentData().toString()); });
     connect(m_motion, &QCheckBox::toggled, &m_preferences, &Preferences::setReducedMotion);
     connect(m_ask, &QCheckBox::toggled, &m_preferences, &Preferences::setAskBeforeEnding);
     connect(m_port, &QSpinBox::valueChanged, &m_preferences,
             [this](int port) { m_preferences.setClientPort(static_cast<quint16>(port)); });
     connect(m_languages, &QComboBox::activated, this,
-            [this] { m_language.choose(m_languages->currentData().toString()); });
+            [this] { m_language.setLanguage(m_languages->currentData().toString()); });
     connect(&m_preferences, &Preferences::changed, this, &SettingsDialog::refresh);
-    connect(&m_theme, &ThemeChoice::themeChanged, this, &SettingsDialog::refresh);
+    connect(&m_theme, &ThemeManager::themeChanged, this, &SettingsDialog::refresh);
     refresh();
 }
 
-QComboBox* SettingsDialog::makeChoice(const QList<std::pair<QString, QString>>& choices, const QString& name,
-                                      const QString& label) {
+QComboBox* SettingsDialog::makeComboBox(const QList<std::pair<QString, QString>>& choices, const QString& name,
+                                        const QString& label) {
     auto* box = new QComboBox(this);
     // Combo boxes show no mnemonics, so the ampersand and its bracket are removed.
     static const QRegularExpression bracket(u"\\(&\\w\\)"_s);

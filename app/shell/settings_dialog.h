@@ -10,22 +10,23 @@ class QSpinBox;
 
 namespace qs::app {
 
-class LanguageChoice;
+class LanguageManager;
 class Preferences;
-class ThemeChoice;
+class ThemeManager;
 
 class SettingsDialog : public QDialog {
     Q_OBJECT
 public:
-    SettingsDialog(Preferences& preferences, ThemeChoice& theme, LanguageChoice& language, QWidget* parent = nullptr);
+    SettingsDialog(Preferences& preferences, ThemeManager& theme, LanguageManager& language, QWidget* parent = nullptr);
 
 private:
-    QComboBox* makeChoice(const QList<std::pair<QString, QString>>& choices, const QString& name, const QString& label);
+    QComboBox* makeComboBox(const QList<std::pair<QString, QString>>& choices, const QString& name,
+                            const QString& label);
     void refresh();
 
     Preferences& m_preferences;
-    ThemeChoice& m_theme;
-    LanguageChoice& m_language;
+    ThemeManager& m_theme;
+    LanguageManager& m_language;
     QComboBox* m_themes;
     QComboBox* m_languages;
     QCheckBox* m_motion;

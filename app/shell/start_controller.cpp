@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "app/backend/simulator/scenario_file.h"
-#include "app/common/supplied_scenarios.h"
+#include "app/common/built_in_scenarios.h"
 #include "app/model/store/text.h"
 #include "app/shell/run_files.h"
 #include "app/workspaces/learn/lesson_progress.h"
@@ -22,31 +22,30 @@ public:
     static StartContent content(const QList<RecentFile>& recent) {
         StartContent out;
         const QHash<QString, QString> topics = searchKeywords();
-        for (const SuppliedScenario& each : listSuppliedScenarios()) {
+        for (const BuiltInScenario& each : listBuiltInScenarios()) {
             const int pages = static_cast<int>(each.pages);
             const int done = pages > 0 ? pagesDone(each.file) : 0;
-            out.questions.append({inWindowLanguage(each.question), inWindowLanguage(each.name), each.file,
-                                  topics.value(each.file), pages, progressText(done, pages),
-                                  done > 0 && done >= pages});
+            out.questions.append({translated(each.question), translated(each.name), each.file, topics.value(each.file),
+                                  pages, progressText(done, pages), done > 0 && done >= pages});
         }
         QStringList paths;
         for (const RecentFile& file : recent)
             paths << file.path;
-        const QStringList names = namesApart(paths);
-        const QString supplied = suppliedScenarios();
+        const QStringList names = uniqueDisplayNames(paths);
+        const QString builtInFolder = builtInScenarioDirectory();
         for (qsizetype i = 0; i < recent.size(); ++i) {
-            if (QFileInfo(paths.at(i)).path() == supplied) continue;  // it stands among the questions
+            if (QFileInfo(paths.at(i)).path() == builtInFolder) continue;  // it stands among the questions
             QString name = names.at(i);
             if (name.endsWith(u".scenario")) name.chop(9);
-            out.files.append({name, noteOf(recent.at(i)), paths.at(i)});
+            out.files.append({name, descriptionOf(recent.at(i)), paths.at(i)});
         }
         return out;
     }
 
 private:
-    static QString noteOf(const RecentFile& file) {
+    static QString descriptionOf(const RecentFile& file) {
         constexpr qint64 Minute = 60;
-        if (!file.repeat) return tr("scenario");
+        if (!file.replay) return tr("scenario");
         if (file.seconds == 0) return tr("run");
         if (file.seconds < Minute) return tr("run, %1 s").arg(file.seconds);
         return tr("run, %1 min").arg((file.seconds + Minute / 2) / Minute);
@@ -58,8 +57,8 @@ private:
 LearnHooks makeLearnController(RunFiles& files, const std::function<QWidget*()>& makeView, const Workspace& lock) {
     const auto list = [] {
         QList<LessonList::Entry> out;
-        for (const SuppliedScenario& each : listSuppliedScenarios())
-            if (each.pages > 0) out.append({inWindowLanguage(each.question), each.file, static_cast<int>(each.pages)});
+        for (const BuiltInScenario& each : listBuiltInScenarios())
+            if (each.pages > 0) out.append({translated(each.question), each.file, static_cast<int>(each.pages)});
         return out;
     };
     const auto open = [&files](const QString& file, int page) {
@@ -70,18 +69,18 @@ LearnHooks makeLearnController(RunFiles& files, const std::function<QWidget*()>&
 
 StartPage* makeStartPage(RunFiles& files, QWidget* parent) {
     auto* page = new StartPage(StartContentBuilder::content(files.recentFiles()), parent);
-    QObject::connect(page, &StartPage::questionChosen, &files, [&files](const QString& file) {
+    QObject::connect(page, &StartPage::questionSelected, &files, [&files](const QString& file) {
         const auto scenario = readScenario(file);
         const int pages = scenario ? static_cast<int>(lessonPages(*scenario).size()) : 0;
-        files.open(file, false, static_cast<std::size_t>(pageToGoOn(file, pages)));
+        files.open(file, false, static_cast<std::size_t>(resumePage(file, pages)));
     });
-    QObject::connect(page, &StartPage::fileChosen, &files, [&files](const QString& path) {
+    QObject::connect(page, &StartPage::fileSelected, &files, [&files](const QString& path) {
         const auto recent = files.recentFiles();
         const auto file = std::ranges::find(recent, path, &RecentFile::path);
         if (file != recent.end()) files.openRecent(*file);
     });
     QObject::connect(page, &StartPage::ensembleRequested, &files, &RunFiles::startSimulator);
-    QObject::connect(page, &StartPage::paxosRequested, &files, &RunFiles::beginPaxos);
+    QObject::connect(page, &StartPage::paxosRequested, &files, &RunFiles::startPaxos);
     QObject::connect(page, &StartPage::customEnsembleRequested, &files, &RunFiles::chooseNew);
     QObject::connect(page, &StartPage::localClusterRequested, &files, [&files] { files.chooseLocal(true); });
     QObject::connect(page, &StartPage::customClusterRequested, &files, [&files] { files.chooseLocal(false); });

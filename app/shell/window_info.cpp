@@ -22,21 +22,21 @@ QString WindowInfo::badge() const {
                                  : MainWindow::tr("Local cluster - %1").arg(folder);
 }
 
-WindowInfo windowInfoFor(const World& world) {
+WindowInfo windowInfoFor(const BackendKind& backendOptions) {
     WindowInfo out;
-    out.capabilities = capabilitiesOf(world);
-    out.listen = listenOf(world);
-    if (const auto* local = std::get_if<LocalEnsembleOptions>(&world)) {
-        out.folder = folderOf(*local);
-        out.logs = logsOf(*local);
+    out.capabilities = capabilitiesOf(backendOptions);
+    out.listen = listenAddressOf(backendOptions);
+    if (const auto* local = std::get_if<LocalBackendOptions>(&backendOptions)) {
+        out.folder = directoryOf(*local);
+        out.logs = logFilesOf(*local);
         return out;
     }
-    const auto& simulator = std::get<SimulatorBackendOptions>(world);
+    const auto& simulator = std::get<SimulatorBackendOptions>(backendOptions);
     out.seed = configOf(simulator).seed;
     out.challenge = simulator.challenge;
     if (!simulator.scenario) return out;
     const scenario::Scenario& scenario = *simulator.scenario;
-    out.title = titleOf(scenario, simulator.repeat);
+    out.title = titleOf(scenario, simulator.replay);
     out.question = scenario.question;
     if (simulator.page > 0)
         out.lesson = std::make_shared<LessonState>(

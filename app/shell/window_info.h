@@ -5,7 +5,7 @@
 #include <map>
 #include <memory>
 
-#include "app/backend/world.h"
+#include "app/backend/backend_kind.h"
 #include "app/common/lesson_state.h"
 #include "app/workspaces/compare/shared_comparison.h"
 
@@ -27,6 +27,6 @@ struct WindowInfo {
     QString badge() const;
 };
 
-WindowInfo windowInfoFor(const World& world);
+WindowInfo windowInfoFor(const BackendKind& backendOptions);
 
 }  // namespace qs::app

@@ -9,14 +9,14 @@
 
 #include "app/shell/ensemble_actions.h"
 #include "app/shell/guide_window.h"
-#include "app/shell/key_sheet.h"
-#include "app/shell/language_choice.h"
+#include "app/shell/language_manager.h"
 #include "app/shell/presenter_mode.h"
 #include "app/shell/run_files.h"
-#include "app/shell/theme_choice.h"
+#include "app/shell/shortcuts_dialog.h"
+#include "app/shell/theme_manager.h"
 #include "app/shell/window_panels.h"
 #include "app/ui/widgets/file_dialog.h"
-#include "app/ui/widgets/find_here.h"
+#include "app/ui/widgets/searchable.h"
 #include "app/views/history/events/command_console.h"
 #include "app/views/history/events/event_list.h"
 #include "app/views/history/events/events_panel.h"
@@ -61,10 +61,10 @@ WindowMenus::WindowMenus(QMainWindow& window, const Targets& targets, const Less
 }
 
 void WindowMenus::updateFor(const Workspace& workspace) {
-    m_runActions.setEnabled(workspace.hasTime);
+    m_runActions.setEnabled(workspace.hasTimeBar);
     m_panelActions.setEnabled(workspace.hasRail);
     if (m_znodeMenu) m_znodeMenu->menuAction()->setEnabled(workspace.showsEnsemble);
-    m_find->setEnabled(workspace.hasRail || dynamic_cast<FindHere*>(m_targets.frame.currentView()));
+    m_find->setEnabled(workspace.hasRail || dynamic_cast<Searchable*>(m_targets.frame.currentView()));
     m_canvasMenu->clear();
     if (canvas()) m_canvasMenu->addActions(canvas()->viewActions());
     m_canvasMenu->setEnabled(canvas());
@@ -74,10 +74,10 @@ void WindowMenus::addFileMenu(const LessonState* lesson) {
     QMenu& menu = *m_window.menuBar()->addMenu(tr("&File"));
     menu.setToolTipsVisible(true);
     menu.addAction(tr("Start pa&ge"), this, [this] { m_targets.frame.open(u"start"_s); });
-    m_targets.files.addOpeningsTo(menu);
+    m_targets.files.addOpenActionsTo(menu);
     menu.addAction(tr("Connect to Zoo&Keeper..."), this, [this] { showConnectDialog(&m_window); });
     menu.addSeparator();
-    for (QAction* save : m_targets.files.addSaveTo(menu))
+    for (QAction* save : m_targets.files.addSaveActionsTo(menu))
         m_runActions.addAction(save);
     menu.addAction(tr("Export lesson works&heet..."), this, [this, lesson] { exportWorksheet(lesson->lesson()); })
         ->setEnabled(lesson != nullptr);
@@ -86,11 +86,12 @@ void WindowMenus::addFileMenu(const LessonState* lesson) {
 }
 
 void WindowMenus::exportWorksheet(const Lesson& lesson) {
-    const QString usual = QFileInfo(lesson.file).completeBaseName() + u".pdf"_s;
-    const QString file = FileDialog(&m_window, tr("Save worksheet"), tr("PDF (*.pdf)"), usual).getFileName();
+    const QString defaultName = QFileInfo(lesson.file).completeBaseName() + u".pdf"_s;
+    const QString file = FileDialog(&m_window, tr("Save worksheet"), tr("PDF (*.pdf)"), defaultName).getFileName();
     if (file.isEmpty()) return;
     const QString problem = saveWorksheet(lesson, file);
-    emit m_targets.live.noticed(problem.isEmpty() ? tr("Saved: %1").arg(file) : tr("Could not save %1").arg(problem));
+    emit m_targets.live.noticePosted(problem.isEmpty() ? tr("Saved: %1").arg(file)
+                                                       : tr("Could not save %1").arg(problem));
 }
 
 void WindowMenus::addEditMenu() {
@@ -98,8 +99,8 @@ void WindowMenus::addEditMenu() {
     m_targets.ensemble.addUndoTo(menu);
     for (QAction* action : menu.actions())
         m_runActions.addAction(action);
-    connect(&m_targets.panels, &WindowPanels::canMoveBackChanged, &m_targets.ensemble,
-            &EnsembleActions::setCanMoveBack);
+    connect(&m_targets.panels, &WindowPanels::canUndoMoveChanged, &m_targets.ensemble,
+            &EnsembleActions::setCanUndoMove);
     menu.addSeparator();
     m_find = menu.addAction(tr("&Find"), QKeySequence::Find, this, &WindowMenus::find);
     menu.addSeparator();
@@ -117,20 +118,20 @@ void WindowMenus::addViewMenu() {
     }
     QMenu* panels = menu.addMenu(tr("P&anels"));
     addPanelsTo(*panels);
-    QAction* lanes =
-        menu.addAction(tr("Se&quence diagram"), QKeySequence(u"Ctrl+T"_s), &m_targets.frame, &WindowFrame::toggleLanes);
+    QAction* lanes = menu.addAction(tr("Se&quence diagram"), QKeySequence(u"Ctrl+T"_s), &m_targets.frame,
+                                    &WindowFrame::toggleDiagram);
     lanes->setCheckable(true);
-    lanes->setChecked(m_targets.frame.lanesHeight() > 0);
-    connect(&m_targets.frame, &WindowFrame::lanesToggled, lanes, &QAction::setChecked);
+    lanes->setChecked(m_targets.frame.diagramHeight() > 0);
+    connect(&m_targets.frame, &WindowFrame::diagramToggled, lanes, &QAction::setChecked);
     QAction* line = menu.addAction(tr("&Console"), QKeySequence(Qt::Key_F6), this, [this] {
         m_targets.frame.panels().open(u"events"_s);
-        m_targets.panels.events().console().focusLine();
+        m_targets.panels.events().console().focusInput();
     });
     menu.addSeparator();
-    const QList<QAction*> moments{m_targets.narrator.back(), m_targets.narrator.forward(), m_targets.narrator.why(),
-                                  m_targets.narrator.present()};
-    menu.addActions(moments);
-    for (QAction* each : moments + QList{lanes})
+    const QList<QAction*> navigation{m_targets.narrator.backAction(), m_targets.narrator.forwardAction(),
+                                     m_targets.narrator.whyAction(), m_targets.narrator.goToLiveAction()};
+    menu.addActions(navigation);
+    for (QAction* each : navigation + QList{lanes})
         m_runActions.addAction(each);
     for (QAction* each : {panels->menuAction(), line})
         m_panelActions.addAction(each);
@@ -157,7 +158,7 @@ void WindowMenus::addPanelsTo(QMenu& menu) {
         QAction* action = menu.addAction(tr("&%1  %2").arg(++number).arg(panel.title), this,
                                          [this, name = panel.name] { m_targets.frame.panels().toggle(name, false); });
         action->setCheckable(true);
-        action->setEnabled(panel.whyNot.isEmpty());
+        action->setEnabled(panel.disabledReason.isEmpty());
         const auto refresh = [this, action, name = panel.name] {
             action->setChecked(m_targets.frame.panels().openPanels().contains(name));
         };
@@ -173,17 +174,17 @@ void WindowMenus::addHelpMenu() {
         guide->setAttribute(Qt::WA_DeleteOnClose);
         guide->show();
     });
-    menu.addAction(tr("&Keyboard shortcuts"), QKeySequence::HelpContents, this, &WindowMenus::showKeys);
+    menu.addAction(tr("&Keyboard shortcuts"), QKeySequence::HelpContents, this, &WindowMenus::showShortcuts);
     menu.addAction(tr("&About Quorumscope"), this, &WindowMenus::showAbout);
 }
 
 void WindowMenus::addPresenterKeys() {
     const auto comparison = [this] { return m_window.findChild<ComparePage*>(); };
-    for (const ComparePage::StageKey& key : ComparePage::stageKeys())
+    for (const ComparePage::PresenterKey& key : ComparePage::presenterKeys())
         m_targets.presenter.addKey(
-            {key.key, key.meaning, [comparison, key] { key.act(*comparison()); }, false, u"compare"_s});
+            {key.key, key.description, [comparison, key] { key.handler(*comparison()); }, false, u"compare"_s});
     const auto updateComparison = [this, comparison] {
-        if (ComparePage* page = comparison()) page->setOnStage(m_targets.presenter.isOn());
+        if (ComparePage* page = comparison()) page->setPresenterMode(m_targets.presenter.isOn());
     };
     connect(&m_targets.presenter, &PresenterMode::changed, this, updateComparison);
     connect(&m_targets.frame, &WindowFrame::opened, this, updateComparison);
@@ -191,19 +192,19 @@ void WindowMenus::addPresenterKeys() {
     const std::initializer_list<PresenterMode::Key> keys{
         {Qt::Key_E, tr("Show the sequence diagram, or switch its axis between time and events"),
          [this] {
-             m_targets.frame.lanesHeight() > 0 ? m_targets.timeline.toggleAxis() : m_targets.frame.toggleLanes();
+             m_targets.frame.diagramHeight() > 0 ? m_targets.timeline.toggleAxis() : m_targets.frame.toggleDiagram();
          }},
         {Qt::Key_S, tr("Toggle the spotlight on the selection"),
          [this] {
              if (canvas()) canvas()->setSpotlight(!canvas()->hasSpotlight());
          }},
-        {Qt::Key_Question, tr("Show keyboard shortcuts"), [this] { showKeys(); }, false},
+        {Qt::Key_Question, tr("Show keyboard shortcuts"), [this] { showShortcuts(); }, false},
         {Qt::Key_Escape, tr("Exit presenter mode"), [this] { m_targets.presenter.setOn(false); }, false}};
     for (const PresenterMode::Key& key : keys)
         m_targets.presenter.addKey(key);
     connect(&m_targets.presenter, &PresenterMode::changed, this, [this](bool on) {
-        if (on) return emit m_targets.live.noticed(tr("Presenter mode: press ? for shortcuts or Esc to exit."));
-        m_targets.narrator.dropNotice();
+        if (on) return emit m_targets.live.noticePosted(tr("Presenter mode: press ? for shortcuts or Esc to exit."));
+        m_targets.narrator.dismissNotice();
         for (TopologyCanvas* each : m_window.findChildren<TopologyCanvas*>())
             each->setSpotlight(false);
     });
@@ -212,8 +213,8 @@ void WindowMenus::addPresenterKeys() {
 /// Searches in the focused view, or in the events if that view has no search.
 void WindowMenus::find() {
     for (QWidget* at = QApplication::focusWidget(); at; at = at->parentWidget())
-        if (auto* here = dynamic_cast<FindHere*>(at)) return here->find();
-    if (auto* here = dynamic_cast<FindHere*>(m_targets.frame.currentView())) return here->find();
+        if (auto* here = dynamic_cast<Searchable*>(at)) return here->find();
+    if (auto* here = dynamic_cast<Searchable*>(m_targets.frame.currentView())) return here->find();
     m_targets.frame.panels().open(u"events"_s);
     m_targets.panels.events().list().find();
 }
@@ -232,15 +233,15 @@ void WindowMenus::togglePresenterMode() {
     auto* start = qobject_cast<StartPage*>(m_targets.frame.currentView());
     if (start) m_targets.frame.open(u"explore"_s);
     m_targets.presenter.setOn(!m_targets.presenter.isOn());
-    if (m_targets.presenter.isOn() && start) return start->openFound();
+    if (m_targets.presenter.isOn() && start) return start->openSearchResult();
     QWidget* view = m_targets.frame.currentView();
     auto* lessons = qobject_cast<LessonList*>(view);
     if (!lessons) lessons = view->findChild<LessonList*>();
     if (m_targets.presenter.isOn() && lessons && lessons->isVisible()) lessons->openHighlighted();
 }
 
-void WindowMenus::showKeys() {
-    KeySheet sheet(&m_window);
+void WindowMenus::showShortcuts() {
+    ShortcutsDialog sheet(&m_window);
     sheet.addAllKeys(*m_window.menuBar(), m_targets.presenter);
     sheet.exec();
 }

@@ -10,13 +10,13 @@
 namespace qs::app {
 
 class EnsembleActions;
-class LanguageChoice;
+class LanguageManager;
 class LiveStatus;
 class Narrator;
 class Preferences;
 class PresenterMode;
 class RunFiles;
-class ThemeChoice;
+class ThemeManager;
 class TimelinePanel;
 class TopologyCanvas;
 class WindowFrame;
@@ -37,8 +37,8 @@ public:
         PresenterMode& presenter;
         LiveStatus& live;
         Preferences& preferences;
-        ThemeChoice& theme;
-        LanguageChoice& language;
+        ThemeManager& theme;
+        LanguageManager& language;
     };
 
     /// Fills the menu bar of `window`, which takes ownership of this object. A workspace must be open.
@@ -60,7 +60,7 @@ private:
     void find();
     void zoom(int steps);
     void togglePresenterMode();
-    void showKeys();
+    void showShortcuts();
     void showAbout();
     /// Returns the topology view of the current workspace, or null if it has none.
     TopologyCanvas* canvas() const;

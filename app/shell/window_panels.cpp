@@ -5,7 +5,7 @@
 #include <map>
 
 #include "app/backend/net/listen_address.h"
-#include "app/shell/dressed.h"
+#include "app/shell/themed.h"
 #include "app/views/clients/clients_panel.h"
 #include "app/views/faults/fault_panel.h"
 #include "app/views/faults/faults_panel.h"
@@ -16,7 +16,7 @@
 #include "app/views/history/events/server_log_panel.h"
 #include "app/views/history/txn_log/ballot_grid.h"
 #include "app/views/history/txn_log/log_grid.h"
-#include "app/views/invariants/lamps_panel.h"
+#include "app/views/invariants/invariants_panel.h"
 #include "app/views/messages/node_inbox.h"
 #include "app/views/messages/paxos_inbox.h"
 #include "app/views/znodes/browser/znode_panel.h"
@@ -38,7 +38,7 @@ WindowPanels::WindowPanels(const WindowInfo& info, const Context& context, Windo
     m_frame.setPanels(describePanels());
     connect(&m_state, &ViewState::panelRequested, this, &WindowPanels::reveal);
     // The timeline returns to the present when the user leaves the panel in which a record was selected.
-    connect(&m_column, &PanelColumn::left, this, [this] {
+    connect(&m_column, &PanelColumn::focusReleased, this, [this] {
         if (m_state.cursor()) return;
         m_state.selectRecord(0);
         m_state.setCursor({});
@@ -53,9 +53,9 @@ EventsPanel& WindowPanels::events() {
     return *static_cast<EventsPanel*>(m_column.panel(u"events"_s));
 }
 
-void WindowPanels::takeTextsOf(WindowPanels& previous) {
-    znodes().takeTextsOf(previous.znodes());
-    if (previous.m_column.has(u"events"_s)) events().console().takeTextOf(previous.events().console());
+void WindowPanels::takeUnsavedTextFrom(WindowPanels& previous) {
+    znodes().takeUnsavedEditsFrom(previous.znodes());
+    if (previous.m_column.isCreated(u"events"_s)) events().console().copyInputFrom(previous.events().console());
 }
 
 void WindowPanels::reveal(const QString& name) {
@@ -64,16 +64,16 @@ void WindowPanels::reveal(const QString& name) {
 }
 
 QWidget* WindowPanels::makeZnodes() {
-    auto* panel = dressed(new ZnodePanel(m_index, m_state, m_context.run.clients, m_context.sink), m_live);
-    connect(panel, &ZnodePanel::said, &m_live, &LiveStatus::noticed);
+    auto* panel = themed(new ZnodePanel(m_index, m_state, m_context.run.clients, m_context.sink), m_live);
+    connect(panel, &ZnodePanel::statusMessage, &m_live, &LiveStatus::noticePosted);
     connect(&m_live, &LiveStatus::refreshRequested, panel, &ZnodePanel::refreshNow);
-    connect(&m_live, &LiveStatus::commandFinished, panel, &ZnodePanel::takeVerdict);
+    connect(&m_live, &LiveStatus::commandFinished, panel, &ZnodePanel::handleCommandResult);
     const auto updatePaused = [this, panel] {
         panel->setPaused(m_live.speedSetting().paused && m_live.capabilities().timeControl);
     };
-    connect(&m_live, &LiveStatus::timeChanged, panel, updatePaused);
+    connect(&m_live, &LiveStatus::playbackChanged, panel, updatePaused);
     updatePaused();
-    connect(panel, &ZnodePanel::wanted, this, [this] { reveal(u"znodes"_s); });
+    connect(panel, &ZnodePanel::showRequested, this, [this] { reveal(u"znodes"_s); });
     connect(panel, &ZnodePanel::sessionRequested, this, [this](SessionId session) {
         m_state.selectClient(m_context.run.clients.requests.nameOf(session));
         if (!hasRail()) return;  // The workspace itself shows the sessions.
@@ -84,8 +84,8 @@ QWidget* WindowPanels::makeZnodes() {
 }
 
 QWidget* WindowPanels::makeClients() {
-    auto* panel = new ClientsPanel(m_context, hostFor(m_info.listen));
-    connect(panel, &ClientsPanel::znodeChosen, this, [this](const std::string& path) {
+    auto* panel = new ClientsPanel(m_context, advertisedHost(m_info.listen));
+    connect(panel, &ClientsPanel::znodeSelected, this, [this](const std::string& path) {
         m_column.open(u"znodes"_s);
         znodes().expandTo(path);
     });
@@ -100,27 +100,28 @@ QWidget* WindowPanels::makeMessages() {
     if (m_info.challenge.kind != Challenge::Kind::None) {
         const QString key = u"challenge/maxMessages"_s;
         auto* box = new ChallengeBox(m_context, m_info.challenge, QSettings().value(key).toInt());
-        connect(box, &ChallengeBox::bestBeaten, this, [key](int messages) { QSettings().setValue(key, messages); });
-        emit canMoveBackChanged(box->canGoBack());
-        connect(box, &ChallengeBox::backChanged, this, &WindowPanels::canMoveBackChanged);
-        inbox->addBelow(box);
-        connect(box, &ChallengeBox::wonChanged, inbox, [inbox](bool isWon) { inbox->showMessages(!isWon); });
+        connect(box, &ChallengeBox::bestScoreChanged, this,
+                [key](int messages) { QSettings().setValue(key, messages); });
+        emit canUndoMoveChanged(box->canUndo());
+        connect(box, &ChallengeBox::canUndoChanged, this, &WindowPanels::canUndoMoveChanged);
+        inbox->addFooter(box);
+        connect(box, &ChallengeBox::wonChanged, inbox, [inbox](bool isWon) { inbox->setMessagesVisible(!isWon); });
     }
-    if (m_info.challenge.isShown) inbox->hideByHand();
+    if (m_info.challenge.showsSolution) inbox->hideManualDelivery();
     return inbox;
 }
 
 QWidget* WindowPanels::makeCharts() {
-    auto* panel = dressed(new ChartsPanel(m_index, m_state), m_live);
-    connect(panel, &ChartsPanel::said, &m_live, &LiveStatus::noticed);
+    auto* panel = themed(new ChartsPanel(m_index, m_state), m_live);
+    connect(panel, &ChartsPanel::statusMessage, &m_live, &LiveStatus::noticePosted);
     connect(&m_live, &LiveStatus::refreshRequested, panel, &ChartsPanel::refreshNow);
     return panel;
 }
 
 QWidget* WindowPanels::makeInvariants() {
-    auto* panel = dressed(new LampsPanel, m_live);
-    panel->follow(m_index);
-    connect(panel, &LampsPanel::jumpRequested, this, [this](std::uint64_t record) {
+    auto* panel = themed(new InvariantsPanel, m_live);
+    panel->setTraceIndex(m_index);
+    connect(panel, &InvariantsPanel::jumpRequested, this, [this](std::uint64_t record) {
         m_column.open(u"events"_s);
         events().list().showRecord(record);
     });
@@ -129,7 +130,7 @@ QWidget* WindowPanels::makeInvariants() {
 
 QList<Panel> WindowPanels::describePanels() {
     const auto faults = [this] {
-        return static_cast<int>(activeFaults(m_index).size()) + (m_live.trap().isEmpty() ? 0 : 1);
+        return static_cast<int>(activeFaults(m_index).size()) + (m_live.armedTrigger().isEmpty() ? 0 : 1);
     };
     const auto violated = [this] {
         const auto& checks = m_index.checks();
@@ -142,37 +143,39 @@ QList<Panel> WindowPanels::describePanels() {
          [this] { return makeClients(); }},
         {u"faults"_s, tr("Faults"), Icon::Fault, tr("Inject faults and see which are active"),
          [this] { return new FaultsPanel(m_context); }, faults},
-        {u"inbox"_s, tr("Messages"), Icon::Inbox, tr("Pending messages and timers"), [this] { return makeMessages(); }},
-        {u"logs"_s, tr("Transaction log"), Icon::Logs, tr("The transactions in each node's log"),
-         [this] { return dressed(new LogGrid(m_index, m_state), m_live); }},
+        {u"inbox"_s, tr("Messages"), Icon::Messages, tr("Pending messages and timers"),
+         [this] { return makeMessages(); }},
+        {u"logs"_s, tr("Transaction log"), Icon::TransactionLog, tr("The transactions in each node's log"),
+         [this] { return themed(new LogGrid(m_index, m_state), m_live); }},
         {u"events"_s, tr("Events"), Icon::Events, tr("The event log and the console"),
          [this] { return new EventsPanel(m_context); }},
         {u"charts"_s, tr("Charts"), Icon::Charts, tr("Throughput, latency and other metrics"),
          [this] { return makeCharts(); }},
-        {u"promises"_s, tr("Invariants"), Icon::Promises, tr("The checked invariants and any violations"),
+        {u"promises"_s, tr("Invariants"), Icon::Invariants, tr("The checked invariants and any violations"),
          [this] { return makeInvariants(); }, violated}};
     if (isPaxos()) {
-        const std::map<QString, QString> why{
+        const std::map<QString, QString> reasons{
             {u"znodes"_s, tr("Paxos chooses a single value and has no znodes.")},
             {u"clients"_s, tr("Paxos has no client connections. Click Propose to send a value to a proposer.")}};
         for (Panel& panel : panels) {
-            if (const auto found = why.find(panel.name); found != why.end()) panel.whyNot = found->second;
+            if (const auto found = reasons.find(panel.name); found != reasons.end())
+                panel.disabledReason = found->second;
             if (panel.name == u"logs"_s) {
                 panel.title = tr("Ballots");
                 panel.tip = tr("What each acceptor has promised and accepted");
-                panel.make = [this] { return dressed(new BallotGrid(m_index, m_state), m_live); };
+                panel.create = [this] { return themed(new BallotGrid(m_index, m_state), m_live); };
             }
         }
     }
     if (m_index.live().isLeaderless()) {
         for (Panel& panel : panels)
             if (panel.name == u"znodes"_s || panel.name == u"logs"_s)
-                panel.whyNot = tr("In an AP store, each node has its own data. Use a client to read it.");
+                panel.disabledReason = tr("In an AP store, each node has its own data. Use a client to read it.");
     }
     if (m_info.capabilities.serverLogs) {
         panels.append({u"serverLogs"_s, tr("Server logs"), Icon::ServerLogs,
                        tr("The log output of each server process"),
-                       [this] { return dressed(new ServerLogPanel(m_info.logs, m_state), m_live); }});
+                       [this] { return themed(new ServerLogPanel(m_info.logs, m_state), m_live); }});
     }
     return panels;
 }

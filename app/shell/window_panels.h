@@ -22,11 +22,11 @@ public:
     ZnodePanel& znodes();
     EventsPanel& events();
     /// Takes over the unsaved text from the panels of a window that is about to be deleted.
-    void takeTextsOf(WindowPanels& previous);
+    void takeUnsavedTextFrom(WindowPanels& previous);
 
 signals:
     /// Reports whether the challenge has a move to take back.
-    void canMoveBackChanged(bool can);
+    void canUndoMoveChanged(bool canUndo);
 
 private:
     /// Returns the panels in the order of the rail.

@@ -79,7 +79,8 @@ private slots:
         canvas.resize(1280, 800);
         canvas.setTheme(darkTheme());
         index.append(busyEnsemble(membership, messages));
-        if (index.flights().size() != static_cast<std::size_t>(messages)) qFatal("not all messages are in flight");
+        if (index.inFlightMessages().size() != static_cast<std::size_t>(messages))
+            qFatal("not all messages are in flight");
 
         QImage frame(1280, 800, QImage::Format_ARGB32_Premultiplied);
         std::vector<double> times;

@@ -121,11 +121,11 @@ private slots:
         Frames frames;
         const std::uint64_t size = m_index.records().size();
         for (std::uint64_t i = 1; i <= 20; ++i) {
-            m_index.showRecord(size - i * 50);
+            m_index.seekToRecord(size - i * 50);
             paint(frames);
         }
         report("redraw history", frames);
-        m_index.showLive();
+        m_index.goLive();
     }
 
 private:

@@ -12,11 +12,11 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/shell/language_choice.h"
+#include "app/shell/host_window.h"
+#include "app/shell/language_manager.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
-#include "app/shell/program_window.h"
-#include "app/shell/theme_choice.h"
+#include "app/shell/theme_manager.h"
 #include "app/ui/frame/panel_column.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/views/znodes/browser/znode_panel.h"
@@ -124,7 +124,7 @@ ZnodePanel& showZnode(LiveSession& session, const std::string& path) {
     QFETCH(QString, panel);
     WindowFrame& frame = session.window().frame();
     frame.open(workspace);
-    if (!panel.isEmpty()) frame.panels().openOnly({u"znodes"_s, panel});
+    if (!panel.isEmpty()) frame.panels().setOpenPanels({u"znodes"_s, panel});
     auto& out = *session.window().findChild<ZnodePanel*>();
     out.refreshNow();
     out.expandTo(path);
@@ -216,10 +216,10 @@ private slots:
                             {});
         QTRY_VERIFY_WITH_TIMEOUT(atLeader(session, "/large"), 60'000);
         auto* editor = showZnode(session, "/large").findChild<ZnodeEditor*>();
-        editor->offerBytes(std::string(ValueBytes, 'x'));
+        editor->editBytesWithConfirmation(std::string(ValueBytes, 'x'));
         QTest::qWait(1000);
 
-        const Turns saving = turnsOf([editor] { editor->save(); }, [&] { return editor->unsaved().empty(); });
+        const Turns saving = turnsOf([editor] { editor->save(); }, [&] { return editor->unsavedPaths().empty(); });
         QCOMPARE(atLeader(session, "/large")->version, 1);
         const Turns told = turnsOf([] {}, after(500));
         const Turns later = turnsOf([&] { session.window().update(); }, after(500));
@@ -278,9 +278,9 @@ private slots:
 
 private:
     test::OwnSettings m_settings;
-    ThemeChoice m_theme;
-    ProgramWindow m_screen;
-    LanguageChoice m_language{u"en"_s};
+    ThemeManager m_theme;
+    HostWindow m_screen;
+    LanguageManager m_language{u"en"_s};
 };
 
 QTEST_MAIN(BenchWindow)

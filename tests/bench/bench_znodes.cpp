@@ -19,8 +19,8 @@
 #include "app/views/znodes/actions/znode_actions.h"
 #include "app/views/znodes/browser/tree_page.h"
 #include "app/views/znodes/browser/znode_panel.h"
+#include "app/views/znodes/editor/diff_view.h"
 #include "app/views/znodes/editor/merge_dialog.h"
-#include "app/views/znodes/editor/side_by_side.h"
 #include "app/views/znodes/editor/znode_editor.h"
 #include "app/workspaces/remote/remote_znodes.h"
 #include "tests/support/allocations.h"
@@ -165,7 +165,7 @@ private:
         const auto* model = m_bench ? static_cast<const ZnodeTreeModel*>(m_bench->view->model()) : nullptr;
         for (QDeadlineTimer end(millis); !end.hasExpired(); QThread::msleep(1)) {
             const double ms = measure(m_between, [] { QCoreApplication::processEvents(); });
-            if (isIdle && (ms > BusyMs || !m_text->isChecked() || (model && model->isListing())))
+            if (isIdle && (ms > BusyMs || !m_text->isValidated() || (model && model->isLoadingPages())))
                 end.setRemainingTime(millis);
         }
     }
@@ -235,7 +235,7 @@ private slots:
         b.view->expand(b.folder());
         b.panel.grab();
         const qint64 openMs = timer.elapsed();
-        while (static_cast<const ZnodeTreeModel*>(b.view->model())->isListing())
+        while (static_cast<const ZnodeTreeModel*>(b.view->model())->isLoadingPages())
             QCoreApplication::processEvents();
         const qint64 allMs = timer.elapsed();
         const auto opening = test::allocated - closed;
@@ -335,7 +335,7 @@ private slots:
         znodes.findChild<ZnodeBrowser*>()->openSearch();
         query->setText(u"订单"_s);
         typist.act(
-            "searching", [query] { send(query, Key_Return); }, [search] { return !search->running(); });
+            "searching", [query] { send(query, Key_Return); }, [search] { return !search->isRunning(); });
         QCOMPARE(search->rowCount(), ZnodeSearch::MaxMatches);
         list("all but two are deleted", {"a", "订单"}, [] {});
         QVERIFY2(typist.takeMaxBlocks() <= 40'000, "step cost must not grow with the number of children");
@@ -390,7 +390,7 @@ private slots:
         typist.press("selecting all, copying", text, {Key_A, Key_C}, Qt::ControlModifier);
         typist.press("deleting all", text, {Key_Delete});
         typist.press("pasting, undo, redo, undo, undo", text, {Key_V, Key_Z, Key_Y, Key_Z, Key_Z}, Qt::ControlModifier);
-        typist.act("restoring an old value", [&] { editor->putBytes(value.toStdString()); });
+        typist.act("restoring an old value", [&] { editor->editBytes(value.toStdString()); });
         typist.act(
             "saving just after a key",
             [&] {
@@ -398,7 +398,7 @@ private slots:
                 send(text, ' ');
                 editor->save();
             },
-            [editor] { return editor->unsaved().empty(); });
+            [editor] { return editor->unsavedPaths().empty(); });
         QTest::keyClick(text, Key_F, Qt::ControlModifier);
         typist.press("finding in it", editor->findChild<QLineEdit*>(), {'0', '~', Key_Escape});
         auto* format = b.panel.findChild<QComboBox*>(u"znodeFormat"_s);
@@ -412,7 +412,7 @@ private slots:
         }
         std::unique_ptr<MergeDialog> merge;
         const MergeSides sides{value.toStdString(), value.toStdString() + " ", theirs};
-        const DataView view{formatFor(theirs), canBeFormatted(theirs)};
+        const DataView view{detectFormat(theirs), canBeFormatted(theirs)};
         typist.act("opening a merge", [&] {
             merge = std::make_unique<MergeDialog>(u"/值1"_s, sides, view);
             merge->show();
@@ -430,7 +430,7 @@ private slots:
         for (std::size_t at = 0; (at = theirs.find("port", at + ValueBytes / 200)) != std::string::npos;)
             theirs.replace(at, 4, "PORT");
         typist.act("comparing with an old value", [&] {
-            compareValues(u"/值1"_s, {{}, value.toStdString()}, {{}, theirs}, &b.panel);
+            showDiffDialog(u"/值1"_s, {{}, value.toStdString()}, {{}, theirs}, &b.panel);
         });
         stepThrough("to the next of 200 differences", b.panel);
         QVERIFY2(typist.takeMaxBlocks() <= 40'000, "action cost must not grow with the number of lines");
@@ -516,14 +516,14 @@ private slots:
                 box->setCurrentIndex(box->findData(node));
                 emit box->activated(box->currentIndex());
             };
-            typist.act(title, action, [source] { return !source->comparing() || source->comparison().isKnown(); });
+            typist.act(title, action, [source] { return !source->comparing() || source->comparison().hasResult(); });
         };
         typist.press("expanding the znode", b.view, {Key_Right});
         choose("comparing with a lagging node", u"znodeOther"_s, 2);
-        QCOMPARE(source->comparison().diff().kindOf("/folder/新-7919"), DifferenceKind::OnlyHere);
+        QCOMPARE(source->comparison().diff().kindOf("/folder/新-7919"), DifferenceKind::OnlyLeft);
         typist.press("stepping through differences", b.view, {Key_F8, Key_F8, Key_End, Key_F8});
         choose("comparing with an empty node", u"znodeOther"_s, 3);
-        QVERIFY(source->comparison().diff().below("/folder") >= 300'000);
+        QVERIFY(source->comparison().diff().countBelow("/folder") >= 300'000);
         typist.press("stepping through differences", b.view, {Key_F8, Key_F8, Key_End, Key_F8});
         choose("ending the comparison", u"znodeOther"_s, 0);
         choose("showing another node", u"znodeReplica"_s, 2);

@@ -21,11 +21,11 @@
 #include "app/shell/presenter_mode.h"
 #include "app/shell/run_files.h"
 #include "app/shell/settings_dialog.h"
-#include "app/shell/still_window.h"
+#include "app/shell/snapshot_window.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/views/playback/run_until_dialog.h"
 #include "app/workspaces/compare/compare_page.h"
-#include "app/workspaces/start/local_ensemble_dialog.h"
+#include "app/workspaces/start/local_cluster_dialog.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
 #include "tests/support/own_settings.h"
 
@@ -36,7 +36,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Prepares the window for a picture and returns the widget to draw.
-using Arrange = std::function<QWidget*(StillWindow&)>;
+using Arrange = std::function<QWidget*(SnapshotWindow&)>;
 
 struct Shot {
     QString name;
@@ -51,13 +51,13 @@ struct Shot {
     LessonPosition lesson = {};  ///< place to which a lesson is followed; page 0: it is not
 };
 
-QWidget* wholeWindow(StillWindow& scene) {
+QWidget* wholeWindow(SnapshotWindow& scene) {
     return &scene.window();
 }
 
 /// The whole window with one panel open. `before` prepares what the panel shows.
-Arrange panel(const QString& name, const std::function<void(StillWindow&)>& before = {}) {
-    return [=](StillWindow& scene) -> QWidget* {
+Arrange panel(const QString& name, const std::function<void(SnapshotWindow&)>& before = {}) {
+    return [=](SnapshotWindow& scene) -> QWidget* {
         scene.window().frame().panels().open(name);
         scene.settle();
         if (before) before(scene);
@@ -65,7 +65,7 @@ Arrange panel(const QString& name, const std::function<void(StillWindow&)>& befo
     };
 }
 
-QWidget* stage(StillWindow& scene) {
+QWidget* stage(SnapshotWindow& scene) {
     const QSize size = scene.window().size();
     scene.window().presenter().setOn(true);
     scene.window().setWindowState(Qt::WindowNoState);
@@ -73,15 +73,15 @@ QWidget* stage(StillWindow& scene) {
     return &scene.window();
 }
 
-QWidget* stageWithSpotlight(StillWindow& scene) {
+QWidget* stageWithSpotlight(SnapshotWindow& scene) {
     scene.run().state.selectNode(NodeId{2});
     QWidget* window = stage(scene);
     for (const PresenterMode::Key& key : scene.window().presenter().keys())
-        if (key.key == Qt::Key_S && scene.window().presenter().acts(key)) key.act();
+        if (key.key == Qt::Key_S && scene.window().presenter().isActive(key)) key.action();
     return window;
 }
 
-QWidget* settings(StillWindow& scene) {
+QWidget* settings(SnapshotWindow& scene) {
     scene.window().showSettings();
     scene.settle();
     return scene.window().findChild<SettingsDialog*>();
@@ -90,7 +90,7 @@ QWidget* settings(StillWindow& scene) {
 /// Shows a dialog and, unlike exec(), does not wait for its answer.
 template <class Dialog, class... Of>
 Arrange dialog(Of... of) {
-    return [=](StillWindow& scene) {
+    return [=](SnapshotWindow& scene) {
         auto* out = new Dialog(of..., &scene.window());
         out->setAttribute(Qt::WA_DeleteOnClose);
         out->show();
@@ -100,11 +100,11 @@ Arrange dialog(Of... of) {
 }
 
 /// The window with the start page and three recent files.
-QWidget* startPage(StillWindow& scene) {
+QWidget* startPage(SnapshotWindow& scene) {
     RunFiles& files = scene.window().files();
-    files.remember(u"/runs/Same crash, two outcomes.scenario"_s, false);
-    files.remember(u"/runs/Lock with 50 clients.scenario"_s, true, 40);
-    files.remember(u"/runs/Friday workshop.scenario"_s, true, 120);
+    files.addRecent(u"/runs/Same crash, two outcomes.scenario"_s, false);
+    files.addRecent(u"/runs/Lock with 50 clients.scenario"_s, true, 40);
+    files.addRecent(u"/runs/Friday workshop.scenario"_s, true, 120);
     scene.window().frame().open(u"start"_s);
     scene.window().activateWindow();
     return &scene.window();
@@ -112,7 +112,7 @@ QWidget* startPage(StillWindow& scene) {
 
 /// The workspace Recipes with the recipe of that name.
 Arrange recipe(const QString& name) {
-    return [name](StillWindow& scene) -> QWidget* {
+    return [name](SnapshotWindow& scene) -> QWidget* {
         scene.window().frame().open(u"recipes"_s);
         scene.settle();
         scene.window().findChild<QAbstractButton*>(u"recipe-"_s + name)->click();
@@ -121,26 +121,27 @@ Arrange recipe(const QString& name) {
 }
 
 /// Two panels below each other.
-QWidget* twoPanels(StillWindow& scene) {
-    scene.window().frame().panels().openOnly({u"inbox"_s, u"logs"_s});
+QWidget* twoPanels(SnapshotWindow& scene) {
+    scene.window().frame().panels().setOpenPanels({u"inbox"_s, u"logs"_s});
     return &scene.window();
 }
 
 enum class Compared { Cut, Healed, Apart };
 /// A comparison during a cut, after it, or while the nodes move apart.
 Arrange comparison(Compared what) {
-    return [what](StillWindow& scene) -> QWidget* {
+    return [what](SnapshotWindow& scene) -> QWidget* {
         scene.window().frame().open(u"compare"_s);
         auto* page = static_cast<ComparePage*>(scene.window().frame().currentView());
         // The page learns late how far a fast run has come. So the end passes slowly, and each picture shows nearly the
         // same moment whenever it is drawn.
         const auto press = [page](const char* name, int forMs) {
-            const VirtualTime from = page->shown() ? page->shown()->now : VirtualTime();
+            const VirtualTime from = page->displayedState() ? page->displayedState()->now : VirtualTime();
             if (name) page->findChild<QAbstractButton*>(QLatin1String(name))->click();
             for (const auto& [speed, ms] :
                  {std::pair(8.0, forMs - 2500), std::pair(1.0, forMs - 250), std::pair(0.2, forMs)}) {
                 page->comparison().setSpeed(speed);
-                while (!page->shown() || page->shown()->now < from + VirtualTime::ofMs(std::max(ms, 0)))
+                while (!page->displayedState() ||
+                       page->displayedState()->now < from + VirtualTime::ofMs(std::max(ms, 0)))
                     QApplication::processEvents(QEventLoop::WaitForMoreEvents);
             }
         };
@@ -164,40 +165,40 @@ Arrange comparison(Compared what) {
     };
 }
 
-QWidget* startFilms(StillWindow& scene) {
+QWidget* startFilms(SnapshotWindow& scene) {
     startPage(scene);
     scene.window().frame().currentView()->findChild<QAbstractButton*>(u"startDemos"_s)->click();
     return &scene.window();
 }
 
-QWidget* startSearch(StillWindow& scene) {
+QWidget* startSearch(SnapshotWindow& scene) {
     startPage(scene);
     scene.window().frame().currentView()->findChild<QLineEdit*>()->setText(u"lo"_s);
     return &scene.window();
 }
 
 /// The panel remembers its tab from the picture before.
-void sessionsOf(StillWindow& scene) {
+void sessionsOf(SnapshotWindow& scene) {
     scene.window().findChild<QTabWidget*>(u"clientTabs"_s)->setCurrentIndex(0);
 }
 
 /// How an outside program connects, with the longest of the lines.
-void connectClient(StillWindow& scene) {
+void connectClient(SnapshotWindow& scene) {
     scene.live().setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}, {NodeId{3}, 2183}});
     scene.window().findChild<QTabWidget*>(u"clientTabs"_s)->setCurrentIndex(1);
     scene.window().findChild<QComboBox*>(u"clientLibrary"_s)->setCurrentText(u"Curator"_s);
 }
 
 /// Selects the last event of the event list in all views.
-void selectLast(StillWindow& scene) {
+void selectLast(SnapshotWindow& scene) {
     const EventLogModel& log = scene.run().log;
     const QModelIndex last = log.index(log.rowCount() - 1, 0);
     scene.run().state.selectRecord(log.data(last, EventLogModel::SeqRole).toULongLong());
 }
 
 /// Selects a znode and a tab of its details.
-std::function<void(StillWindow&)> details(const QString& path, int tab) {
-    return [=](StillWindow& scene) {
+std::function<void(SnapshotWindow&)> details(const QString& path, int tab) {
+    return [=](SnapshotWindow& scene) {
         scene.window().findChild<QTreeView*>(u"znodeTree"_s)->expandToDepth(2);
         scene.run().state.selectZnode(path);
         scene.window().findChild<QTabWidget*>(u"znodeDetails"_s)->setCurrentIndex(tab);
@@ -211,7 +212,7 @@ struct PanelShot {
     QString panel;  ///< empty: no panel is open
     QString scenario;
     int millis;
-    std::function<void(StillWindow&)> before = {};
+    std::function<void(SnapshotWindow&)> before = {};
     QString name = {};  ///< in the name of the picture; empty: that of the panel
 };
 
@@ -355,7 +356,7 @@ QList<Shot> shotsOfPaxos() {
     return out;
 }
 
-QWidget* lessonList(StillWindow& scene) {
+QWidget* lessonList(SnapshotWindow& scene) {
     scene.window().findChild<QAbstractButton*>(u"lessonName"_s)->click();
     return &scene.window();
 }
@@ -389,7 +390,7 @@ QList<Shot> shotsOfRecipes() {
 }
 
 /// The workspace Debug with that client selected.
-QWidget* debugging(StillWindow& scene) {
+QWidget* debugging(SnapshotWindow& scene) {
     scene.live().setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}, {NodeId{3}, 2183}});
     scene.window().frame().open(u"debug"_s);
     scene.settle();
@@ -436,8 +437,8 @@ QList<Shot> shotsOfDebug() {
 QList<Shot> shots() {
     const QString life = u"first_light"_s;
     const QString partition = u"minority_partition"_s;
-    OwnServers servers;
-    servers.folder = u"/srv/ensemble"_s;
+    ManagedServers servers;
+    servers.directory = u"/srv/ensemble"_s;
     return shotsOfPanels() + shotsOfSights() + shotsOfPaxos() + shotsOfLessons() + shotsOfRecipes() + shotsOfDebug() +
            QList<Shot>{
                {u"window-light"_s, life, 172, wholeWindow},
@@ -448,12 +449,12 @@ QList<Shot> shots() {
                {u"stage-spotlight"_s, life, 172, stageWithSpotlight, u"light"_s, u"en"_s, {1280, 800}},
                {u"settings-200-percent-dark"_s, life, 172, settings, u"dark"_s, u"en"_s, {1440, 900}, 2},
                {u"settings-chinese"_s, life, 172, settings, u"light"_s, u"zh_CN"_s},
-               {u"new-ensemble"_s, life, 172, dialog<NewEnsembleDialog>(NewEnsemble{})},
-               {u"new-ensemble-chinese-dark"_s, life, 172, dialog<NewEnsembleDialog>(NewEnsemble{}), u"dark"_s,
+               {u"new-ensemble"_s, life, 172, dialog<NewEnsembleDialog>(EnsembleOptions{})},
+               {u"new-ensemble-chinese-dark"_s, life, 172, dialog<NewEnsembleDialog>(EnsembleOptions{}), u"dark"_s,
                 u"zh_CN"_s},
                {u"run-until"_s, life, 172, dialog<RunUntilDialog>(NodeSet(0b1110), VirtualTime::ofMs(1500))},
-               {u"new-servers"_s, life, 172, dialog<LocalEnsembleDialog>(servers, false, ClosingRun{})},
-               {u"new-servers-chinese-dark"_s, life, 172, dialog<LocalEnsembleDialog>(servers, false, ClosingRun{}),
+               {u"new-servers"_s, life, 172, dialog<LocalClusterDialog>(servers, false, ClosingRun{})},
+               {u"new-servers-chinese-dark"_s, life, 172, dialog<LocalClusterDialog>(servers, false, ClosingRun{}),
                 u"dark"_s, u"zh_CN"_s},
                {u"start-minimum"_s, life, 172, startPage, u"dark"_s, u"en"_s, {1024, 640}},
                {u"start-search"_s, life, 172, startSearch},
@@ -484,7 +485,7 @@ bool draw(const Shot& each, const QDir& folder) {
         if (!log.open(QIODevice::WriteOnly) || log.write(ServerLog) < 0) return false;
         logs = {{NodeId{1}, log.fileName()}, {NodeId{2}, log.fileName()}, {NodeId{3}, log.fileName()}};
     }
-    auto scene = StillWindow::open(
+    auto scene = SnapshotWindow::open(
         {file, VirtualTime::ofMs(each.millis), each.theme, each.language, each.size, logs, each.lesson});
     if (!scene) {
         QTextStream(stderr) << QString::fromStdString(scene.error().message()) << '\n';

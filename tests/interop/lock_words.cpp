@@ -30,15 +30,15 @@ int main(int argc, char** argv) {
         run.append(*batch);
         LockState now = lockStateOf(argv[2], run.index, run.clients);
         const auto watches =
-            std::ranges::count_if(now.queue, [](const LockEntry& entry) { return entry.watches.has_value(); });
+            std::ranges::count_if(now.queue, [](const LockEntry& entry) { return entry.watchedEntry.has_value(); });
         const std::ptrdiff_t size = std::ssize(now.queue) + watches;
         if (size < peak) continue;
         peak = size;
         lock = std::move(now);
     }
     for (const LockEntry& entry : lock.queue) {
-        out << entry.who << (entry.holds ? " holds" : " waits");
-        if (entry.watches) out << ", watches " << lock.queue[*entry.watches].who;
+        out << entry.clientLabel << (entry.isHolder ? " holds" : " waits");
+        if (entry.watchedEntry) out << ", watches " << lock.queue[*entry.watchedEntry].clientLabel;
         if (!entry.data.isEmpty()) out << "; " << entry.data;
         out << '\n';
     }

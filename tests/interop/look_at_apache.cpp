@@ -23,7 +23,7 @@ private slots:
         const QString folder = qEnvironmentVariable("QS_FOLDER");
         const LoadedTls loaded =
             loadTls({true, folder + u"/ca.pem"_s, folder + u"/client.pem"_s, folder + u"/client.key"_s}, {});
-        QCOMPARE(loaded.problem, QString());
+        QCOMPARE(loaded.error, QString());
         open(Connection{qEnvironmentVariable("QS_SERVERS")}, loaded.tls);
         QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"many"_s), WaitTimeoutMs);
     }
@@ -70,7 +70,7 @@ private slots:
         choose("/echo");
         QTRY_COMPARE_WITH_TIMEOUT(text()->toPlainText(), u"blue"_s, WaitTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"blue"_s), WaitTimeoutMs);
-        QVERIFY(editor().unsavedNow().empty());
+        QVERIFY(editor().exactUnsavedPaths().empty());
     }
 
     void anAclOpensToItsUserWhoChangesIt() {
@@ -89,7 +89,7 @@ private slots:
 
     void sessionsShowWhatTheyOwnAndASilentServerItsLine() {
         showSessions();
-        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTable::Owns).contains(u"1"_s), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTable::Ephemerals).contains(u"1"_s), WaitTimeoutMs);
         const QString hint = part<QLabel>("sessionSilent")->text();
         QVERIFY2(hint.contains(u"4lw.commands.whitelist="_s), qPrintable(hint));
         QVERIFY2(hint.contains(qEnvironmentVariable("QS_SERVERS").section(u',', 2)), qPrintable(hint));

@@ -20,20 +20,20 @@ int main(int argc, char** argv) {
     std::optional<Tls> tls;
     if (arguments.size() > 3) {
         const LoadedTls loaded = loadTls({true, arguments.value(3), arguments.value(4), arguments.value(5)}, {});
-        if (!loaded.problem.isEmpty()) {
-            out << loaded.problem << '\n';
+        if (!loaded.error.isEmpty()) {
+            out << loaded.error << '\n';
             return 2;
         }
         tls = loaded.tls;
     }
     RemoteClient client(client::parseConnectString(arguments.value(1).toStdString()).value(), tls);
     QObject::connect(&client, &RemoteClient::stateChanged, &client, [&] {
-        out << client.state() << '\n' << Qt::flush;
+        out << client.statusText() << '\n' << Qt::flush;
     });
     client::Request request;
     request.path = arguments.value(2).toStdString();
     client.sendRequest(request, &client, [&](const client::Response& response) {
-        const QString problem = problemOf(response);
+        const QString problem = failureReason(response);
         out << (problem.isEmpty() ? QString::fromStdString(response.data) : problem) << '\n';
         QCoreApplication::exit(problem.isEmpty() ? 0 : 1);
     });

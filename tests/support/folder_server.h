@@ -37,9 +37,9 @@ public:
             m_names = names;
             if (QTcpSocket* watcher = std::exchange(m_watcher, nullptr))
                 send(*watcher, codec::encodeWatcherEvent({tree::WatchEventType::NodeChildrenChanged, "/folder"}));
-            app::handoff::handOver();
+            app::handoff::releaseFence();
         };
-        app::handoff::handOver();
+        app::handoff::releaseFence();
         QMetaObject::invokeMethod(m_server, change, Qt::BlockingQueuedConnection);
         app::handoff::takeOver();
     }

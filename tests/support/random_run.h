@@ -154,7 +154,7 @@ private:
             run.settle();
         } else if (m_rng.chance(1, 8)) {
             m_said = "Who \"leads\"? \xe8\xb0\x81";
-            run.logSaying(m_said);
+            run.logCaption(m_said);
         } else {
             actAsExternalClient();
         }

@@ -24,13 +24,13 @@ struct SlowMotionPlayer {
             clock.grant(TickUs);
             while (!done()) {
                 const VirtualTime now = simulator.now();
-                clock.follow(simulator.activity(), now);
-                const VirtualTime until = clock.reach(now);
+                clock.updateSpeed(simulator.activity(), now);
+                const VirtualTime until = clock.reachableTime(now);
                 if (until == now) break;
                 simulator.runUntil(std::max(now, std::min(until, simulator.nextEventAt().value_or(until))));
                 clock.spend(simulator.now() - now);
                 const trace::Batch news = simulator.takeBatch();
-                clock.see(news.records);
+                clock.observe(news.records);
                 take(news);
             }
         }

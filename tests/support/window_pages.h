@@ -3,13 +3,13 @@
 
 #include <QTabWidget>
 
-#include "app/shell/still_window.h"
+#include "app/shell/snapshot_window.h"
 #include "app/ui/frame/window_frame.h"
 
 namespace qs::test {
 
 /// Shrinks the window and its panels to their least size.
-inline void makeSmall(app::StillWindow& scene) {
+inline void makeSmall(app::SnapshotWindow& scene) {
     scene.window().resize(1, 1);
     scene.window().frame().body().setPanelWidth(1);
     scene.settle();
@@ -17,7 +17,7 @@ inline void makeSmall(app::StillWindow& scene) {
 
 /// Calls `look` once for each panel while it is open, and once for each page of each tab widget in it.
 template <class Look>
-void eachPage(app::StillWindow& scene, Look look) {
+void eachPage(app::SnapshotWindow& scene, Look look) {
     app::PanelColumn& panels = scene.window().frame().panels();
     for (const app::Panel& panel : panels.panels()) {
         panels.open(panel.name);

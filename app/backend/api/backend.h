@@ -30,7 +30,7 @@ class Backend : public QObject {
     Q_OBJECT
 public:
     /// A backend emits no batches while more than this many are unacknowledged. The simulator also stops its clock.
-    static constexpr int MaxWaiting = 8;
+    static constexpr int MaxUnackedBatches = 8;
 
     virtual void start() = 0;
     virtual void stop() = 0;
@@ -43,8 +43,8 @@ public:
 
     /// The consumer must call this once for each batch, before reading the batch. Thread-safe and nonblocking.
     void acknowledge() {
-        handoff::takeOver();
-        m_waiting.fetch_sub(1, std::memory_order_relaxed);
+        handoff::acquireFence();
+        m_unackedBatches.fetch_sub(1, std::memory_order_relaxed);
     }
     /// Runs `work` on the backend's thread, in the order of posting. Thread-safe.
     void post(std::function<void()> work) {
@@ -70,10 +70,10 @@ signals:
     void leaderChanged(qs::NodeId leader);
     /// `speed` is in virtual seconds per real second. `why` is "paused", "slow: messages in flight" or a speed such as
     /// "2x". It is empty for a backend that runs in real time.
-    void speedChanged(double speed, const qs::Text& why);
+    void speedChanged(double speed, const qs::Text& reason);
     /// `waits` is true if slow motion delays the response to an external client by more than one real second.
-    void externalClientDelayed(bool waits);
-    /// Emitted up to twice a second. `realTime` is the measured number of virtual seconds per real second.
+    void externalClientDelayed(bool delayed);
+    /// Emitted up to twice a second. `measured` is the measured number of virtual seconds per real second.
     void rateMeasured(double recordsPerSecond, double realTime);
     /// Emitted once a second by backends with server processes, with one entry for each running process.
     void usageMeasured(const QList<qs::app::ReplicaUsage>& usage);
@@ -84,21 +84,21 @@ signals:
     void runReported(const QString& text);
     /// The backend could not start because a port is in use or its directory or configuration is unusable. `text` is
     /// one line, which may suggest the next free block of ports.
-    void portsBusy(const qs::Text& text);
+    void startFailed(const qs::Text& text);
     /// The backend has ended without stop(), or has lost the connection to its daemon. After a failed internal check in
     /// the simulator, `text` names the file that contains the seed and the commands.
     void failed(const qs::Text& text);
     void logged(const qs::Text& line);
     /// The scenario has ended early because the user intervened.
-    void takenOver();
+    void scenarioInterrupted();
     /// The lesson has advanced to another page or stage.
-    void lessonMoved(const qs::LessonPosition& position);
+    void lessonAdvanced(const qs::LessonPosition& position);
 
 protected:
-    bool consumerBehind() const { return m_waiting.load(std::memory_order_relaxed) > MaxWaiting; }
-    void sendUp(trace::BatchPtr batch) {
-        m_waiting.fetch_add(1, std::memory_order_relaxed);
-        handoff::handOver();
+    bool isConsumerBehind() const { return m_unackedBatches.load(std::memory_order_relaxed) > MaxUnackedBatches; }
+    void emitBatch(trace::BatchPtr batch) {
+        m_unackedBatches.fetch_add(1, std::memory_order_relaxed);
+        handoff::releaseFence();
         emit batchReady(std::move(batch));
     }
 
@@ -114,7 +114,7 @@ private:
 
     std::mutex m_postedMutex;
     std::deque<std::function<void()>> m_posted;  ///< oldest first; guarded by m_postedMutex
-    std::atomic<int> m_waiting = 0;              ///< number of unacknowledged batches
+    std::atomic<int> m_unackedBatches = 0;       ///< number of unacknowledged batches
 };
 
 }  // namespace qs::app

@@ -9,34 +9,34 @@ namespace qs::app {
 
 namespace {
 
-/// Calls takeOver() before each queued call that the application's thread receives.
-class TakesOver : public QObject {
+/// Calls acquireFence() before each queued call that the application's thread receives.
+class AcquireFilter : public QObject {
 public:
     bool eventFilter(QObject*, QEvent* event) override {
-        if (event->type() == QEvent::MetaCall) handoff::takeOver();
+        if (event->type() == QEvent::MetaCall) handoff::acquireFence();
         return false;
     }
 };
 
-/// Calls handOver() whenever one of the signals is emitted. Requires: nothing else is connected to them yet, because
-/// slots run in the order of connection.
+/// Calls releaseFence() whenever one of the signals is emitted. Requires: nothing else is connected to them yet,
+/// because slots run in the order of connection.
 template <typename... Signals>
-void handOverWith(Backend& backend, Signals... each) {
+void releaseOnEmit(Backend& backend, Signals... each) {
     (QObject::connect(
-         &backend, each, &backend, [] { handoff::handOver(); }, Qt::DirectConnection),
+         &backend, each, &backend, [] { handoff::releaseFence(); }, Qt::DirectConnection),
      ...);
 }
 
 }  // namespace
 
 BackendHandle::BackendHandle(std::unique_ptr<Backend> backend)
-    : m_backend(std::move(backend)), m_takesOver(std::make_unique<TakesOver>()) {
-    // The signal batchReady is left out, because Backend::sendUp() calls handOver() for each batch.
-    handOverWith(*m_backend, &Backend::commandFinished, &Backend::statusReported, &Backend::endpointsChanged,
-                 &Backend::clientsChanged, &Backend::leaderChanged, &Backend::speedChanged, &Backend::rateMeasured,
-                 &Backend::usageMeasured, &Backend::goalReached, &Backend::runReported, &Backend::portsBusy,
-                 &Backend::failed, &Backend::logged, &Backend::takenOver, &Backend::lessonMoved);
-    QCoreApplication::instance()->installEventFilter(m_takesOver.get());
+    : m_backend(std::move(backend)), m_acquireFilter(std::make_unique<AcquireFilter>()) {
+    // The signal batchReady is left out, because Backend::emitBatch() calls releaseFence() for each batch.
+    releaseOnEmit(*m_backend, &Backend::commandFinished, &Backend::statusReported, &Backend::endpointsChanged,
+                  &Backend::clientsChanged, &Backend::leaderChanged, &Backend::speedChanged, &Backend::rateMeasured,
+                  &Backend::usageMeasured, &Backend::goalReached, &Backend::runReported, &Backend::startFailed,
+                  &Backend::failed, &Backend::logged, &Backend::scenarioInterrupted, &Backend::lessonAdvanced);
+    QCoreApplication::instance()->installEventFilter(m_acquireFilter.get());
     m_thread.setObjectName(QStringLiteral("ensemble"));
     m_backend->moveToThread(&m_thread);
     m_thread.start();
@@ -52,10 +52,10 @@ void BackendHandle::stop() {
     m_backend->post([backend = m_backend.get()] {
         backend->stop();
         QThread::currentThread()->quit();
-        handoff::handOver();
+        handoff::releaseFence();
     });
     m_thread.wait();
-    handoff::takeOver();
+    handoff::acquireFence();
 }
 
 void BackendHandle::execute(const command::Command& command, trace::CommandSource source) {

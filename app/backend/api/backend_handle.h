@@ -36,8 +36,8 @@ public:
 
 private:
     QThread m_thread;
-    std::unique_ptr<Backend> m_backend;    ///< lives on m_thread while the thread runs
-    std::unique_ptr<QObject> m_takesOver;  ///< calls handoff::takeOver() on the application's thread
+    std::unique_ptr<Backend> m_backend;        ///< lives on m_thread while the thread runs
+    std::unique_ptr<QObject> m_acquireFilter;  ///< calls handoff::takeOver() on the application's thread
 };
 
 }  // namespace qs::app

@@ -4,22 +4,22 @@
 
 namespace qs::app {
 
-CommandDispatcher::CommandDispatcher(BackendHandle& ensemble) : m_ensemble(ensemble) {
-    connect(&ensemble.backend(), &Backend::commandFinished, this,
+CommandDispatcher::CommandDispatcher(BackendHandle& backend) : m_backend(backend) {
+    connect(&backend.backend(), &Backend::commandFinished, this,
             [this](const QString&, bool ok, const Text& text) { dispatchResponse(ok, text); });
-    connect(&ensemble.backend(), &Backend::statusReported, this,
+    connect(&backend.backend(), &Backend::statusReported, this,
             [this](const QString& text) { dispatchResponse(true, text.toStdString()); });
 }
 
 void CommandDispatcher::execute(const command::Command& command, trace::CommandSource source,
                                 ResponseCallback callback) {
     m_pending.append(std::move(callback));
-    m_ensemble.execute(command, source);
+    m_backend.execute(command, source);
 }
 
 void CommandDispatcher::reportStatus(ResponseCallback callback) {
     m_pending.append(std::move(callback));
-    m_ensemble.call(&Backend::reportStatus);
+    m_backend.call(&Backend::reportStatus);
 }
 
 void CommandDispatcher::dispatchResponse(bool ok, const Text& text) {

@@ -13,7 +13,7 @@ namespace qs::app {
 class CommandDispatcher : public QObject {
 public:
     /// Requires: `ensemble` outlives this object, and gets all its commands and status requests from this object.
-    explicit CommandDispatcher(BackendHandle& ensemble);
+    explicit CommandDispatcher(BackendHandle& backend);
 
     using ResponseCallback = std::function<void(bool ok, const Text& text)>;
     void execute(const command::Command& command, trace::CommandSource source, ResponseCallback callback);
@@ -22,7 +22,7 @@ public:
 private:
     void dispatchResponse(bool ok, const Text& text);
 
-    BackendHandle& m_ensemble;
+    BackendHandle& m_backend;
     QQueue<ResponseCallback> m_pending;  ///< callers without an answer yet, in the order of their questions
 };
 

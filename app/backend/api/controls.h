@@ -16,9 +16,9 @@ public:
     virtual ~TimeControl() = default;
 
     virtual void setSpeed(const Speed& speed) = 0;
-    /// Reports that the UI has processed the trace up to sequence number `record`. While Speed::stopsAtSentences is
+    /// Reports that the UI has processed the trace up to sequence number `record`. While Speed::pausesAtCaptions is
     /// set, time stops after each record that may produce a caption until this function is called.
-    virtual void goOnAfter(quint64 record) = 0;
+    virtual void resumeAfter(quint64 record) = 0;
     /// Executes the pending requests of external clients and then the next event. Does nothing unless paused.
     virtual void stepEvent() = 0;
     /// Executes events until a node receives a message other than a heartbeat or a session opening. Does not advance
@@ -34,9 +34,9 @@ public:
     virtual ~LessonControl() = default;
 
     /// Continues after the student has answered the question or read the explanation.
-    virtual void goOnInLesson() = 0;
+    virtual void continueLesson() = 0;
     /// Performs the current task for the student.
-    virtual void doTask() = 0;
+    virtual void performTask() = 0;
 };
 
 /// Records the run as a scenario that reproduces it.
@@ -50,7 +50,7 @@ public:
     /// this call that did not come from an external client.
     virtual void setRecording(bool on) = 0;
     /// Adds a caption to the run, like the scenario step `say`.
-    virtual void say(const QString& sentence) = 0;
+    virtual void showCaption(const QString& caption) = 0;
 };
 
 /// Controls servers that keep running after Backend::stop().
@@ -59,7 +59,7 @@ public:
     virtual ~DaemonControl() = default;
 
     /// Stops the servers and their daemon.
-    virtual void end() = 0;
+    virtual void stopCluster() = 0;
 };
 
 }  // namespace qs::app

@@ -19,9 +19,9 @@ constexpr QDataStream::Version StreamVersion = QDataStream::Qt_6_0;
 
 // A message is serialized member by member, in declaration order. Put writes the members and Take reads them.
 
-class Put {
+class FieldWriter {
 public:
-    explicit Put(QDataStream& out) : m_out(out) {}
+    explicit FieldWriter(QDataStream& out) : m_out(out) {}
     template <class T>
     void operator()(const T& value) {
         if constexpr (std::is_aggregate_v<T>) {
@@ -50,62 +50,62 @@ private:
     QDataStream& m_out;
 };
 
-class Take {
+class FieldReader {
 public:
-    explicit Take(QDataStream& in) : m_in(in) {}
+    explicit FieldReader(QDataStream& in) : m_input(in) {}
     template <class T>
     void operator()(T& value) {
         if constexpr (std::is_aggregate_v<T>) {
             forEachMember(value, *this);
         } else {
-            m_in >> value;
+            m_input >> value;
         }
     }
     void operator()(NodeId& value) {
         quint8 number = 0;
-        m_in >> number;
+        m_input >> number;
         value = NodeId::fromByte(number);
     }
     void operator()(VirtualTime& value) {
         qint64 us = 0;
-        m_in >> us;
+        m_input >> us;
         value = VirtualTime{us};
     }
-    void operator()(Text& text) { text = takeText(0); }
+    void operator()(Text& text) { text = readText(0); }
     /// Stops at the end of the bytes, so that a wrong count allocates no memory.
     template <class T>
     void operator()(QList<T>& list) {
         quint32 count = 0;
-        m_in >> count;
-        for (quint32 i = 0; i < count && m_in.status() == QDataStream::Ok; ++i)
+        m_input >> count;
+        for (quint32 i = 0; i < count && m_input.status() == QDataStream::Ok; ++i)
             (*this)(list.emplaceBack());
     }
 
 private:
     /// How many phrases may stand inside each other. An answer joins the problems of up to 63 servers that way.
-    static constexpr int DeepestText = 64;
+    static constexpr int MaxTextDepth = 64;
 
-    Text takeText(int depth) {
+    Text readText(int depth) {
         QByteArray name;
         QByteArray literal;
-        m_in >> name;
+        m_input >> name;
         if (name.isEmpty()) {
-            m_in >> literal;
+            m_input >> literal;
             return literal.toStdString();
         }
         const auto phrase = phraseFromName(name.toStdString());
-        if (!phrase || depth == DeepestText) m_in.setStatus(QDataStream::ReadCorruptData);
+        if (!phrase || depth == MaxTextDepth) m_input.setStatus(QDataStream::ReadCorruptData);
         std::vector<Text> parts;
-        while (m_in.status() == QDataStream::Ok && parts.size() < placeholderCount(*phrase))
-            parts.push_back(takeText(depth + 1));
-        return m_in.status() == QDataStream::Ok ? Text(*phrase, std::move(parts)) : Text();
+        while (m_input.status() == QDataStream::Ok && parts.size() < placeholderCount(*phrase))
+            parts.push_back(readText(depth + 1));
+        return m_input.status() == QDataStream::Ok ? Text(*phrase, std::move(parts)) : Text();
     }
 
-    QDataStream& m_in;
+    QDataStream& m_input;
 };
 
 template <std::size_t... Kind>
-std::optional<Message> empty(std::size_t kind, std::index_sequence<Kind...>) {
+std::optional<Message> makeMessage(std::size_t kind, std::index_sequence<Kind...>) {
     std::optional<Message> out;
     (void)((kind == Kind && (out.emplace(std::in_place_index<Kind>), true)) || ...);
     return out;
@@ -118,35 +118,35 @@ QByteArray encode(Message message) {
     QDataStream stream(&out, QIODevice::WriteOnly);
     stream.setVersion(StreamVersion);
     stream << quint32{0} << quint8(message.index());
-    std::visit(Put(stream), message);
+    std::visit(FieldWriter(stream), message);
     qToBigEndian(static_cast<quint32>(out.size() - LengthBytes), out.data());
     return out;
 }
 
-qint64 lengthOf(QByteArrayView bytes) {
+qint64 frameSize(QByteArrayView bytes) {
     return LengthBytes + qFromBigEndian<quint32>(bytes.data());
 }
 
 Result<std::optional<Message>> Decoder::next() {
-    const QByteArrayView in = QByteArrayView(m_in).sliced(m_at);
-    const auto more = [this] {
-        m_in.remove(0, std::exchange(m_at, 0));
+    const QByteArrayView in = QByteArrayView(m_input).sliced(m_offset);
+    const auto needMore = [this] {
+        m_input.remove(0, std::exchange(m_offset, 0));
         return std::optional<Message>();
     };
-    if (in.size() < LengthBytes) return more();
-    const qint64 length = lengthOf(in);
+    if (in.size() < LengthBytes) return needMore();
+    const qint64 length = frameSize(in);
     if (length > MaxMessageBytes || length == LengthBytes) return Error{{}, "invalid message length"};
-    if (in.size() < length) return more();
+    if (in.size() < length) return needMore();
     QDataStream stream(QByteArray::fromRawData(in.data() + LengthBytes, length - LengthBytes));
     stream.setVersion(StreamVersion);
     quint8 kind = 0;
     stream >> kind;
-    auto message = empty(kind, std::make_index_sequence<std::variant_size_v<Message>>());
+    auto message = makeMessage(kind, std::make_index_sequence<std::variant_size_v<Message>>());
     if (!message) return Error{{}, "unknown message kind " + std::to_string(kind)};
-    std::visit(Take(stream), *message);
+    std::visit(FieldReader(stream), *message);
     if (stream.status() != QDataStream::Ok || !stream.atEnd())
         return Error{{}, "malformed message of kind " + std::to_string(kind)};
-    m_at += length;
+    m_offset += length;
     return message;
 }
 

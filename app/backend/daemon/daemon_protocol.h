@@ -51,19 +51,19 @@ struct Usage {
     QList<ReplicaUsage> usage;
     bool operator==(const Usage&) const = default;
 };
-struct Line {
+struct LogLine {
     Text text;
-    bool operator==(const Line&) const = default;
+    bool operator==(const LogLine&) const = default;
 };
 /// The keeper sends no further Trace, because it cannot store more of the trace. Other messages go on.
-struct Unseen {
-    Text why;
-    bool operator==(const Unseen&) const = default;
+struct TraceUnavailable {
+    Text reason;
+    bool operator==(const TraceUnavailable&) const = default;
 };
 /// The ensemble has ended by itself.
-struct Over {
-    Text why;
-    bool operator==(const Over&) const = default;
+struct ClusterFailed {
+    Text reason;
+    bool operator==(const ClusterFailed&) const = default;
 };
 
 // --- To the keeper
@@ -73,28 +73,29 @@ struct Request {
     bool operator==(const Request&) const = default;
 };
 /// The request to end the ensemble with all its servers.
-struct End {
-    bool operator==(const End&) const = default;
+struct Shutdown {
+    bool operator==(const Shutdown&) const = default;
 };
 
-using Message = std::variant<Hello, Trace, Response, Endpoints, Leader, Rate, Usage, Line, Unseen, Over, Request, End>;
+using Message = std::variant<Hello, Trace, Response, Endpoints, Leader, Rate, Usage, LogLine, TraceUnavailable,
+                             ClusterFailed, Request, Shutdown>;
 
 QByteArray encode(Message message);
 
 class Decoder {
 public:
-    void feed(const QByteArray& bytes) { m_in += bytes; }
+    void feed(const QByteArray& bytes) { m_input += bytes; }
     /// The next message; nullopt: more bytes are needed. After an error, no further message can be read.
     Result<std::optional<Message>> next();
 
 private:
-    QByteArray m_in;
-    qsizetype m_at = 0;  ///< index in m_in of the first byte that has not been read
+    QByteArray m_input;
+    qsizetype m_offset = 0;  ///< index in m_input of the first byte that has not been read
 };
 
 /// Size of the length field before each message.
 inline constexpr qint64 LengthBytes = 4;
 /// Size of the message that `bytes` begins with, including its length field. Requires: at least LengthBytes bytes.
-qint64 lengthOf(QByteArrayView bytes);
+qint64 frameSize(QByteArrayView bytes);
 
 }  // namespace qs::app::daemon_protocol

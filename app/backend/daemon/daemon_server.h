@@ -23,7 +23,7 @@ public:
 
     /// `folder`: folderOf() the ensemble; the trace is stored there, too. `most`: longest trace to store, in bytes.
     /// Requires: `ensemble` and `desk` outlive this object.
-    DaemonServer(const QString& folder, const trace::EnsembleSettings& setting, BackendHandle& ensemble,
+    DaemonServer(const QString& directory, const trace::EnsembleSettings& setting, BackendHandle& backend,
                  CommandDispatcher& dispatcher, qint64 maxBytes = MaxTraceBytes);
     ~DaemonServer() override;
 
@@ -41,25 +41,25 @@ signals:
     void shutdownRequested();
 
 private:
-    struct Window {
-        daemon_protocol::Decoder said;
-        qint64 at = 0;  ///< number of bytes of m_spool that were sent
+    struct Subscriber {
+        daemon_protocol::Decoder decoder;
+        qint64 sentBytes = 0;  ///< number of bytes of m_spool that were sent
     };
-    void listenAgain();
+    void restoreSocketFile();
     void accept();
-    void greet(QLocalSocket* socket);
-    void hear(QLocalSocket* socket);
-    void obey(QLocalSocket* socket, const daemon_protocol::Message& message);
-    void pump(QLocalSocket* socket);
-    void tellAll(const daemon_protocol::Message& message);
+    void sendHandshake(QLocalSocket* socket);
+    void readMessages(QLocalSocket* socket);
+    void handleRequestMessage(QLocalSocket* socket, const daemon_protocol::Message& message);
+    void sendTrace(QLocalSocket* socket);
+    void broadcast(const daemon_protocol::Message& message);
 
-    const QString m_folder;
+    const QString m_directory;
     CommandDispatcher& m_dispatcher;
     TraceSpool m_spool;
     QLocalServer m_server;
-    QTimer m_looking;                   ///< timer for the next check that the socket file exists
+    QTimer m_socketCheckTimer;          ///< timer for the next check that the socket file exists
     std::unique_ptr<QLockFile> m_lock;  ///< lock that admits one process for each folder
-    std::map<QLocalSocket*, Window> m_windows;
+    std::map<QLocalSocket*, Subscriber> m_subscribers;
     daemon_protocol::Endpoints m_endpoints;
     daemon_protocol::Leader m_leader;
 };

@@ -16,54 +16,54 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr mode_t OwnersAlone = 0700;
+constexpr mode_t OwnerOnlyMode = 0700;
 
 /// True: the folder exists, and only this user has access to it.
-bool isOurs(const QString& folder) {
-    struct stat is {};
-    return ::lstat(QFile::encodeName(folder).constData(), &is) == 0 && S_ISDIR(is.st_mode) && is.st_uid == ::getuid() &&
-           (is.st_mode & 077U) == 0;
+bool isPrivateDirectory(const QString& directory) {
+    struct stat status {};
+    return ::lstat(QFile::encodeName(directory).constData(), &status) == 0 && S_ISDIR(status.st_mode) &&
+           status.st_uid == ::getuid() && (status.st_mode & 077U) == 0;
 }
 
 /// The folders in which the socket may lie, the preferred one first. Creates the one in /tmp if it is missing.
 QStringList socketDirectories() {
     QStringList out;
-    const QString given = qEnvironmentVariable("XDG_RUNTIME_DIR");
-    if (!given.isEmpty() && isOurs(given)) out << given;
-    const QString own = u"/tmp/quorumscope-%1"_s.arg(::getuid());
-    ::mkdir(QFile::encodeName(own).constData(), OwnersAlone);
-    if (isOurs(own)) out << own;
+    const QString runtimeDir = qEnvironmentVariable("XDG_RUNTIME_DIR");
+    if (!runtimeDir.isEmpty() && isPrivateDirectory(runtimeDir)) out << runtimeDir;
+    const QString fallback = u"/tmp/quorumscope-%1"_s.arg(::getuid());
+    ::mkdir(QFile::encodeName(fallback).constData(), OwnerOnlyMode);
+    if (isPrivateDirectory(fallback)) out << fallback;
     return out;
 }
 
-QString nameOf(const QString& folder) {
-    const QFileInfo info(folder);
-    const QString whole = info.exists() ? info.canonicalFilePath() : QDir(folder).absolutePath();
-    const QByteArray name = QCryptographicHash::hash(QFile::encodeName(whole), QCryptographicHash::Sha256).toHex();
+QString socketFileName(const QString& directory) {
+    const QFileInfo info(directory);
+    const QString absolute = info.exists() ? info.canonicalFilePath() : QDir(directory).absolutePath();
+    const QByteArray name = QCryptographicHash::hash(QFile::encodeName(absolute), QCryptographicHash::Sha256).toHex();
     return u"/quorumscope-%1.socket"_s.arg(QString::fromLatin1(name.left(16)));
 }
 
 }  // namespace
 
-QString daemonSocketPath(const QString& folder) {
+QString daemonSocketPath(const QString& directory) {
     const QStringList in = socketDirectories();
-    return in.isEmpty() ? QString() : in.first() + nameOf(folder);
+    return in.isEmpty() ? QString() : in.first() + socketFileName(directory);
 }
 
-QString findDaemonSocket(const QString& folder) {
-    const QString name = nameOf(folder);
+QString findDaemonSocket(const QString& directory) {
+    const QString name = socketFileName(directory);
     for (const QString& candidate : socketDirectories())
         if (QFileInfo::exists(candidate + name)) return candidate + name;
     return {};
 }
 
-bool isDaemonRunning(const QString& folder) {
-    constexpr int ConnectMs = 1'000;  // a local socket connects at once or never
-    const QString path = findDaemonSocket(folder);
+bool isDaemonRunning(const QString& directory) {
+    constexpr int ConnectTimeoutMs = 1'000;  // a local socket connects at once or never
+    const QString path = findDaemonSocket(directory);
     if (path.isEmpty()) return false;
     QLocalSocket socket;
     socket.connectToServer(path);
-    return socket.waitForConnected(ConnectMs);
+    return socket.waitForConnected(ConnectTimeoutMs);
 }
 
 }  // namespace qs::app

@@ -8,14 +8,14 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-TraceSpool::TraceSpool(const QString& folder, const trace::EnsembleSettings& setting, qint64 maxBytes)
-    : m_file(folder + u"/trace-XXXXXX"_s), m_maxBytes(maxBytes), m_writer(m_sections, setting) {}
+TraceSpool::TraceSpool(const QString& directory, const trace::EnsembleSettings& setting, qint64 maxBytes)
+    : m_file(directory + u"/trace-XXXXXX"_s), m_maxBytes(maxBytes), m_writer(m_sections, setting) {}
 
 bool TraceSpool::append(const trace::Batch& batch) {
-    if (!m_problem.empty()) return false;
+    if (!m_error.empty()) return false;
     if (!m_file.isOpen()) {
         if (!m_file.open()) {
-            m_problem = makeText<Phrase::TraceNotStored>(
+            m_error = makeText<Phrase::TraceNotStored>(
                 (m_file.fileTemplate() + u": "_s + m_file.errorString()).toStdString());
             return false;
         }
@@ -26,9 +26,9 @@ bool TraceSpool::append(const trace::Batch& batch) {
         batch.endTime, QByteArray(m_sections.data(), static_cast<qsizetype>(m_sections.size()))});
     m_sections.clear();
     if (m_size + message.size() > m_maxBytes) {
-        m_problem = makeText<Phrase::TraceTooLong>(m_maxBytes >> 20);
+        m_error = makeText<Phrase::TraceTooLong>(m_maxBytes >> 20);
     } else if (!m_file.seek(m_size) || m_file.write(message) != message.size() || !m_file.flush()) {
-        m_problem = makeText<Phrase::TraceNotStored>(m_file.errorString().toStdString());
+        m_error = makeText<Phrase::TraceNotStored>(m_file.errorString().toStdString());
     } else {
         m_size += message.size();
         return true;
@@ -46,7 +46,7 @@ QByteArray TraceSpool::read(qint64 offset, qint64 maxBytes) {
     QByteArray out = from(std::min(std::max(maxBytes, daemon_protocol::LengthBytes), m_size - offset));
     qint64 end = 0;
     for (qint64 next = 0; end + daemon_protocol::LengthBytes <= out.size(); end = next) {
-        next = end + daemon_protocol::lengthOf(QByteArrayView(out).sliced(end));
+        next = end + daemon_protocol::frameSize(QByteArrayView(out).sliced(end));
         if (next <= out.size()) continue;
         if (end == 0) return from(next);  // the first message alone is longer than `most`
         break;

@@ -14,9 +14,9 @@ class TraceSpool {
 public:
     /// `folder`: the folder for the file; must exist at the first append(). `most`: greatest size in bytes. A trace
     /// that would exceed it is dropped as a whole.
-    TraceSpool(const QString& folder, const trace::EnsembleSettings& setting, qint64 maxBytes);
+    TraceSpool(const QString& directory, const trace::EnsembleSettings& setting, qint64 maxBytes);
 
-    /// Stores the batch. False: the trace is not stored any more; problem() says why.
+    /// Stores the batch. False: the trace is not stored any more; error() says why.
     bool append(const trace::Batch& batch);
     /// Number of bytes stored so far.
     qint64 size() const { return m_size; }
@@ -24,7 +24,7 @@ public:
     /// file cannot be read. Requires: a message begins at `offset`.
     QByteArray read(qint64 offset, qint64 maxBytes);
     /// The reason for which the trace is not stored any more, in one line; empty: it is still stored.
-    const Text& problem() const { return m_problem; }
+    const Text& error() const { return m_error; }
 
 private:
     QTemporaryFile m_file;
@@ -32,7 +32,7 @@ private:
     qint64 m_size = 0;
     std::string m_sections;
     trace::StreamWriter m_writer;
-    Text m_problem;
+    Text m_error;
 };
 
 }  // namespace qs::app

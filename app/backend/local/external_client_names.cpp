@@ -4,8 +4,8 @@
 
 namespace qs::app {
 
-std::vector<ConnectionId> ExternalClientNames::follow(const trace::Batch& batch, const trace::Tables& tables) {
-    std::vector<ConnectionId> nameless;
+std::vector<ConnectionId> ExternalClientNames::update(const trace::Batch& batch, const trace::Tables& tables) {
+    std::vector<ConnectionId> unnamed;
     for (const trace::Record& r : batch.records) {
         if (const auto* connected = trace::as<trace::ClientConnected>(r)) {
             if (connected->external) m_connections[connected->connection] = {r.node, {}};
@@ -18,11 +18,11 @@ std::vector<ConnectionId> ExternalClientNames::follow(const trace::Batch& batch,
             const auto connection = m_connections.find(opened->connection);
             if (connection == m_connections.end()) continue;
             connection->second.session = opened->session;
-            connection->second.cutThen = m_cut;
-            if (!m_names.contains(opened->session)) nameless.push_back(opened->connection);
+            connection->second.isolatedAtOpen = m_isolated;
+            if (!m_names.contains(opened->session)) unnamed.push_back(opened->connection);
         } else if (const auto* link = trace::as<trace::ClientLinkChanged>(r)) {
-            m_cut.erase(tables.text(link->client));
-            if (link->cutFrom != 0) m_cut.insert(tables.text(link->client));
+            m_isolated.erase(tables.text(link->client));
+            if (link->cutFrom != 0) m_isolated.insert(tables.text(link->client));
         } else if (const auto* committed = trace::as<trace::Committed>(r)) {
             const tree::TxnPtr& txn = tables.txn(committed->txn);
             if (!txn || !std::holds_alternative<tree::CloseSessionTxn>(txn->body)) continue;
@@ -30,8 +30,8 @@ std::vector<ConnectionId> ExternalClientNames::follow(const trace::Batch& batch,
             forget(txn->session);
         }
     }
-    std::erase_if(nameless, [this](ConnectionId each) { return !m_connections.contains(each); });
-    return nameless;
+    std::erase_if(unnamed, [this](ConnectionId each) { return !m_connections.contains(each); });
+    return unnamed;
 }
 
 /// Takes the name from the session, if it has one.
@@ -39,14 +39,14 @@ void ExternalClientNames::forget(SessionId session) {
     if (const auto named = m_names.extract(session)) m_byName.erase(named.mapped());
 }
 
-std::string ExternalClientNames::nameFor(ConnectionId connection, const PeerProgram& program,
-                                         const ProgramNames::UseOf& useOf) {
+std::string ExternalClientNames::assignName(ConnectionId connection, const PeerProgram& program,
+                                            const ProgramNames::UseOf& useOf) {
     const SessionId session = m_connections.at(connection).session;
     if (const auto known = m_names.find(session); known != m_names.end()) return known->second;
     // The trace is late. A session that was opened before a cut began takes no name from the client that is cut off.
     std::string name = m_programs.choose(program, [&](const std::string& each) {
         command::ClientNameStatus use = useOf(each);
-        if (use.isExternal && !m_connections.at(connection).cutThen.contains(each)) use.fault.cutFrom = {};
+        if (use.isExternal && !m_connections.at(connection).isolatedAtOpen.contains(each)) use.fault.cutFrom = {};
         return use;
     });
     forget(sessionOf(name));
@@ -76,8 +76,8 @@ SessionId ExternalClientNames::sessionOf(const std::string& name) const {
 
 NodeId ExternalClientNames::nodeOf(const std::string& name) const {
     const SessionId session = sessionOf(name);
-    const auto isIts = [&](const auto& each) { return each.second.session == session; };
-    const auto it = std::ranges::find_if(m_connections, isIts);
+    const auto hasSession = [&](const auto& each) { return each.second.session == session; };
+    const auto it = std::ranges::find_if(m_connections, hasSession);
     return session && it != m_connections.end() ? it->second.node : NodeId{};
 }
 

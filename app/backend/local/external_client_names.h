@@ -17,16 +17,16 @@ public:
     explicit ExternalClientNames(ProgramNames programs = ProgramNames()) : m_programs(std::move(programs)) {}
 
     /// Takes the next records of the trace. Returns the connections of sessions that have no name yet.
-    std::vector<ConnectionId> follow(const trace::Batch& batch, const trace::Tables& tables);
-    /// Gives the client of the connection the name that ProgramNames chooses, and returns it. Requires: follow() has
+    std::vector<ConnectionId> update(const trace::Batch& batch, const trace::Tables& tables);
+    /// Gives the client of the connection the name that ProgramNames chooses, and returns it. Requires: update() has
     /// returned the connection.
-    std::string nameFor(ConnectionId connection, const PeerProgram& program, const ProgramNames::UseOf& useOf);
+    std::string assignName(ConnectionId connection, const PeerProgram& program, const ProgramNames::UseOf& useOf);
     /// Gives the client another name, and returns the one before. Requires: isConnected(connection), and !keeps(name).
     std::string rename(ConnectionId connection, const std::string& name);
 
     bool has(const std::string& name) const { return m_byName.contains(name); }
     /// Whether a program has the name, or gets it back when it comes again.
-    bool keeps(const std::string& name) const { return has(name) || m_programs.keeps(name); }
+    bool isReserved(const std::string& name) const { return has(name) || m_programs.isReserved(name); }
     /// Whether the connection is open and has a client with a name.
     bool isConnected(ConnectionId connection) const;
     /// Whether a client of any kind has opened or resumed the session, and it has not ended.
@@ -41,8 +41,8 @@ public:
 private:
     struct Connection {
         NodeId node;
-        SessionId session;                   ///< none: the client has opened none yet
-        std::set<std::string> cutThen = {};  ///< m_cut when the session was opened
+        SessionId session;                          ///< none: the client has opened none yet
+        std::set<std::string> isolatedAtOpen = {};  ///< m_isolated when the session was opened
     };
 
     void forget(SessionId session);
@@ -51,7 +51,7 @@ private:
     std::map<SessionId, std::string> m_names;          ///< by open session
     std::map<std::string, SessionId> m_byName;         ///< the reverse of m_names
     std::set<SessionId> m_open;                        ///< see isOpen()
-    std::set<std::string> m_cut;                       ///< clients that are cut off, as far as the trace has told
+    std::set<std::string> m_isolated;                  ///< clients that are cut off, as far as the trace has told
     ProgramNames m_programs;
 };
 

@@ -12,14 +12,14 @@
 namespace qs::app {
 
 /// The crew gets a random mark, because the servers keep the znodes of earlier ones.
-LocalClients::LocalClients(PortOf portOf, const QHostAddress& host, std::int32_t timeoutMs, std::vector<NodeId> servers,
-                           QObject* parent)
+LocalClients::LocalClients(PortLookup portOf, const QHostAddress& host, std::int32_t timeoutMs,
+                           std::vector<NodeId> servers, QObject* parent)
     : QObject(parent),
       m_portOf(std::move(portOf)),
       m_host(host),
       m_timeoutMs(timeoutMs),
       m_servers(std::move(servers)),
-      m_crew('-' + QString::number(QRandomGenerator::global()->generate(), 36).toStdString()) {}
+      m_recipeClients('-' + QString::number(QRandomGenerator::global()->generate(), 36).toStdString()) {}
 LocalClients::~LocalClients() = default;
 
 executor::ClientInfo LocalClients::info(const std::string& client) const {
@@ -41,10 +41,11 @@ void LocalClients::start(const command::ClientStart& command, std::vector<NodeId
     // The server's trace identifies the client by its address and local port.
     auto* socket = new ClientSocket(config, addressOf, m_host);
     m_clients.emplace(command.name, Client{command, std::unique_ptr<ClientSocket>(socket)});
-    connect(socket, &ClientSocket::dialling, this,
-            [this, name = command.name](NodeId server, quint16 fromPort) { emit dialling(name, server, fromPort); });
+    connect(socket, &ClientSocket::aboutToConnect, this, [this, name = command.name](NodeId server, quint16 fromPort) {
+        emit aboutToConnect(name, server, fromPort);
+    });
     connect(socket, &ClientSocket::stepped, this,
-            [this, name = command.name](const client::Effects& effects) { follow(name, effects); });
+            [this, name = command.name](const client::Effects& effects) { handleClientEffects(name, effects); });
     socket->start();
 }
 
@@ -56,7 +57,7 @@ void LocalClients::reset(const command::ResetClient& command) {
     m_clients.at(command.client).socket->breakConnection();
 }
 
-void LocalClients::closeAll(const QDeadlineTimer& enough) {
+void LocalClients::closeAll(const QDeadlineTimer& deadline) {
     std::vector<ClientSocket*> closing;
     for (const auto& [name, client] : m_clients) {
         ClientSocket& socket = *client.socket;
@@ -68,86 +69,87 @@ void LocalClients::closeAll(const QDeadlineTimer& enough) {
         closing.push_back(&socket);
     }
     for (ClientSocket* socket : closing)
-        socket->waitForClose(enough);
+        socket->waitForClose(deadline);
 }
 
 /// Reports the answers, and lets the recipe of the client go on.
-void LocalClients::follow(const std::string& client, const client::Effects& effects) {
+void LocalClients::handleClientEffects(const std::string& client, const client::Effects& effects) {
     const client::Client& machine = m_clients.at(client).socket->machine();
-    recipe::RecipeClients::Effects ofRecipe;
+    recipe::RecipeClients::Effects recipeEffects;
     for (const client::Effect& effect : effects) {
         if (const auto* response = std::get_if<client::Response>(&effect))
             emit responseReceived(client::withClientName(client, *response), machine.session());
-        m_crew.step(client, effect, ofRecipe);
+        m_recipeClients.step(client, effect, recipeEffects);
     }
-    if (machine.closed()) m_crew.remove(client, ofRecipe);
-    carryOut(ofRecipe);
+    if (machine.closed()) m_recipeClients.remove(client, recipeEffects);
+    applyEffects(recipeEffects);
 }
 
 // --- Recipes and processes -------------------------------------------------------------------------------------------
 
 Text LocalClients::run(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken) {
     recipe::RecipeClients::Effects effects;
-    Text response = m_crew.run(command, isTaken, effects);
-    carryOut(effects);
+    Text response = m_recipeClients.run(command, isTaken, effects);
+    applyEffects(effects);
     return response;
 }
 
-void LocalClients::act(const std::string& name, command::ClientAction::Kind action) {
+void LocalClients::applyAction(const std::string& name, command::ClientAction::Kind action) {
     using enum command::ClientAction::Kind;
     ClientSocket& client = *m_clients.at(name).socket;
     recipe::RecipeClients::Effects effects;
     switch (action) {
         case Release:
-            m_crew.release(name, effects);
+            m_recipeClients.release(name, effects);
             break;
         case Kill:
-            change(name, trace::ClientProcessState::Dead);
+            reportState(name, trace::ClientProcessState::Dead);
             client.kill();
-            m_crew.remove(name, effects);
+            m_recipeClients.remove(name, effects);
             break;
         case Freeze:
-            change(name, trace::ClientProcessState::Frozen);
+            reportState(name, trace::ClientProcessState::Frozen);
             client.freeze();
-            m_crew.freeze(name);
+            m_recipeClients.freeze(name);
             break;
         case Thaw:
-            change(name, trace::ClientProcessState::Running);
+            reportState(name, trace::ClientProcessState::Running);
             client.thaw();
-            m_crew.thaw(name, client.machine().established(), effects);
-            carryOut(std::exchange(effects, {}));
+            m_recipeClients.thaw(name, client.machine().established(), effects);
+            applyEffects(std::exchange(effects, {}));
             client.catchUp();
-            m_crew.applySettings(name, effects);
+            m_recipeClients.applySettings(name, effects);
             break;
     }
-    carryOut(effects);
+    applyEffects(effects);
 }
 
-void LocalClients::change(const std::string& client, trace::ClientProcessState state) {
-    emit noted({trace::Event{trace::ClientChanged{{}, state}}, client});
+void LocalClients::reportState(const std::string& client, trace::ClientProcessState state) {
+    emit traceEvent({trace::Event{trace::ClientChanged{{}, state}}, client});
 }
 
-void LocalClients::carryOut(const recipe::RecipeClients::Effects& effects) {
+void LocalClients::applyEffects(const recipe::RecipeClients::Effects& effects) {
     for (const recipe::RecipeClients::Effect& effect : effects) {
         std::visit(
             overload{
                 [&](const recipe::RecipeClients::Start& e) {
-                    emit stepping(e.client);
+                    emit aboutToStep(e.client);
                     start({e.client, {{command::NodeSelector::all()}}}, m_servers);
                 },
                 [&](const recipe::RecipeClients::Submit& e) {
-                    emit stepping(e.client);
+                    emit aboutToStep(e.client);
                     m_clients.at(e.client).socket->submit(e.request);
                 },
                 [&](const recipe::RecipeClients::ScheduleWork& e) {
                     QTimer::singleShot(std::chrono::milliseconds(recipe::Lock::WriteInterval.ms()), this, [this, e] {
                         recipe::RecipeClients::Effects next;
-                        m_crew.work(e.client, e.token, m_clients.at(e.client).socket->machine().established(), next);
-                        carryOut(next);
+                        m_recipeClients.work(e.client, e.token, m_clients.at(e.client).socket->machine().established(),
+                                             next);
+                        applyEffects(next);
                     });
                 },
-                [&](const recipe::RecipeClients::Kill& e) { act(e.client, command::ClientAction::Kind::Kill); },
-                [&](const recipe::RecipeClients::RecordEvent& e) { emit noted(e); },
+                [&](const recipe::RecipeClients::Kill& e) { applyAction(e.client, command::ClientAction::Kind::Kill); },
+                [&](const recipe::RecipeClients::RecordEvent& e) { emit traceEvent(e); },
             },
             effect);
     }

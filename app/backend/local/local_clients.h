@@ -21,34 +21,34 @@ class ClientSocket;
 class LocalClients : public QObject {
     Q_OBJECT
 public:
-    using PortOf = std::function<quint16(NodeId)>;
+    using PortLookup = std::function<quint16(NodeId)>;
     /// `portOf`: the port at which a server listens for clients. `host`: the address of all servers. `timeoutMs`:
     /// session timeout to ask for. `servers`: those that clients of recipes use.
-    LocalClients(PortOf portOf, const QHostAddress& host, std::int32_t timeoutMs, std::vector<NodeId> servers,
+    LocalClients(PortLookup portOf, const QHostAddress& host, std::int32_t timeoutMs, std::vector<NodeId> servers,
                  QObject* parent = nullptr);
     ~LocalClients() override;
 
     executor::ClientInfo info(const std::string& client) const;
-    const recipe::RecipeClients& recipes() const { return m_crew; }
+    const recipe::RecipeClients& recipes() const { return m_recipeClients; }
     /// The next five functions require a command that the executor has validated.
     void start(const command::ClientStart& command, std::vector<NodeId> servers);
     void sendRequest(const command::ClientRequest& command);
     void reset(const command::ResetClient& command);
     /// Returns the result of recipe::RecipeClients::run().
     Text run(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken);
-    void act(const std::string& name, command::ClientAction::Kind action);
+    void applyAction(const std::string& name, command::ClientAction::Kind action);
     /// Ends the sessions of all clients that run, so that no ephemeral znode of theirs outlives this program. Waits for
     /// that until the time `enough` at most. To be called once, at the end.
-    void closeAll(const QDeadlineTimer& enough);
+    void closeAll(const QDeadlineTimer& deadline);
 
 signals:
     /// `client` is about to connect to `server` from the local port `fromPort`.
-    void dialling(const std::string& client, qs::NodeId server, quint16 fromPort);
+    void aboutToConnect(const std::string& client, qs::NodeId server, quint16 fromPort);
     void responseReceived(const qs::client::NamedResponse& response, qs::SessionId session);
     /// `client` is about to take a step of its recipe.
-    void stepping(const std::string& client);
+    void aboutToStep(const std::string& client);
     /// Something that belongs into the trace has happened to a client.
-    void noted(const qs::recipe::RecipeClients::RecordEvent& what);
+    void traceEvent(const qs::recipe::RecipeClients::RecordEvent& what);
 
 private:
     /// A client, and the command that started it.
@@ -57,15 +57,15 @@ private:
         std::unique_ptr<ClientSocket> socket;
     };
 
-    void change(const std::string& client, trace::ClientProcessState state);
-    void follow(const std::string& client, const client::Effects& effects);
-    void carryOut(const recipe::RecipeClients::Effects& effects);
+    void reportState(const std::string& client, trace::ClientProcessState state);
+    void handleClientEffects(const std::string& client, const client::Effects& effects);
+    void applyEffects(const recipe::RecipeClients::Effects& effects);
 
-    PortOf m_portOf;
+    PortLookup m_portOf;
     const QHostAddress m_host;
     std::int32_t m_timeoutMs;
     std::vector<NodeId> m_servers;
-    recipe::RecipeClients m_crew;  ///< those clients that run recipes
+    recipe::RecipeClients m_recipeClients;  ///< those clients that run recipes
     std::map<std::string, Client> m_clients;
 };
 

@@ -1,6 +1,6 @@
 #include "app/backend/local/local_fault_target.h"
 
-#include "app/backend/local/local_limits.h"
+#include "app/backend/local/unsupported_commands.h"
 #include "app/backend/net/peer_program.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/executor/executor.h"
@@ -8,7 +8,7 @@
 namespace qs::app {
 
 Result<Text> LocalFaultTarget::execute(const command::Command& command, trace::CommandSource source) {
-    if (const Text reason = localRefusal(command); !reason.empty()) return Error{{}, reason};
+    if (const Text reason = localUnsupportedReason(command); !reason.empty()) return Error{{}, reason};
     const auto* disk = std::get_if<command::DiskFault>(&command);
     if (disk && disk->kind == command::DiskFault::Kind::Wipe && !m_servers.files())
         return Error{{}, makeText<Phrase::CannotWipeExternalData>()};
@@ -56,7 +56,7 @@ void LocalFaultTarget::changeDisk(NodeId id, trace::DiskChanged change) {
     m_trace.write(id, {change});
 }
 
-/// Wipes the disk, which is the only damage that localRefusal() allows.
+/// Wipes the disk, which is the only damage that localUnsupportedReason() allows.
 Text LocalFaultTarget::damageDisk(NodeId id, const command::DiskFault&) {
     Text error = m_servers.files()->wipe(id).toStdString();
     if (error.empty()) m_trace.write(id, {trace::DiskDamaged{{}, true}, nullptr, makeText<Phrase::DiskWiped>()});
@@ -113,7 +113,7 @@ void LocalFaultTarget::submit(const command::ClientRequest& request) {
     m_clients.sendRequest(request);
 }
 
-void LocalFaultTarget::recordGivenUp(const client::NamedResponse& response) {
+void LocalFaultTarget::recordAbandonedRequest(const client::NamedResponse& response) {
     NodeSet running;
     for (const NodeId id : m_servers.membership().all().nodes())
         if (node(id).alive && !node(id).frozen) running.insert(id);
@@ -132,12 +132,12 @@ void LocalFaultTarget::expire(SessionId session) {
 }
 
 void LocalFaultTarget::trackClients(const trace::Batch& batch) {
-    for (const ConnectionId unnamed : m_external.follow(batch, m_trace.collector().tables())) {
+    for (const ConnectionId unnamed : m_external.update(batch, m_trace.collector().tables())) {
         const auto from = m_trace.collector().clientEndpoint(unnamed);
         PeerProgram program;
         if (from && m_external.size() <= MaxProgramLookups)
-            program = programBetween(from->second, m_servers.clientPort(from->first));
-        const std::string name = m_external.nameFor(unnamed, program, [this](const std::string& candidate) {
+            program = findPeerProgram(from->second, m_servers.clientPort(from->first));
+        const std::string name = m_external.assignName(unnamed, program, [this](const std::string& candidate) {
             const executor::ClientInfo info = client(candidate);
             return command::ClientNameStatus{info.builtIn != nullptr, info.external, info.fault};
         });

@@ -19,7 +19,7 @@ public:
     /// Names each external client that has opened a session, and applies the faults of clients to their new sessions.
     void trackClients(const trace::Batch& batch);
     /// Records why a request of a built-in client ended without a response.
-    void recordGivenUp(const client::NamedResponse& response);
+    void recordAbandonedRequest(const client::NamedResponse& response);
 
 private:
     using Link = executor::Link;
@@ -51,7 +51,7 @@ private:
     bool hasSession(SessionId session) override;
     bool isOpen(ConnectionId connection) const override { return m_external.isConnected(connection); }
     bool isNameTaken(const std::string& name, trace::CommandSource) const override {
-        return client(name).builtIn || m_external.keeps(name);
+        return client(name).builtIn || m_external.isReserved(name);
     }
     void startClient(const command::ClientStart& start, std::vector<NodeId> servers) override {
         m_clients.start(start, std::move(servers));
@@ -60,7 +60,9 @@ private:
     Text runRecipe(const command::RunRecipe& recipe) override {
         return m_clients.run(recipe, [this](const std::string& name) { return client(name).exists(); });
     }
-    void actOnClient(const std::string& name, command::ClientAction::Kind act) override { m_clients.act(name, act); }
+    void actOnClient(const std::string& name, command::ClientAction::Kind act) override {
+        m_clients.applyAction(name, act);
+    }
     void resetClient(const command::ResetClient& reset) override;
     void setClientFault(const std::string& name, const command::ClientFault& fault) override;
     void nameClient(ConnectionId connection, const std::string& name) override;

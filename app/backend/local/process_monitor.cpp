@@ -22,21 +22,21 @@ std::optional<ProcessCounters> ProcessCounters::parse(std::string_view text) {
         if (text.empty() || text.front() != ' ') return std::nullopt;
         text.remove_prefix(1);
         const std::string_view field = text.substr(0, text.find_first_of(" \n"));
-        const bool counts = i == User || i == System || i == Resident;
+        const bool isNeeded = i == User || i == System || i == Resident;
         const auto read = std::from_chars(field.data(), field.data() + field.size(), fields[i]);
-        if (counts && (read.ec != std::errc() || read.ptr != field.data() + field.size())) return std::nullopt;
+        if (isNeeded && (read.ec != std::errc() || read.ptr != field.data() + field.size())) return std::nullopt;
         text.remove_prefix(field.size());
     }
     return ProcessCounters{fields[User] + fields[System], fields[Resident]};
 }
 
-std::optional<ProcessUsage> ProcessMonitor::look(qint64 pid) {
+std::optional<ProcessUsage> ProcessMonitor::sample(qint64 pid) {
     QFile stat(u"/proc/%1/stat"_s.arg(pid));
     if (!stat.open(QIODevice::ReadOnly)) return std::nullopt;
     const auto now = ProcessCounters::parse(stat.readAll().toStdString());
     if (!now) return std::nullopt;
     const auto at = std::chrono::steady_clock::now();
-    const std::chrono::duration<double> since = at - m_at;
+    const std::chrono::duration<double> since = at - m_sampledAt;
     ProcessUsage out{0, static_cast<qint64>(now->pages) * ::sysconf(_SC_PAGESIZE)};
     if (pid == m_pid && since.count() > 0) {
         const auto seconds = static_cast<double>(now->ticks - m_ticks) / static_cast<double>(::sysconf(_SC_CLK_TCK));
@@ -44,7 +44,7 @@ std::optional<ProcessUsage> ProcessMonitor::look(qint64 pid) {
     }
     m_pid = pid;
     m_ticks = now->ticks;
-    m_at = at;
+    m_sampledAt = at;
     return out;
 }
 

@@ -23,12 +23,12 @@ class ProcessMonitor {
 public:
     /// The usage since the last call for the same process. The first call for a process reports 0 cores. nullopt: there
     /// is no such process.
-    std::optional<ProcessUsage> look(qint64 pid);
+    std::optional<ProcessUsage> sample(qint64 pid);
 
 private:
     qint64 m_pid = 0;  ///< the process measured last; 0: none yet
     quint64 m_ticks = 0;
-    std::chrono::steady_clock::time_point m_at;
+    std::chrono::steady_clock::time_point m_sampledAt;
 };
 
 }  // namespace qs::app

@@ -4,38 +4,39 @@
 
 namespace qs::app {
 
-void ResponseQueue::say(std::function<void()> say, std::function<void(NodeId)> sayLate) {
-    m_waiting.push_back({std::exchange(m_ordered, {}), QDeadlineTimer(m_timeout), std::move(say), std::move(sayLate)});
-    sayWhatIsDone();
+void ResponseQueue::enqueue(std::function<void()> respond, std::function<void(NodeId)> onTimeout) {
+    m_pending.push_back(
+        {std::exchange(m_expectedAcks, {}), QDeadlineTimer(m_timeout), std::move(respond), std::move(onTimeout)});
+    deliverReady();
 }
 
 /// Also forgets orders that no answer waits for yet: the process may have carried them out before the next command.
-void ResponseQueue::obeyed(NodeId process, std::uint64_t orders) {
-    const auto forgetDone = [&](Orders& awaited) {
+void ResponseQueue::acknowledge(NodeId process, std::uint64_t count) {
+    const auto forgetDone = [&](SequenceNumbers& awaited) {
         const auto it = awaited.find(process);
-        if (it != awaited.end() && it->second <= orders) awaited.erase(it);
+        if (it != awaited.end() && it->second <= count) awaited.erase(it);
     };
-    forgetDone(m_ordered);
-    for (Waiting& each : m_waiting)
+    forgetDone(m_expectedAcks);
+    for (PendingResponse& each : m_pending)
         forgetDone(each.awaited);
-    sayWhatIsDone();
+    deliverReady();
 }
 
-void ResponseQueue::awaitNothingOf(NodeId process) {
-    m_ordered.erase(process);
-    for (Waiting& each : m_waiting)
+void ResponseQueue::stopWaitingFor(NodeId process) {
+    m_expectedAcks.erase(process);
+    for (PendingResponse& each : m_pending)
         each.awaited.erase(process);
-    sayWhatIsDone();
+    deliverReady();
 }
 
-void ResponseQueue::sayWhatIsDone() {
-    while (!m_waiting.empty() && (m_waiting.front().awaited.empty() || m_waiting.front().until.hasExpired())) {
-        const Waiting next = std::move(m_waiting.front());
-        m_waiting.pop_front();
+void ResponseQueue::deliverReady() {
+    while (!m_pending.empty() && (m_pending.front().awaited.empty() || m_pending.front().deadline.hasExpired())) {
+        const PendingResponse next = std::move(m_pending.front());
+        m_pending.pop_front();
         if (next.awaited.empty()) {
-            next.say();
+            next.respond();
         } else {
-            next.sayLate(next.awaited.begin()->first);
+            next.onTimeout(next.awaited.begin()->first);
         }
     }
 }

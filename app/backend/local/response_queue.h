@@ -19,31 +19,31 @@ public:
     explicit ResponseQueue(std::chrono::milliseconds timeout) : m_timeout(timeout) {}
 
     /// Makes the next answer wait until `process` has carried out its orders up to number `order`.
-    void ordered(NodeId process, std::uint64_t sequence) { m_ordered[process] = sequence; }
-    /// Calls `say` once all earlier answers are given and every process that was named to ordered() since the last call
-    /// of say() has carried out its orders. If the patience expires first, calls `sayLate` instead; `late` is a process
-    /// that has not carried them out. `sayLate` may be left out if no process was named.
-    void say(std::function<void()> say, std::function<void(NodeId late)> sayLate = {});
+    void expectAck(NodeId process, std::uint64_t sequence) { m_expectedAcks[process] = sequence; }
+    /// Calls `say` once all earlier answers are given and every process that was named to expectAck() since the last
+    /// call of say() has carried out its orders. If the patience expires first, calls `onTimeout` instead; `late` is a
+    /// process that has not carried them out. `onTimeout` may be left out if no process was named.
+    void enqueue(std::function<void()> respond, std::function<void(NodeId late)> onTimeout = {});
     /// `process` has carried out its first `orders` orders.
-    void obeyed(NodeId process, std::uint64_t orders);
+    void acknowledge(NodeId process, std::uint64_t count);
     /// Lets no answer wait for `process` any longer. To be called when the process is frozen or dead.
-    void awaitNothingOf(NodeId process);
+    void stopWaitingFor(NodeId process);
     /// Gives all answers that are due. To be called regularly, because only this function notices that the patience has
     /// expired.
-    void sayWhatIsDone();
+    void deliverReady();
 
 private:
-    using Orders = std::map<NodeId, std::uint64_t>;  ///< number of the last order of each process
-    struct Waiting {
-        Orders awaited;
-        QDeadlineTimer until;
-        std::function<void()> say;
-        std::function<void(NodeId)> sayLate;
+    using SequenceNumbers = std::map<NodeId, std::uint64_t>;  ///< number of the last order of each process
+    struct PendingResponse {
+        SequenceNumbers awaited;
+        QDeadlineTimer deadline;
+        std::function<void()> respond;
+        std::function<void(NodeId)> onTimeout;
     };
 
     const std::chrono::milliseconds m_timeout;
-    Orders m_ordered;
-    std::deque<Waiting> m_waiting;
+    SequenceNumbers m_expectedAcks;
+    std::deque<PendingResponse> m_pending;
 };
 
 }  // namespace qs::app

@@ -24,12 +24,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr const char* Common =
+constexpr const char* CommonSettings =
     "4lw.commands.whitelist=*\n"
     "autopurge.purgeInterval=1\n"
     "preAllocSize=1024\n"
     "extendedTypesEnabled=true\n";
-constexpr const char* OwnLinesBegin = "\n# Own lines\n";
+constexpr const char* ExtraConfigHeader = "\n# Own lines\n";
 constexpr QLatin1String InUse("the directory is in use by another Quorumscope instance");
 
 std::optional<Error> write(const QString& path, const QString& text, io::Access access) {
@@ -74,40 +74,40 @@ QString escapedProperty(QString value) {
     return value.replace(u'\\', u"\\\\"_s).replace(u'\n', u"\\n"_s).replace(u'\r', u"\\r"_s);
 }
 
-QString configIn(const QString& folder, NodeId server) {
-    return folder + u'/' + QString::number(server.value) + u"/zoo.cfg"_s;
+QString configPath(const QString& directory, NodeId server) {
+    return directory + u'/' + QString::number(server.value) + u"/zoo.cfg"_s;
 }
 
-QString lockIn(const QString& folder) {
-    return folder + u"/lock"_s;
+QString lockPath(const QString& directory) {
+    return directory + u"/lock"_s;
 }
 
-QString markerIn(const QString& folder) {
-    return folder + u"/.quorumscope-cluster"_s;
+QString markerPath(const QString& directory) {
+    return directory + u"/.quorumscope-cluster"_s;
 }
 
 /// Returns true if Quorumscope created the cluster in `folder`.
-bool isClusterDirectory(const QString& folder) {
-    if (QFileInfo(markerIn(folder)).isFile()) return true;
+bool isClusterDirectory(const QString& directory) {
+    if (QFileInfo(markerPath(directory)).isFile()) return true;
     // Earlier versions wrote no marker. Their directories have a lock file and a zoo.cfg with our standard lines.
-    QFile config(configIn(folder, NodeId{1}));
-    return QFileInfo(lockIn(folder)).isFile() && QFileInfo(config).isFile() && config.open(QIODevice::ReadOnly) &&
-           config.read(io::MaxConfigBytes).contains(Common);
+    QFile config(configPath(directory, NodeId{1}));
+    return QFileInfo(lockPath(directory)).isFile() && QFileInfo(config).isFile() && config.open(QIODevice::ReadOnly) &&
+           config.read(io::MaxConfigBytes).contains(CommonSettings);
 }
 
 /// Checks that no entry of the cluster directory is a symbolic link or belongs to another user.
-std::optional<Error> checkEntries(const QString& folder) {
+std::optional<Error> checkEntries(const QString& directory) {
     std::error_code error;
-    const std::filesystem::path directory = std::filesystem::canonical(nativePath(folder), error);
-    return error ? fileError(folder, QString::fromStdString(error.message())) : io::checkOwnedTree(directory);
+    const std::filesystem::path canonical = std::filesystem::canonical(nativePath(directory), error);
+    return error ? fileError(directory, QString::fromStdString(error.message())) : io::checkOwnedTree(canonical);
 }
 
 /// Creates the directory and its missing parents with mode 0700. Returns 0 on success, or the errno value.
-int makePrivateDirectory(const QString& folder) {
-    if (QFileInfo(folder).isDir()) return 0;
-    if (const int reason = makePrivateDirectory(QFileInfo(folder).absolutePath())) return reason;
-    const int reason = ::mkdir(nativePath(folder).c_str(), S_IRWXU) == 0 ? 0 : errno;
-    return QFileInfo(folder).isDir() ? 0 : reason;
+int makePrivateDirectory(const QString& directory) {
+    if (QFileInfo(directory).isDir()) return 0;
+    if (const int reason = makePrivateDirectory(QFileInfo(directory).absolutePath())) return reason;
+    const int reason = ::mkdir(nativePath(directory).c_str(), S_IRWXU) == 0 ? 0 : errno;
+    return QFileInfo(directory).isDir() ? 0 : reason;
 }
 
 /// Takes an advisory lock, which lasts until the returned file is closed. No server inherits the lock.
@@ -128,36 +128,36 @@ QString zooConfigText(NodeId server, const QString& dataDir, const ServerPlan& p
                       .arg(plan.limits.initLimit)
                       .arg(plan.limits.syncLimit);
     out += u"clientPortAddress=%1\n"_s.arg(plan.clientAddress);
-    out += QString::fromLatin1(Common);
+    out += QString::fromLatin1(CommonSettings);
     if (plan.snapCount) out += u"snapCount=%1\n"_s.arg(*plan.snapCount);
     if (plan.readOnly) out += u"readonlymode.enabled=true\n"_s;
     out += u"dataDir=%1\nclientPort=%2\n"_s.arg(escapedProperty(dataDir),
                                                 QString::number(plan.ports.at(server.value - 1U).client));
     if (members.observers.contains(server)) out += u"peerType=observer\n"_s;
     if (members.all().size() > 1) out += serverLines(plan) + quorumLines(members);
-    return plan.ownLines.isEmpty() ? out : out + QString::fromLatin1(OwnLinesBegin) + plan.ownLines + u'\n';
+    return plan.extraConfig.isEmpty() ? out : out + QString::fromLatin1(ExtraConfigHeader) + plan.extraConfig + u'\n';
 }
 
-Result<std::optional<ServerFiles::Held>> ServerFiles::heldIn(const QString& folder) {
-    const QString whole = QDir(folder).absolutePath();
-    const QString firstConfig = configIn(whole, NodeId{1});
-    if (const auto error = io::checkTrustedPath(nativePath(whole))) return *error;
+Result<std::optional<ServerFiles::ClusterInfo>> ServerFiles::readClusterInfo(const QString& directory) {
+    const QString absolute = QDir(directory).absolutePath();
+    const QString firstConfig = configPath(absolute, NodeId{1});
+    if (const auto error = io::checkTrustedPath(nativePath(absolute))) return *error;
     QFile in(firstConfig);
-    if (!isClusterDirectory(whole) || !QFileInfo(in).isFile()) return std::optional<Held>();
+    if (!isClusterDirectory(absolute) || !QFileInfo(in).isFile()) return std::optional<ClusterInfo>();
     if (!in.open(QIODevice::ReadOnly)) return fileError(firstConfig, in.errorString());
     const QString text = QString::fromUtf8(in.read(io::MaxConfigBytes));
     const auto config = config::parseZooConfig(text.toStdString(), firstConfig.toStdString());
     if (!config) return config.error();
-    Held out{config->isEnsemble() ? config->ensemble.membership() : Membership::ofSize(1, 0),
-             {},
-             config->client ? config->client->port : quint16{0}};
-    const QString begin = QString::fromLatin1(OwnLinesBegin);
-    if (const qsizetype at = text.indexOf(begin); at >= 0) out.ownLines = text.mid(at + begin.size()).trimmed();
+    ClusterInfo out{config->isEnsemble() ? config->ensemble.membership() : Membership::ofSize(1, 0),
+                    {},
+                    config->client ? config->client->port : quint16{0}};
+    const QString begin = QString::fromLatin1(ExtraConfigHeader);
+    if (const qsizetype at = text.indexOf(begin); at >= 0) out.extraConfig = text.mid(at + begin.size()).trimmed();
     return std::optional(out);
 }
 
-std::optional<Error> ServerFiles::inUse(const QString& folder) {
-    const QString path = lockIn(QDir(folder).absolutePath());
+std::optional<Error> ServerFiles::checkNotInUse(const QString& directory) {
+    const QString path = lockPath(QDir(directory).absolutePath());
     const int fd = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
     if (fd < 0) return std::nullopt;
     const bool taken = ::flock(fd, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
@@ -165,40 +165,40 @@ std::optional<Error> ServerFiles::inUse(const QString& folder) {
     return taken ? std::optional(fileError(path, InUse)) : std::nullopt;
 }
 
-std::optional<Error> ServerFiles::checkFolder(const QString& folder) {
-    const QString whole = QDir(folder).absolutePath();
-    if (auto error = io::checkTrustedPath(nativePath(whole))) return error;
+std::optional<Error> ServerFiles::checkDirectory(const QString& directory) {
+    const QString absolute = QDir(directory).absolutePath();
+    if (auto error = io::checkTrustedPath(nativePath(absolute))) return error;
     const QDir::Filters everything = QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot;
-    if (QDir(whole).isEmpty(everything) || isClusterDirectory(whole)) return std::nullopt;
+    if (QDir(absolute).isEmpty(everything) || isClusterDirectory(absolute)) return std::nullopt;
     return fileError(
-        whole, u"the directory is not empty and Quorumscope did not create it; choose a new or empty directory"_s);
+        absolute, u"the directory is not empty and Quorumscope did not create it; choose a new or empty directory"_s);
 }
 
-std::optional<Error> ServerFiles::claimFolder(const QString& folder) {
-    const QString whole = QDir(folder).absolutePath();
-    if (auto error = checkFolder(whole)) return error;
-    if (const int reason = makePrivateDirectory(whole))
-        return fileError(whole, u"cannot create the directory: "_s + QString::fromLocal8Bit(std::strerror(reason)));
+std::optional<Error> ServerFiles::claimDirectory(const QString& directory) {
+    const QString absolute = QDir(directory).absolutePath();
+    if (auto error = checkDirectory(absolute)) return error;
+    if (const int reason = makePrivateDirectory(absolute))
+        return fileError(absolute, u"cannot create the directory: "_s + QString::fromLocal8Bit(std::strerror(reason)));
     // Another user may have created a part of the path since the first check.
-    if (auto error = checkFolder(whole)) return error;
-    const QFileInfo info(whole);
-    if (!info.isReadable() || !info.isWritable()) return fileError(whole, u"the directory is not writable"_s);
+    if (auto error = checkDirectory(absolute)) return error;
+    const QFileInfo info(absolute);
+    if (!info.isReadable() || !info.isWritable()) return fileError(absolute, u"the directory is not writable"_s);
     // The data contains secrets. From here on, no other user can reach any entry, whatever its own mode is.
-    if (::chmod(nativePath(whole).c_str(), S_IRWXU) != 0)
-        return fileError(whole, QString::fromLocal8Bit(std::strerror(errno)));
-    if (auto error = checkEntries(whole)) return error;
+    if (::chmod(nativePath(absolute).c_str(), S_IRWXU) != 0)
+        return fileError(absolute, QString::fromLocal8Bit(std::strerror(errno)));
+    if (auto error = checkEntries(absolute)) return error;
     // The marker is empty and is created in one step, so a concurrent start never sees a directory without it.
-    QFile marker(markerIn(whole));
+    QFile marker(markerPath(absolute));
     if (!marker.open(QIODevice::Append)) return fileError(marker.fileName(), marker.errorString());
     return std::nullopt;
 }
 
-Result<ServerEntries> writeServers(const QString& folder, const ServerPlan& plan) {
-    const QString whole = QDir(folder).absolutePath();
+Result<ServerEntries> writeServers(const QString& directory, const ServerPlan& plan) {
+    const QString absolute = QDir(directory).absolutePath();
     ServerEntries out;
     for (const NodeId server : plan.membership.all().nodes()) {
-        const QString data = whole + u'/' + QString::number(server.value) + u"/data"_s;
-        const ServerEntry entry{configIn(whole, server), data, ServerFiles::logIn(whole, server),
+        const QString data = absolute + u'/' + QString::number(server.value) + u"/data"_s;
+        const ServerEntry entry{configPath(absolute, server), data, ServerFiles::logPath(absolute, server),
                                 plan.ports.at(server.value - 1U)};
         if (!QDir().mkpath(entry.data)) return fileError(entry.data, u"cannot create the directory"_s);
         if (const auto error =
@@ -211,25 +211,25 @@ Result<ServerEntries> writeServers(const QString& folder, const ServerPlan& plan
     return out;
 }
 
-Result<ServerFiles> ServerFiles::open(const QString& folder, const ServerPlan& plan) {
-    const QString whole = QDir(folder).absolutePath();
-    if (const auto error = claimFolder(whole)) return *error;
-    auto lock = lockFile(lockIn(whole));
+Result<ServerFiles> ServerFiles::open(const QString& directory, const ServerPlan& plan) {
+    const QString absolute = QDir(directory).absolutePath();
+    if (const auto error = claimDirectory(absolute)) return *error;
+    auto lock = lockFile(lockPath(absolute));
     if (!lock) return lock.error();
-    const auto held = heldIn(whole);
-    if (!held) return held.error();
+    const auto existing = readClusterInfo(absolute);
+    if (!existing) return existing.error();
     const Membership& wanted = plan.membership;
-    const Membership there = *held ? (*held)->membership : wanted;
-    if (there.voters != wanted.voters || there.observers != wanted.observers)
+    const Membership actual = *existing ? (*existing)->membership : wanted;
+    if (actual.voters != wanted.voters || actual.observers != wanted.observers)
         return fileError(
-            whole, u"the existing cluster has %1, but %2 were requested"_s.arg(describe(there), describe(wanted)));
-    auto servers = writeServers(whole, plan);
+            absolute, u"the existing cluster has %1, but %2 were requested"_s.arg(describe(actual), describe(wanted)));
+    auto servers = writeServers(absolute, plan);
     if (!servers) return servers.error();
     return ServerFiles(std::move(servers).value(), std::move(lock).value());
 }
 
-QString ServerFiles::logIn(const QString& folder, NodeId server) {
-    return folder + u'/' + QString::number(server.value) + u"/log"_s;
+QString ServerFiles::logPath(const QString& directory, NodeId server) {
+    return directory + u'/' + QString::number(server.value) + u"/log"_s;
 }
 
 QString ServerFiles::wipe(NodeId server) const {

@@ -24,7 +24,7 @@ struct ServerPlan {
     std::vector<ServerPorts> ports;        ///< ports of members 1, 2, 3 ...
     std::optional<std::size_t> snapCount;  ///< snapCount of zoo.cfg; none: ZooKeeper's default
     bool readOnly = false;
-    QString ownLines = {};                                ///< further lines of zoo.cfg; they override the fields above
+    QString extraConfig = {};                             ///< further lines of zoo.cfg; they override the fields above
     QString clientAddress = QStringLiteral("127.0.0.1");  ///< address at which the members listen for clients
 };
 
@@ -33,32 +33,32 @@ QString zooConfigText(NodeId server, const QString& dataDir, const ServerPlan& p
 
 /// Writes N/zoo.cfg and N/data/myid for each server N below `folder`, which is created if needed. Overwrites these two
 /// files and keeps all other files. Errors name the path.
-Result<ServerEntries> writeServers(const QString& folder, const ServerPlan& plan);
+Result<ServerEntries> writeServers(const QString& directory, const ServerPlan& plan);
 
 class ServerFiles {
 public:
     /// Takes the lock and writes every configuration anew. Errors name the path: it cannot be created or written,
     /// another process holds the lock, or the folder holds an ensemble with other members or one that this program did
     /// not configure.
-    static Result<ServerFiles> open(const QString& folder, const ServerPlan& plan);
+    static Result<ServerFiles> open(const QString& directory, const ServerPlan& plan);
 
-    struct Held {
+    struct ClusterInfo {
         Membership membership;
-        QString ownLines;
+        QString extraConfig;
         quint16 clientPort = 0;  ///< client port of server 1 when the ensemble ran last; 0: its zoo.cfg has none
     };
     /// The ensemble in the folder. None: the folder holds no ensemble that this program configured. Errors name the
     /// file that cannot be read.
-    static Result<std::optional<Held>> heldIn(const QString& folder);
+    static Result<std::optional<ClusterInfo>> readClusterInfo(const QString& directory);
     /// The error of open() if a process runs the servers in the folder, and holds the lock. None: no process does.
-    static std::optional<Error> inUse(const QString& folder);
+    static std::optional<Error> checkNotInUse(const QString& directory);
     /// Checks that `folder` may hold a cluster: no other user can change it, and it is missing, is empty or has our
     /// marker. Changes nothing. Returns an error that names the path, or nullopt.
-    static std::optional<Error> checkFolder(const QString& folder);
-    /// Runs checkFolder(), creates the directory if necessary, makes it private and adds the marker. Also fails if the
-    /// directory contains a symbolic link or another user's file.
-    static std::optional<Error> claimFolder(const QString& folder);
-    static QString logIn(const QString& folder, NodeId server);
+    static std::optional<Error> checkDirectory(const QString& directory);
+    /// Runs checkDirectory(), creates the directory if necessary, makes it private and adds the marker. Also fails if
+    /// the directory contains a symbolic link or another user's file.
+    static std::optional<Error> claimDirectory(const QString& directory);
+    static QString logPath(const QString& directory, NodeId server);
 
     const ServerEntries& servers() const { return m_servers; }
     /// Removes all data of the server except its id. Requires: the server does not run. Returns an empty string, or

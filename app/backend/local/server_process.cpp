@@ -20,27 +20,27 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int StartMs = 5'000;
-constexpr int ProcessEndMs = 5'000;
-constexpr int SomeReads = 16;  ///< most reads in a row, before other events have their turn
+constexpr int StartTimeoutMs = 5'000;
+constexpr int ExitTimeoutMs = 5'000;
+constexpr int MaxConsecutiveReads = 16;  ///< most reads in a row, before other events have their turn
 constexpr qint64 MaxServerLogBytes = qint64{4} << 20;
 
 }  // namespace
 
-/// The control channel: a pair of sockets. Once the child runs, only the child holds the end theirs().
+/// The control channel: a pair of sockets. Once the child runs, only the child holds the end childFd().
 class ServerProcess::Channel {
 public:
     Channel() { m_ok = ::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, m_fds) == 0; }
     ~Channel() {
-        closeTheirs();
+        closeChildFd();
         if (m_ok) ::close(m_fds[0]);
     }
     Channel(const Channel&) = delete;
     Channel& operator=(const Channel&) = delete;
     bool ok() const { return m_ok; }
-    int ours() const { return m_fds[0]; }
-    int theirs() const { return m_fds[1]; }
-    void closeTheirs() {
+    int parentFd() const { return m_fds[0]; }
+    int childFd() const { return m_fds[1]; }
+    void closeChildFd() {
         if (m_ok && m_fds[1] >= 0) ::close(m_fds[1]);
         m_fds[1] = -1;
     }
@@ -65,63 +65,63 @@ ServerProcess::~ServerProcess() {
     kill();
 }
 
-QString ServerProcess::start(const std::vector<control::ControlCommand>& orders) {
+QString ServerProcess::start(const std::vector<control::ControlCommand>& commands) {
     m_channel = std::make_unique<Channel>();
     if (!m_channel->ok())
         return u"cannot create the control channel: %1"_s.arg(QString::fromLocal8Bit(std::strerror(errno)));
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(QString::fromLatin1(control::DescriptorVariable), QString::number(m_channel->theirs()));
+    environment.insert(QString::fromLatin1(control::DescriptorVariable), QString::number(m_channel->childFd()));
     environment.insert(QString::fromLatin1(control::TraceVariable), u"protocol"_s);
     QStringList lines;
-    for (const control::ControlCommand& each : orders)
+    for (const control::ControlCommand& each : commands)
         lines << QString::fromStdString(control::toLine(each));
     environment.insert(QString::fromLatin1(control::CommandsVariable), lines.join(u';'));
     m_process.setProcessEnvironment(environment);
     // Runs in the child between fork and exec, where nothing may allocate.
-    m_process.setChildProcessModifier([theirs = m_channel->theirs(), parent = ::getpid()] {
+    m_process.setChildProcessModifier([childFd = m_channel->childFd(), parent = ::getpid()] {
         ::prctl(PR_SET_PDEATHSIG, SIGKILL);
         if (::getppid() != parent) ::_exit(1);  // the parent died before prctl()
-        ::fcntl(theirs, F_SETFD, 0);
+        ::fcntl(childFd, F_SETFD, 0);
     });
     m_process.start();
-    if (!m_process.waitForStarted(StartMs)) return m_process.errorString();
-    m_channel->closeTheirs();
-    m_channel->notifier = std::make_unique<QSocketNotifier>(m_channel->ours(), QSocketNotifier::Read);
+    if (!m_process.waitForStarted(StartTimeoutMs)) return m_process.errorString();
+    m_channel->closeChildFd();
+    m_channel->notifier = std::make_unique<QSocketNotifier>(m_channel->parentFd(), QSocketNotifier::Read);
     connect(m_channel->notifier.get(), &QSocketNotifier::activated, this, &ServerProcess::read);
-    m_said = {};
-    m_orders = 0;
-    m_deaf = false;
-    control::Status begun;
-    begun.role = trace::Role::Looking;
-    setStatus(begun);
+    m_reader = {};
+    m_commandsSent = 0;
+    m_channelBroken = false;
+    control::Status initial;
+    initial.role = trace::Role::Looking;
+    setStatus(initial);
     return {};
 }
 
 /// Empties the log while the child has it open. The child writes in append mode, so its next line goes to the new end
 /// of the file. A line that the child writes between copy and resize is lost.
-void ServerProcess::capLog() {
+void ServerProcess::rotateLog() {
     if (QFileInfo(m_log).size() <= MaxServerLogBytes) return;
-    const QString before = m_log + u".1"_s;
-    QFile::remove(before);
-    if (QFile::copy(m_log, before)) QFile::resize(m_log, 0);
+    const QString backup = m_log + u".1"_s;
+    QFile::remove(backup);
+    if (QFile::copy(m_log, backup)) QFile::resize(m_log, 0);
 }
 
-void ServerProcess::setListening(bool on) {
-    if (m_channel && m_channel->notifier && !m_deaf) m_channel->notifier->setEnabled(on);
+void ServerProcess::setReadEnabled(bool on) {
+    if (m_channel && m_channel->notifier && !m_channelBroken) m_channel->notifier->setEnabled(on);
 }
 
 /// An order is lost if the channel is full, as it may be with a frozen child.
 std::uint64_t ServerProcess::sendCommand(const control::ControlCommand& controlCommand) {
     const std::string line = control::toLine(controlCommand) + '\n';
-    if (::send(m_channel->ours(), line.data(), line.size(), MSG_DONTWAIT | MSG_NOSIGNAL) > 0) ++m_orders;
-    return m_orders;
+    if (::send(m_channel->parentFd(), line.data(), line.size(), MSG_DONTWAIT | MSG_NOSIGNAL) > 0) ++m_commandsSent;
+    return m_commandsSent;
 }
 
 void ServerProcess::kill() {
     if (!alive()) return;
     m_killing = true;
     m_process.kill();
-    m_process.waitForFinished(ProcessEndMs);
+    m_process.waitForFinished(ExitTimeoutMs);
     m_killing = false;
 }
 
@@ -142,57 +142,57 @@ void ServerProcess::terminate() {
 }
 
 /// Keeps reading the child's reports, because a child whose reports are unread may wait instead of ending.
-void ServerProcess::waitForEnd(const QDeadlineTimer& deadline) {
-    constexpr int BetweenReadsMs = 5;
+void ServerProcess::waitForExit(const QDeadlineTimer& deadline) {
+    constexpr int PollIntervalMs = 5;
     while (alive() && !m_frozen && !deadline.hasExpired()) {
-        if (!m_process.waitForFinished(BetweenReadsMs) && m_channel) read();
+        if (!m_process.waitForFinished(PollIntervalMs) && m_channel) read();
     }
 }
 
 void ServerProcess::read() {
-    for (int i = 0; i < SomeReads; ++i)
+    for (int i = 0; i < MaxConsecutiveReads; ++i)
         if (!readSome()) return;
 }
 
-/// Reads once. False: nothing more can be read at present, or m_deaf is set.
+/// Reads once. False: nothing more can be read at present, or m_channelBroken is set.
 bool ServerProcess::readSome() {
     char buffer[64 * 1024];
-    const ssize_t count = ::recv(m_channel->ours(), buffer, sizeof buffer, MSG_DONTWAIT);
+    const ssize_t count = ::recv(m_channel->parentFd(), buffer, sizeof buffer, MSG_DONTWAIT);
     if (count < 0 && errno == EINTR) return true;
     if (count < 0 && errno == EAGAIN) return false;
     if (count <= 0) {
-        m_deaf = true;  // the child ends; onFinished() learns how
+        m_channelBroken = true;  // the child ends; onFinished() learns how
         m_channel->notifier->setEnabled(false);
         return false;
     }
-    m_said.feed({buffer, static_cast<std::size_t>(count)});
+    m_reader.feed({buffer, static_cast<std::size_t>(count)});
     for (;;) {
-        auto said = m_said.next();
-        if (!said) {
-            m_deaf = true;
+        auto message = m_reader.next();
+        if (!message) {
+            m_channelBroken = true;
             m_channel->notifier->setEnabled(false);
             return false;
         }
-        if (!*said) return true;
-        if (const auto* status = std::get_if<control::Status>(&**said)) {
+        if (!*message) return true;
+        if (const auto* status = std::get_if<control::Status>(&**message)) {
             setStatus(*status);
-        } else if (const auto* done = std::get_if<control::ChannelReader::Done>(&**said)) {
-            emit obeyed(done->commandCount);
+        } else if (const auto* done = std::get_if<control::ChannelReader::Done>(&**message)) {
+            emit commandsAcknowledged(done->commandCount);
         } else {
-            emit told(std::get<control::ChannelReader::Sections>(**said).bytes);
+            emit traceReceived(std::get<control::ChannelReader::Sections>(**message).bytes);
         }
     }
 }
 
-void ServerProcess::onFinished(int exitCode, QProcess::ExitStatus how) {
+void ServerProcess::onFinished(int exitCode, QProcess::ExitStatus exitStatus) {
     m_frozen = false;
     while (m_channel && readSome()) {
     }
     m_channel.reset();
     setStatus({});
     if (m_killing) return;
-    emit endedByItself(how == QProcess::CrashExit ? makeText<Phrase::ProcessWasKilled>()
-                                                  : makeText<Phrase::ExitStatus>(exitCode));
+    emit exitedUnexpectedly(exitStatus == QProcess::CrashExit ? makeText<Phrase::ProcessWasKilled>()
+                                                              : makeText<Phrase::ExitStatus>(exitCode));
 }
 
 void ServerProcess::setStatus(const control::Status& status) {

@@ -29,11 +29,11 @@ public:
 
     /// Starts the child. `orders`: the faults in force from its first moment on. Returns an empty string, or why the
     /// child could not be started. Requires: !alive().
-    QString start(const std::vector<control::ControlCommand>& orders);
+    QString start(const std::vector<control::ControlCommand>& commands);
     /// Empties a log that has become too long, after copying it to a second file. To be called regularly.
-    void capLog();
+    void rotateLog();
     /// False: leaves the child's reports unread. The child waits once too many are unread.
-    void setListening(bool on);
+    void setReadEnabled(bool on);
     /// Sends an order; a frozen child obeys once it is thawed. The order is lost if the channel is full. Returns the
     /// number of orders sent since the child's start. Requires: alive().
     std::uint64_t sendCommand(const control::ControlCommand& controlCommand);
@@ -45,33 +45,33 @@ public:
     /// Sends SIGTERM, unless the child is frozen.
     void terminate();
     /// Waits until the child has ended or `deadline` has expired; does not wait for a frozen one.
-    void waitForEnd(const QDeadlineTimer& deadline);
+    void waitForExit(const QDeadlineTimer& deadline);
 
 signals:
     void statusChanged();
     /// The child has carried out its first `orders` orders.
-    void obeyed(std::uint64_t orders);
+    void commandsAcknowledged(std::uint64_t count);
     /// The child has reported sections of its trace (engine/server/control/channel.h). All of them come before
     /// statusChanged reports its death.
-    void told(const std::string& sections);
+    void traceReceived(const std::string& sections);
     /// The child has ended, and not by kill() or terminate(). `why` says how.
-    void endedByItself(const qs::Text& why);
+    void exitedUnexpectedly(const qs::Text& reason);
 
 private:
     class Channel;
 
     void read();
     bool readSome();
-    void onFinished(int exitCode, QProcess::ExitStatus how);
+    void onFinished(int exitCode, QProcess::ExitStatus exitStatus);
     void setStatus(const control::Status& status);
 
     QProcess m_process;
     const QString m_log;
     std::unique_ptr<Channel> m_channel;
-    control::ChannelReader m_said;
+    control::ChannelReader m_reader;
     control::Status m_status;
-    std::uint64_t m_orders = 0;  ///< number of orders sent since the child's start
-    bool m_deaf = false;         ///< the channel is closed, or cannot be decoded any further
+    std::uint64_t m_commandsSent = 0;  ///< number of orders sent since the child's start
+    bool m_channelBroken = false;      ///< the channel is closed, or cannot be decoded any further
     bool m_frozen = false;
     bool m_killing = false;
 };

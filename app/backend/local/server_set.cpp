@@ -18,11 +18,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int Depth = 3;
+constexpr int MaxDepth = 3;
 /// Bounds the search, because the user may name a folder that holds half of the disk.
 constexpr int MaxDirectories = 300;
 
-Result<std::string> textOf(const QString& path) {
+Result<std::string> readConfigFile(const QString& path) {
     return io::readFile(path.toStdString(), io::MaxConfigBytes);
 }
 
@@ -30,15 +30,15 @@ Result<std::string> textOf(const QString& path) {
 bool isZooConfig(const QString& path) {
     if (QFileInfo(path).fileName().startsWith(u"zoo"_s)) return true;
     static const QRegularExpression dataDir(u"^[ \\t]*dataDir[ \\t]*[=:]"_s, QRegularExpression::MultilineOption);
-    const auto text = textOf(path);
+    const auto text = readConfigFile(path);
     return text && QString::fromStdString(*text).contains(dataDir);
 }
 
-QStringList configsBelow(const QString& folder) {
+QStringList findConfigFiles(const QString& directory) {
     QStringList out;
-    QStringList level{folder};
+    QStringList level{directory};
     int visited = 0;
-    for (int depth = 0; depth <= Depth; ++depth) {
+    for (int depth = 0; depth <= MaxDepth; ++depth) {
         QStringList below;
         for (const QString& each : std::as_const(level)) {
             if (++visited > MaxDirectories) return out;
@@ -63,19 +63,20 @@ bool listensOnLoopback(const std::string& host) {
            address == QHostAddress(QHostAddress::LocalHost);
 }
 
-struct Read {
+struct ParsedServer {
     NodeId id;
     config::ZooConfig config;
     ServerEntry entry;
 };
 
-Result<Read> read(const QString& path) {
-    const auto text = textOf(path);
+Result<ParsedServer> parseServer(const QString& path) {
+    const auto text = readConfigFile(path);
     if (!text) return text.error();
-    auto config = config::parseZooConfig(
-        *text, path.toStdString(), [](const std::string& other) { return textOf(QString::fromStdString(other)); });
+    auto config = config::parseZooConfig(*text, path.toStdString(), [](const std::string& other) {
+        return readConfigFile(QString::fromStdString(other));
+    });
     if (!config) return config.error();
-    Read out{NodeId{1}, std::move(config).value(), {path, {}, {}, {}}};
+    ParsedServer out{NodeId{1}, std::move(config).value(), {path, {}, {}, {}}};
     out.entry.data = QDir(QString::fromStdString(out.config.dataDir)).absolutePath();
     out.entry.log = out.entry.data + u"/quorumscope.log"_s;
     // Whoever controls these paths decides which files the server overwrites.
@@ -88,7 +89,7 @@ Result<Read> read(const QString& path) {
     std::optional<config::HostPort> client = out.config.client;
     if (out.config.isEnsemble()) {
         const QString idFile = out.entry.data + u"/myid"_s;
-        const auto idText = textOf(idFile);
+        const auto idText = readConfigFile(idFile);
         if (!idText) return idText.error();
         const auto own = config::parseMyId(*idText, idFile.toStdString());
         if (!own) return own.error();
@@ -109,7 +110,7 @@ Result<Read> read(const QString& path) {
 }
 
 /// The reason for which two servers cannot belong to one ensemble; none: they can.
-std::optional<Error> contradiction(const Read& one, const Read& other) {
+std::optional<Error> findConflict(const ParsedServer& one, const ParsedServer& other) {
     const config::ZooConfig& a = one.config;
     const config::ZooConfig& b = other.config;
     if (one.id == other.id)
@@ -129,7 +130,7 @@ std::optional<Error> contradiction(const Read& one, const Read& other) {
     return std::nullopt;
 }
 
-std::optional<Error> meetingPorts(const ServerSet& set) {
+std::optional<Error> findPortConflict(const ServerSet& set) {
     std::map<quint16, NodeId> taken;
     for (const auto& [id, server] : set.servers) {
         for (const quint16 port : {server.ports.client, server.ports.quorum, server.ports.election}) {
@@ -146,32 +147,32 @@ std::optional<Error> meetingPorts(const ServerSet& set) {
     return std::nullopt;
 }
 
-Result<ServerSet> together(const QString& folder, const std::vector<Read>& all) {
+Result<ServerSet> buildServerSet(const QString& directory, const std::vector<ParsedServer>& all) {
     ServerSet out;
-    out.folder = folder;
+    out.directory = directory;
     const config::ZooConfig& any = all.front().config;
     out.membership = any.isEnsemble() ? any.ensemble.membership() : Membership::ofSize(1, 0);
     out.limits.tick = any.tick;
     if (any.initLimit != 0) out.limits.initLimit = any.initLimit;
     if (any.syncLimit != 0) out.limits.syncLimit = any.syncLimit;
     if (any.finalizeWait) out.limits.finalizeWait = *any.finalizeWait;
-    for (const Read& each : all) {
-        for (const Read& before : all) {
+    for (const ParsedServer& each : all) {
+        for (const ParsedServer& before : all) {
             if (&before == &each) break;
-            if (auto error = contradiction(before, each)) return *std::move(error);
+            if (auto error = findConflict(before, each)) return *std::move(error);
         }
         out.servers.emplace(each.id, each.entry);
     }
     for (const NodeId id : out.membership.all().nodes()) {
         if (!id.canBeTraced()) {
-            return fileError(folder,
+            return fileError(directory,
                              u"cannot display server %1: only IDs from 1 to %2 are supported"_s.arg(id.value).arg(
                                  NodeId::MaxTraced));
         }
         if (!out.servers.contains(id))
-            return fileError(folder, u"no configuration file found for server %1"_s.arg(id.value));
+            return fileError(directory, u"no configuration file found for server %1"_s.arg(id.value));
     }
-    if (auto error = meetingPorts(out)) return *std::move(error);
+    if (auto error = findPortConflict(out)) return *std::move(error);
     return out;
 }
 
@@ -181,24 +182,24 @@ Error fileError(const QString& path, const QString& what) {
     return {path.toStdString(), what.toStdString()};
 }
 
-Result<std::optional<ServerSet>> findServerSet(const QString& folder) {
-    const QString whole = QDir(folder).absolutePath();
-    std::vector<Read> all;
-    for (const QString& path : configsBelow(whole)) {
-        auto one = read(path);
+Result<std::optional<ServerSet>> findServerSet(const QString& directory) {
+    const QString absolute = QDir(directory).absolutePath();
+    std::vector<ParsedServer> all;
+    for (const QString& path : findConfigFiles(absolute)) {
+        auto one = parseServer(path);
         if (!one) return one.error();
         all.push_back(std::move(one).value());
     }
     if (all.empty()) return std::optional<ServerSet>();
-    auto set = together(whole, all);
+    auto set = buildServerSet(absolute, all);
     if (!set) return set.error();
     return std::optional(std::move(set).value());
 }
 
-Result<ServerSet> openServerSet(const QString& folder) {
-    auto found = findServerSet(folder);
+Result<ServerSet> openServerSet(const QString& directory) {
+    auto found = findServerSet(directory);
     if (!found) return found.error();
-    if (!*found) return fileError(folder, u"no zoo.cfg files found"_s);
+    if (!*found) return fileError(directory, u"no zoo.cfg files found"_s);
     return **found;
 }
 

@@ -29,7 +29,7 @@ struct ServerEntry {
 using ServerEntries = std::map<NodeId, ServerEntry>;
 
 struct ServerSet {
-    QString folder;  ///< folder that holds the configurations, perhaps in folders below it
+    QString directory;  ///< folder that holds the configurations, perhaps in folders below it
     ServerEntries servers;
     Membership membership;  ///< members of the ensemble: exactly those in `servers`
     TimeLimits limits;      ///< time limits; tickTime, initLimit and syncLimit are those of the zoo.cfg files
@@ -42,8 +42,8 @@ Error fileError(const QString& path, const QString& what);
 /// configuration. Errors name the file or folder: a file cannot be read, a server has no configuration or two,
 /// configurations contradict each other, a port is used twice, clients cannot reach a server at 127.0.0.1, or another
 /// user can change a configuration or a data directory.
-Result<std::optional<ServerSet>> findServerSet(const QString& folder);
+Result<std::optional<ServerSet>> findServerSet(const QString& directory);
 /// Same as findServerSet(), but it is an error if there are no configurations.
-Result<ServerSet> openServerSet(const QString& folder);
+Result<ServerSet> openServerSet(const QString& directory);
 
 }  // namespace qs::app

@@ -19,17 +19,17 @@ void ServerSupervisor::create(const QString& program, ServerEntries entries, std
         const ServerEntry& entry = m_entries.at(server);
         auto* child = new ServerProcess(program, entry.config, entry.log);
         m_servers[server].process.reset(child);
-        connect(child, &ServerProcess::told, this,
+        connect(child, &ServerProcess::traceReceived, this,
                 [this, server](const std::string& sections) { m_trace.feed(server, sections); });
         connect(child, &ServerProcess::statusChanged, this, [this, server] { onStatus(server); });
-        connect(child, &ServerProcess::obeyed, this,
-                [this, server](std::uint64_t orders) { m_responses.obeyed(server, orders); });
+        connect(child, &ServerProcess::commandsAcknowledged, this,
+                [this, server](std::uint64_t count) { m_responses.acknowledge(server, count); });
         const auto onExit = [this, server, log = entry.log.toStdString()](const Text& reason) {
             emit exited(makeText<Phrase::ServerExited>(server, reason, log));
         };
         // Queued, because the receiver may destroy the ServerProcess that emits the signal.
-        connect(child, &ServerProcess::endedByItself, this, onExit, Qt::QueuedConnection);
-        connect(&m_logTimer, &QTimer::timeout, child, &ServerProcess::capLog);
+        connect(child, &ServerProcess::exitedUnexpectedly, this, onExit, Qt::QueuedConnection);
+        connect(&m_logTimer, &QTimer::timeout, child, &ServerProcess::rotateLog);
     }
     m_logTimer.start(std::chrono::seconds(5));
     m_usageTimer.start(std::chrono::seconds(1));
@@ -43,7 +43,7 @@ void ServerSupervisor::shutDown() {
         s.process->terminate();
     const QDeadlineTimer deadline(GracePeriodMs);
     for (const auto& [server, s] : m_servers) {
-        s.process->waitForEnd(deadline);
+        s.process->waitForExit(deadline);
         s.process->kill();
     }
     m_trace.publish(VirtualTime::never());
@@ -86,10 +86,10 @@ Text ServerSupervisor::start(NodeId server, const std::vector<control::ControlCo
     Server& s = m_servers.at(server);
     s.ports.release();
     m_trace.onServerStarting(server);
-    const QString problem = s.process->start(faults);
-    if (problem.isEmpty()) return {};
-    onEnded(server);
-    return makeText<Phrase::ServerFailedToStart>(server, problem.toStdString());
+    const QString error = s.process->start(faults);
+    if (error.isEmpty()) return {};
+    onExited(server);
+    return makeText<Phrase::ServerFailedToStart>(server, error.toStdString());
 }
 
 /// The trace gets the time of the signal, because other servers notice the death before ServerProcess reports it.
@@ -101,7 +101,7 @@ void ServerSupervisor::kill(NodeId server) {
 
 void ServerSupervisor::freeze(NodeId server) {
     m_servers.at(server).process->freeze();
-    m_responses.awaitNothingOf(server);
+    m_responses.stopWaitingFor(server);
     m_trace.write(server, {trace::NodeFrozen{}});
 }
 
@@ -113,21 +113,21 @@ void ServerSupervisor::thaw(NodeId server) {
 void ServerSupervisor::send(NodeId server, const control::ControlCommand& controlCommand) {
     ServerProcess& child = *m_servers.at(server).process;
     if (!child.alive()) return;
-    const std::uint64_t number = child.sendCommand(controlCommand);
-    if (!child.frozen()) m_responses.ordered(server, number);
+    const std::uint64_t sequence = child.sendCommand(controlCommand);
+    if (!child.frozen()) m_responses.expectAck(server, sequence);
 }
 
 void ServerSupervisor::applyBackpressure() {
     for (const auto& [server, s] : m_servers)
-        s.process->setListening(!m_trace.isBacklogged(server));
+        s.process->setReadEnabled(!m_trace.isBacklogged(server));
 }
 
 void ServerSupervisor::onStatus(NodeId server) {
     Server& s = m_servers.at(server);
     const bool alive = s.process->status().role != trace::Role::Down;
     if (!alive) {
-        onEnded(server);
-        m_responses.awaitNothingOf(server);
+        onExited(server);
+        m_responses.stopWaitingFor(server);
     }
     if (const NodeId current = leader(); std::exchange(m_leader, current) != current) {
         m_hasServed = m_hasServed || current;
@@ -137,10 +137,10 @@ void ServerSupervisor::onStatus(NodeId server) {
 }
 
 /// Reserves the server's ports, so that another cluster cannot take them before the server restarts.
-void ServerSupervisor::onEnded(NodeId server) {
+void ServerSupervisor::onExited(NodeId server) {
     m_trace.onServerEnded(server, m_killedAt.value_or(monotonicNow()));
     const ServerPorts& ports = m_entries.at(server).ports;
-    m_servers.at(server).ports.hold({ports.client, ports.quorum, ports.election});
+    m_servers.at(server).ports.reservePorts({ports.client, ports.quorum, ports.election});
 }
 
 void ServerSupervisor::announceEndpoints() {
@@ -154,7 +154,7 @@ void ServerSupervisor::measureUsage() {
     QList<ReplicaUsage> out;
     for (auto& [server, s] : m_servers) {
         if (!s.process->alive()) continue;
-        if (const auto usage = s.monitor.look(s.process->pid())) out.append({server, *usage});
+        if (const auto usage = s.monitor.sample(s.process->pid())) out.append({server, *usage});
     }
     emit usageMeasured(out);
 }

@@ -6,7 +6,7 @@
 #include <memory>
 #include <optional>
 
-#include "app/backend/local/held_ports.h"
+#include "app/backend/local/port_reservation.h"
 #include "app/backend/local/process_monitor.h"
 #include "app/backend/local/response_queue.h"
 #include "app/backend/local/server_files.h"
@@ -61,12 +61,12 @@ private:
     struct Server {
         std::unique_ptr<ServerProcess> process;
         ProcessMonitor monitor;
-        HeldPorts ports;              ///< Reserves the server's ports while it is down.
+        PortReservation ports;        ///< Reserves the server's ports while it is down.
         bool announcedAlive = false;  ///< The state that endpointsChanged last reported.
     };
 
     void onStatus(NodeId server);
-    void onEnded(NodeId server);
+    void onExited(NodeId server);
     void measureUsage();
 
     const Membership m_membership;

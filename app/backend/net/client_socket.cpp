@@ -16,19 +16,19 @@ ClientSocket::ClientSocket(client::ClientConfig config, AddressLookup addressOf,
                            QObject* parent)
     : QObject(parent), m_machine(std::move(config)), m_addressOf(std::move(addressOf)), m_from(from) {
     m_timer.setSingleShot(true);
-    connect(&m_timer, &QTimer::timeout, this, [this] { hear(0, client::TimerFired{}); });
+    connect(&m_timer, &QTimer::timeout, this, [this] { handleInput(0, client::TimerFired{}); });
 }
 
 void ClientSocket::start() {
     client::Effects effects;
     m_machine.start(monotonicNow(), effects);
-    carryOut(effects);
+    applyEffects(effects);
 }
 
 void ClientSocket::step(const client::Input& input) {
     client::Effects effects;
     m_machine.step(input, monotonicNow(), effects);
-    carryOut(effects);
+    applyEffects(effects);
 }
 
 bool ClientSocket::connected() const {
@@ -39,43 +39,43 @@ void ClientSocket::breakConnection() {
     m_socket->abort();
 }
 
-void ClientSocket::waitForClose(const QDeadlineTimer& enough) {
-    while (!m_machine.closed() && m_socket && !enough.hasExpired())
-        if (!m_socket->waitForReadyRead(static_cast<int>(enough.remainingTime()))) return;
+void ClientSocket::waitForClose(const QDeadlineTimer& deadline) {
+    while (!m_machine.closed() && m_socket && !deadline.hasExpired())
+        if (!m_socket->waitForReadyRead(static_cast<int>(deadline.remainingTime()))) return;
 }
 
 void ClientSocket::catchUp() {
-    for (auto& [link, input] : std::exchange(m_backlog, {}))
-        hear(link, std::move(input));
+    for (auto& [generation, input] : std::exchange(m_backlog, {}))
+        handleInput(generation, std::move(input));
 }
 
 void ClientSocket::kill() {
     m_state = trace::ClientProcessState::Dead;
     m_backlog.clear();
     m_timer.stop();
-    letGo();
+    dropSocket();
 }
 
 /// Takes in an input of the connection with that number; 0: of the timer.
-void ClientSocket::hear(int link, client::Input input) {
+void ClientSocket::handleInput(int generation, client::Input input) {
     if (m_state == trace::ClientProcessState::Frozen) {
-        m_backlog.emplace_back(link, std::move(input));
+        m_backlog.emplace_back(generation, std::move(input));
         return;
     }
-    if (link != 0 && (link != m_links || !m_socket)) return;  // the client has left this connection
-    if (std::holds_alternative<client::Disconnected>(input)) letGo();
+    if (generation != 0 && (generation != m_generation || !m_socket)) return;  // the client has left this connection
+    if (std::holds_alternative<client::Disconnected>(input)) dropSocket();
     step(input);
 }
 
-void ClientSocket::carryOut(const client::Effects& effects) {
+void ClientSocket::applyEffects(const client::Effects& effects) {
     for (const client::Effect& effect : effects) {
         std::visit(overload{
-                       [&](const client::Dial& e) { dial(e.server); },
+                       [&](const client::Dial& e) { connectTo(e.server); },
                        [&](const client::SendBytes& e) {
                            if (m_socket) m_socket->write(e.bytes.data(), static_cast<qint64>(e.bytes.size()));
                        },
-                       [&](const client::Close&) { finish(); },
-                       [&](const client::SetTimer& e) { arm(e.due); },
+                       [&](const client::Close&) { closeGracefully(); },
+                       [&](const client::SetTimer& e) { armTimer(e.due); },
                        [](const client::Response&) {},
                        [](const client::WatchEvent&) {},
                        [](const client::SessionEstablished&) {},
@@ -86,28 +86,29 @@ void ClientSocket::carryOut(const client::Effects& effects) {
     emit stepped(effects);
 }
 
-void ClientSocket::dial(NodeId server) {
-    letGo();
+void ClientSocket::connectTo(NodeId server) {
+    dropSocket();
     QTcpSocket* socket = makeSocket(m_tls, this);
     m_socket = socket;
-    const int link = ++m_links;
-    connect(socket, &QTcpSocket::readyRead, this,
-            [this, link, socket] { hear(link, client::BytesReceived{socket->readAll().toStdString()}); });
+    const int generation = ++m_generation;
+    connect(socket, &QTcpSocket::readyRead, this, [this, generation, socket] {
+        handleInput(generation, client::BytesReceived{socket->readAll().toStdString()});
+    });
     // Queued: the state may change while the client machine handles an input.
     connect(
         socket, &QTcpSocket::stateChanged, this,
-        [this, link, socket, server](QAbstractSocket::SocketState state) {
+        [this, generation, socket, server](QAbstractSocket::SocketState state) {
             if (state != QAbstractSocket::UnconnectedState) return;
-            if (socket == m_socket) emit lost(server, socket->error(), socket->errorString());
-            hear(link, client::Disconnected{});
+            if (socket == m_socket) emit connectionLost(server, socket->error(), socket->errorString());
+            handleInput(generation, client::Disconnected{});
         },
         Qt::QueuedConnection);
-    if (m_from.isNull() || socket->bind(m_from)) emit dialling(server, socket->localPort());
-    connectSocket(*socket, m_addressOf(server), [this, link] { hear(link, client::Connected{}); });
+    if (m_from.isNull() || socket->bind(m_from)) emit aboutToConnect(server, socket->localPort());
+    connectSocket(*socket, m_addressOf(server), [this, generation] { handleInput(generation, client::Connected{}); });
 }
 
 /// Closes the connection once all written output has been sent, and ignores further input.
-void ClientSocket::finish() {
+void ClientSocket::closeGracefully() {
     if (!m_socket) return;
     QTcpSocket* socket = std::exchange(m_socket, nullptr);
     socket->disconnect(this);
@@ -116,7 +117,7 @@ void ClientSocket::finish() {
     if (socket->state() == QAbstractSocket::UnconnectedState) socket->deleteLater();
 }
 
-void ClientSocket::letGo() {
+void ClientSocket::dropSocket() {
     if (!m_socket) return;
     QTcpSocket* socket = std::exchange(m_socket, nullptr);
     socket->disconnect(this);
@@ -124,7 +125,7 @@ void ClientSocket::letGo() {
     socket->deleteLater();
 }
 
-void ClientSocket::arm(VirtualTime due) {
+void ClientSocket::armTimer(VirtualTime due) {
     if (due == VirtualTime::never()) return m_timer.stop();
     const std::int64_t us = std::max<std::int64_t>(0, (due - monotonicNow()).us);
     m_timer.start(std::chrono::ceil<std::chrono::milliseconds>(std::chrono::microseconds(us)));

@@ -38,7 +38,7 @@ public:
     bool connected() const;
     /// Waits until the client has ended its session, which it was asked to do. Gives up if the connection is lost, or
     /// at the time `enough`.
-    void waitForClose(const QDeadlineTimer& enough);
+    void waitForClose(const QDeadlineTimer& deadline);
     const client::Client& machine() const { return m_machine; }
 
     trace::ClientProcessState state() const { return m_state; }
@@ -50,21 +50,21 @@ public:
 
 signals:
     /// The client is about to connect from the local port `fromPort`, which is 0 if the system has yet to choose it.
-    void dialling(qs::NodeId server, quint16 fromPort);
+    void aboutToConnect(qs::NodeId server, quint16 fromPort);
     /// An attempt to connect failed, or the connection ended. `why`: the words of the system.
-    void lost(qs::NodeId server, QAbstractSocket::SocketError error, const QString& why);
+    void connectionLost(qs::NodeId server, QAbstractSocket::SocketError error, const QString& reason);
     /// The client has taken in an input, with these effects. This object has carried out those that concern the
     /// connection and the timer.
     void stepped(const qs::client::Effects& effects);
 
 private:
-    void hear(int link, client::Input input);
+    void handleInput(int generation, client::Input input);
     void step(const client::Input& input);
-    void carryOut(const client::Effects& effects);
-    void dial(NodeId server);
-    void finish();
-    void letGo();
-    void arm(VirtualTime due);
+    void applyEffects(const client::Effects& effects);
+    void connectTo(NodeId server);
+    void closeGracefully();
+    void dropSocket();
+    void armTimer(VirtualTime due);
 
     client::Client m_machine;
     const AddressLookup m_addressOf;
@@ -72,7 +72,7 @@ private:
     std::optional<Tls> m_tls;
     QTimer m_timer;
     QTcpSocket* m_socket = nullptr;  ///< socket that is connected or connecting; null: none
-    int m_links = 0;                 ///< number of connections so far, that of m_socket included
+    int m_generation = 0;            ///< number of connections so far, that of m_socket included
     trace::ClientProcessState m_state = trace::ClientProcessState::Running;
     /// Inputs that came while the process was frozen, each with the number of its connection.
     std::deque<std::pair<int, client::Input>> m_backlog;

@@ -6,7 +6,7 @@
 
 namespace qs::app {
 
-QString hostFor(const QHostAddress& listen) {
+QString advertisedHost(const QHostAddress& listen) {
     if (listen != QHostAddress(QHostAddress::AnyIPv4)) return listen.toString();
     const QList<QHostAddress> all = QNetworkInterface::allAddresses();
     const auto found = std::ranges::find_if(all, [](const QHostAddress& each) {
@@ -15,16 +15,16 @@ QString hostFor(const QHostAddress& listen) {
     return (found == all.end() ? listen : *found).toString();
 }
 
-QHostAddress ownWayTo(const QHostAddress& listen) {
+QHostAddress localConnectAddress(const QHostAddress& listen) {
     return listen == QHostAddress(QHostAddress::AnyIPv4) ? QHostAddress(QHostAddress::LocalHost) : listen;
 }
 
-QString warningAbout(const QHostAddress& listen) {
+QString exposureWarning(const QHostAddress& listen) {
     if (listen.isLoopback()) return {};
     return QCoreApplication::translate("ListenAddress",
                                        "Other computers can connect to %1 without authentication. Anyone who can reach "
                                        "this address can read, modify and delete all data.")
-        .arg(hostFor(listen));
+        .arg(advertisedHost(listen));
 }
 
 }  // namespace qs::app

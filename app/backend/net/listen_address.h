@@ -9,10 +9,10 @@ namespace qs::app {
 
 /// The address that clients on other computers use for a server that listens at `listen`. For 0.0.0.0 it is the first
 /// address of this computer in a network, if it is in one.
-QString hostFor(const QHostAddress& listen);
+QString advertisedHost(const QHostAddress& listen);
 /// The address at which this program itself connects to that server.
-QHostAddress ownWayTo(const QHostAddress& listen);
+QHostAddress localConnectAddress(const QHostAddress& listen);
 /// A warning that other computers can connect, in the language of the program; empty: they cannot.
-QString warningAbout(const QHostAddress& listen);
+QString exposureWarning(const QHostAddress& listen);
 
 }  // namespace qs::app

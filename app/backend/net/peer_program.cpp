@@ -37,7 +37,7 @@ QByteArray inodeBetween(quint16 from, quint16 to) {
     return {};
 }
 
-bool holds(const QString& process, const std::string& socket) {
+bool ownsSocket(const QString& process, const std::string& socket) {
     std::error_code error;
     const std::filesystem::directory_iterator all("/proc/" + process.toStdString() + "/fd", error);
     return std::any_of(begin(all), end(all), [&](const std::filesystem::directory_entry& each) {
@@ -45,22 +45,22 @@ bool holds(const QString& process, const std::string& socket) {
     });
 }
 
-QByteArray fileOf(qint64 id, const char* name) {
+QByteArray readProcFile(qint64 id, const char* name) {
     QFile file(u"/proc/%1/%2"_s.arg(id).arg(QLatin1String(name)));
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
 /// The number for PeerProgram::process; 0: the process has ended.
-qint64 processWith(qint64 id) {
+qint64 processKey(qint64 id) {
     constexpr int StartTime = 19;  // counted from the state, which follows the name
-    const QByteArray stat = fileOf(id, "stat");
+    const QByteArray stat = readProcFile(id, "stat");
     const QList<QByteArray> fields = stat.mid(stat.lastIndexOf(')') + 2).split(' ');
     return fields.size() <= StartTime || fields[0] == "Z" ? 0 : fields[StartTime].toLongLong() << IdBits | id;
 }
 
 /// The name of the process, in the characters of a client's name.
 std::string nameOf(qint64 id) {
-    std::string name = fileOf(id, "comm").trimmed().toStdString();
+    std::string name = readProcFile(id, "comm").trimmed().toStdString();
     for (char& c : name)
         if (!command::isClientName({&c, 1})) c = '-';
     return name;
@@ -68,23 +68,23 @@ std::string nameOf(qint64 id) {
 
 }  // namespace
 
-PeerProgram programBetween(quint16 from, quint16 to) {
+PeerProgram findPeerProgram(quint16 from, quint16 to) {
     const QByteArray inode = inodeBetween(from, to);
     if (inode.isEmpty()) return {};
     const std::string socket = "socket:[" + inode.toStdString() + "]";
     for (const QString& process : QDir(u"/proc"_s).entryList({u"[0-9]*"_s}, QDir::Dirs)) {
-        if (!holds(process, socket)) continue;
+        if (!ownsSocket(process, socket)) continue;
         const qint64 id = process.toLongLong();
-        const QByteArray line = fileOf(id, "cmdline");
-        const QByteArray folder = QFile::symLinkTarget(u"/proc/%1/cwd"_s.arg(id)).toUtf8();
-        return {nameOf(id), processWith(id),
-                QCryptographicHash::hash(folder + '\0' + line, QCryptographicHash::Sha256)};
+        const QByteArray line = readProcFile(id, "cmdline");
+        const QByteArray directory = QFile::symLinkTarget(u"/proc/%1/cwd"_s.arg(id)).toUtf8();
+        return {nameOf(id), processKey(id),
+                QCryptographicHash::hash(directory + '\0' + line, QCryptographicHash::Sha256)};
     }
     return {};
 }
 
-bool processRuns(qint64 process) {
-    return processWith(process % (1 << IdBits)) == process;
+bool isProcessRunning(qint64 process) {
+    return processKey(process % (1 << IdBits)) == process;
 }
 
 }  // namespace qs::app

@@ -9,7 +9,7 @@ namespace qs::app {
 
 quint16 findFreeBlock(int from, int count, const std::set<quint16>& closing) {
     int start = from;
-    for (int port = from; port <= LastPort; ++port) {
+    for (int port = from; port <= MaxPort; ++port) {
         const auto number = static_cast<quint16>(port);
         QTcpServer probe;
         if (!closing.contains(number) && !probe.listen(QHostAddress::LocalHost, number)) start = port + 1;
@@ -26,8 +26,8 @@ PortBlock probeBlock(quint16 first, int count, const std::set<quint16>& closing)
     return {first, 0, 0};
 }
 
-Text roomProblem(int first, int count) {
-    return first + count - 1 > LastPort ? makeText<Phrase::ClientPortTooHigh>(first, count) : Text();
+Text portRangeError(int first, int count) {
+    return first + count - 1 > MaxPort ? makeText<Phrase::ClientPortTooHigh>(first, count) : Text();
 }
 
 Text portInUseText(const PortBlock& block, int count) {

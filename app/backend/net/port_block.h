@@ -8,7 +8,7 @@
 
 namespace qs::app {
 
-constexpr int LastPort = 65535;
+constexpr int MaxPort = 65535;
 
 /// The result of an attempt to open the ports of all replicas, or of a look whether they are free.
 struct PortBlock {
@@ -22,8 +22,8 @@ struct PortBlock {
 quint16 findFreeBlock(int from, int count, const std::set<quint16>& closing = {});
 /// Looks whether the ports first .. first + count - 1 are free, and opens none. `closing`: as for findFreeBlock().
 PortBlock probeBlock(quint16 first, int count, const std::set<quint16>& closing = {});
-/// The problem with a block of `count` ports that begins at `first`: it ends above LastPort. Empty: there is none.
-Text roomProblem(int first, int count);
+/// The problem with a block of `count` ports that begins at `first`: it ends above MaxPort. Empty: there is none.
+Text portRangeError(int first, int count);
 /// A line for the user: "port 2182 is in use; the next free block is ...". Requires: block.busyPort is not 0.
 Text portInUseText(const PortBlock& block, int count);
 

@@ -10,11 +10,11 @@ std::string ProgramNames::choose(const PeerProgram& program, const UseOf& useOf)
     auto holder = std::ranges::find(m_holders, earlierName(program.process, useOf), &Holder::name);
     if (holder == m_holders.end())
         holder = std::ranges::find_if(m_holders, [&](const Holder& each) {
-            return each.start == program.start && !useOf(each.name).isBuiltIn && !m_runs(each.process);
+            return each.launchHash == program.launchHash && !useOf(each.name).isBuiltIn && !m_isRunning(each.process);
         });
-    if (holder == m_holders.end()) holder = m_holders.insert(holder, {newName(wanted, useOf), program.start});
+    if (holder == m_holders.end()) holder = m_holders.insert(holder, {newName(wanted, useOf), program.launchHash});
     holder->process = program.process;
-    holder->since = ++m_given;
+    holder->assignedAt = ++m_assignments;
     m_used.insert(holder->name);
     return holder->name;
 }
@@ -36,7 +36,7 @@ void ProgramNames::rename(const std::string& before, const std::string& name) {
     const auto holder = std::ranges::find(m_holders, before, &Holder::name);
     if (holder == m_holders.end()) return;
     holder->name = name;
-    holder->since = ++m_given;
+    holder->assignedAt = ++m_assignments;
 }
 
 /// The newest name of the process that is cut off, else the newest that no client has now.
@@ -46,7 +46,7 @@ std::string ProgramNames::earlierName(qint64 process, const UseOf& useOf) const 
     for (const Holder& holder : m_holders) {
         if (holder.process != process) continue;
         const command::ClientNameStatus use = useOf(holder.name);
-        const std::pair rank{!use.fault.cutFrom.empty(), holder.since};
+        const std::pair rank{!use.fault.cutFrom.empty(), holder.assignedAt};
         if (use.isBuiltIn || (use.isExternal && !rank.first) || rank < best) continue;
         out = holder.name;
         best = rank;
@@ -54,7 +54,7 @@ std::string ProgramNames::earlierName(qint64 process, const UseOf& useOf) const 
     return out;
 }
 
-bool ProgramNames::keeps(const std::string& name) const {
+bool ProgramNames::isReserved(const std::string& name) const {
     return std::ranges::count(m_holders, name, &Holder::name) != 0;
 }
 

@@ -17,9 +17,9 @@ namespace qs::app {
 class ProgramNames {
 public:
     using UseOf = std::function<command::ClientNameStatus(const std::string&)>;
-    using Runs = std::function<bool(qint64 process)>;
+    using IsRunning = std::function<bool(qint64 process)>;
 
-    explicit ProgramNames(Runs runs = processRuns) : m_runs(std::move(runs)) {}
+    explicit ProgramNames(IsRunning isRunning = isProcessRunning) : m_isRunning(std::move(isRunning)) {}
 
     /// The name for a new session of the program: the newest one that its process has had, else that of an ended
     /// process that was started in the same way, else a new one like "python3-2". An older session loses its
@@ -31,23 +31,23 @@ public:
     /// The name that a new session of the process would get back; empty: there is none.
     std::string earlierName(qint64 process, const UseOf& useOf) const;
     /// Whether the name belongs to a program, which may have ended.
-    bool keeps(const std::string& name) const;
+    bool isReserved(const std::string& name) const;
 
 private:
     struct Holder {
         std::string name;
-        QByteArray start;         ///< as in PeerProgram
-        qint64 process = 0;       ///< the process that has had the name last
-        std::uint64_t since = 0;  ///< value of m_given when the name was given last
+        QByteArray launchHash;         ///< as in PeerProgram
+        qint64 process = 0;            ///< the process that has had the name last
+        std::uint64_t assignedAt = 0;  ///< value of m_assignments when the name was given last
     };
 
     std::string newName(const std::string& wanted, const UseOf& useOf);
 
-    Runs m_runs;
+    IsRunning m_isRunning;
     std::vector<Holder> m_holders;        ///< names of the programs whose processes are known, the oldest first
     std::set<std::string> m_used;         ///< names that m_holders has had, and those of all renamings
     std::map<std::string, int> m_counts;  ///< by name of a program: the last number that was appended to it
-    std::uint64_t m_given = 0;            ///< number of names given so far
+    std::uint64_t m_assignments = 0;      ///< number of names given so far
 };
 
 }  // namespace qs::app

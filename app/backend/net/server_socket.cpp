@@ -10,7 +10,7 @@ QTcpSocket* makeSocket(const std::optional<Tls>& tls, QObject* parent) {
     if (!tls) return new QTcpSocket(parent);
     auto* socket = new QSslSocket(parent);
     socket->setSslConfiguration(tls->configuration);
-    if (tls->checksNames) return socket;
+    if (tls->verifyHostname) return socket;
     QObject::connect(socket, &QSslSocket::sslErrors, socket, [socket](const QList<QSslError>& errors) {
         const auto isName = [](const QSslError& error) { return error.error() == QSslError::HostNameMismatch; };
         if (std::ranges::all_of(errors, isName)) socket->ignoreSslErrors(errors);

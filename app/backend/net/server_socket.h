@@ -16,7 +16,7 @@ struct ServerEndpoint {
 
 struct Tls {
     QSslConfiguration configuration;  ///< authorities, and the certificate and key of this client
-    bool checksNames = true;          ///< refuses a server whose certificate has another host name
+    bool verifyHostname = true;       ///< refuses a server whose certificate has another host name
 };
 
 /// A socket that is not connected yet. None: plain TCP.

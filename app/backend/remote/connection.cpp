@@ -23,11 +23,11 @@ void store(const QList<Connection>& connections) {
         settings.setValue(u"address"_s, each.address);
         settings.setValue(u"name"_s, each.name);
         settings.setValue(u"colour"_s, static_cast<int>(each.color));
-        settings.setValue(u"tls"_s, each.tls.isOn);
-        settings.setValue(u"authorities"_s, each.tls.authorities);
+        settings.setValue(u"tls"_s, each.tls.enabled);
+        settings.setValue(u"authorities"_s, each.tls.caCertificates);
         settings.setValue(u"certificate"_s, each.tls.certificate);
         settings.setValue(u"key"_s, each.tls.key);
-        settings.setValue(u"checksNames"_s, each.tls.checksNames);
+        settings.setValue(u"checksNames"_s, each.tls.verifyHostname);
     }
     settings.endArray();
 }
@@ -71,10 +71,10 @@ QList<Connection> savedConnections() {
 
 void saveConnection(const Connection& connection) {
     QList<Connection> connections{connection};
-    int nameless = isNamed(connection) ? 0 : 1;
+    int unnamed = isNamed(connection) ? 0 : 1;
     for (const Connection& each : savedConnections()) {
         if (each.address == connection.address) continue;
-        if (isNamed(each) || ++nameless <= MaxUnnamed) connections.append(each);
+        if (isNamed(each) || ++unnamed <= MaxUnnamed) connections.append(each);
     }
     store(connections);
 }

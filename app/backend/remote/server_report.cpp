@@ -29,11 +29,11 @@ std::optional<ServerReport> parseReport(const QByteArray& response) {
 }
 
 std::optional<double> latencyBetween(const ServerReport& before, const ServerReport& now) {
-    constexpr double Rounding = 5e-5;    // greatest error of a mean with four decimals
-    constexpr double GreatestError = 1;  // of the result
+    constexpr double Rounding = 5e-5;  // greatest error of a mean with four decimals
+    constexpr double MaxErrorMs = 1;   // of the result
     const auto requests = static_cast<double>(now.received - before.received);
     const auto all = static_cast<double>(now.received);
-    if (requests <= 0 || 2 * Rounding * all / requests > GreatestError) return std::nullopt;
+    if (requests <= 0 || 2 * Rounding * all / requests > MaxErrorMs) return std::nullopt;
     const double spent = now.latencyMs * all - before.latencyMs * static_cast<double>(before.received);
     return std::max(0.0, spent / requests);
 }

@@ -55,7 +55,7 @@ QList<ConnectedClient> parseConnections(const QByteArray& cons) {
         client.address = QString::fromUtf8(line.mid(slash + 1, bracket - slash - 1));
         client.timeoutMs = fields.value("to").toInt();
         client.requests = fields.value("recved").toLongLong();
-        client.last = QString::fromUtf8(fields.value("lop"));
+        client.lastOperation = QString::fromUtf8(fields.value("lop"));
         client.latencyMs = fields.value("avglat").toDouble();
         client.sinceMs = fields.value("est").toLongLong();
         out.append(client);
@@ -93,7 +93,7 @@ std::optional<QList<ConnectedClient>> parseAdminConnections(const QByteArray& js
             client.address = each["remote_socket_address"_L1].toString();
             client.timeoutMs = each["session_timeout"_L1].toInt();
             client.requests = each["packets_received"_L1].toInteger();
-            client.last = each["last_operation"_L1].toString();
+            client.lastOperation = each["last_operation"_L1].toString();
             client.latencyMs = each["avg_latency"_L1].toDouble();
             client.sinceMs = each["established"_L1].toInteger();
             out.append(client);

@@ -17,11 +17,11 @@ namespace qs::app {
 struct ConnectedClient {
     QString address;  ///< "127.0.0.1:39326"
     SessionId session;
-    int timeoutMs = 0;     ///< of the session
-    qint64 requests = 0;   ///< number received on this connection
-    QString last;          ///< the last one, in the server's word: "SETD", "PING"
-    double latencyMs = 0;  ///< mean time to answer on this connection
-    qint64 sinceMs = 0;    ///< begin of the connection by the server's clock, in ms since 1970
+    int timeoutMs = 0;      ///< of the session
+    qint64 requests = 0;    ///< number received on this connection
+    QString lastOperation;  ///< the last one, in the server's word: "SETD", "PING"
+    double latencyMs = 0;   ///< mean time to answer on this connection
+    qint64 sinceMs = 0;     ///< begin of the connection by the server's clock, in ms since 1970
 };
 /// Paths of the ephemeral znodes of each session that has one.
 using Owners = std::map<SessionId, QStringList>;

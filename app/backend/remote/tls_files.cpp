@@ -19,15 +19,15 @@ class TlsReader {
 public:
     explicit TlsReader(const QString& passphrase) : m_passphrase(passphrase.toUtf8()) {}
 
-    const QString& problem() const { return m_problem; }
+    const QString& error() const { return m_error; }
 
     QList<QSslCertificate> certificates(const QString& name) {
         QList<QSslCertificate> out = QSslCertificate::fromData(contentOf(name));
-        if (out.isEmpty()) refuse(name, tr("no PEM certificate found"));
+        if (out.isEmpty()) setError(name, tr("no PEM certificate found"));
         return out;
     }
 
-    void addOwn(const TlsFiles& files, QSslConfiguration& out) {
+    void addClientCertificate(const TlsFiles& files, QSslConfiguration& out) {
         // A PKCS #12 file is a structure in DER. A PEM file is text.
         if (contentOf(files.certificate).startsWith('\x30')) return addPkcs12(files.certificate, out);
         out.setLocalCertificateChain(certificates(files.certificate));
@@ -35,17 +35,17 @@ public:
     }
 
 private:
-    void refuse(const QString& name, const QString& why) {
-        if (m_problem.isEmpty()) m_problem = u"%1: %2"_s.arg(name, why);
+    void setError(const QString& name, const QString& reason) {
+        if (m_error.isEmpty()) m_error = u"%1: %2"_s.arg(name, reason);
     }
-    void refuseLocked(const QString& name) {
-        refuse(name, m_passphrase.isEmpty() ? tr("the key requires a passphrase") : tr("incorrect passphrase"));
+    void setPassphraseError(const QString& name) {
+        setError(name, m_passphrase.isEmpty() ? tr("the key requires a passphrase") : tr("incorrect passphrase"));
     }
 
     QByteArray contentOf(const QString& name) {
         constexpr std::size_t MaxBytes = std::size_t{4} << 20U;
         const auto content = io::readFile(name.toStdString(), MaxBytes);
-        if (!content) refuse(name, QString::fromStdString(content.error().text.english));
+        if (!content) setError(name, QString::fromStdString(content.error().text.english));
         return content ? QByteArray::fromStdString(*content) : QByteArray();
     }
 
@@ -56,7 +56,7 @@ private:
         QSslCertificate certificate;
         const bool isOpen = file.open(QIODevice::ReadOnly);
         if (!isOpen || !QSslCertificate::importPkcs12(&file, &key, &certificate, nullptr, m_passphrase))
-            return refuseLocked(name);
+            return setPassphraseError(name);
         out.setLocalCertificate(certificate);
         out.setPrivateKey(key);
     }
@@ -69,25 +69,26 @@ private:
             if (!out.isNull()) return out;
         }
         if (pem.contains("ENCRYPTED")) {
-            refuseLocked(name);
+            setPassphraseError(name);
         } else {
-            refuse(name, tr("no private key found"));
+            setError(name, tr("no private key found"));
         }
         return {};
     }
 
     const QByteArray m_passphrase;
-    QString m_problem;
+    QString m_error;
 };
 
 }  // namespace
 
 LoadedTls loadTls(const TlsFiles& files, const QString& passphrase) {
-    LoadedTls out{{QSslConfiguration::defaultConfiguration(), files.checksNames}, {}};
+    LoadedTls out{{QSslConfiguration::defaultConfiguration(), files.verifyHostname}, {}};
     TlsReader reader(passphrase);
-    if (!files.authorities.isEmpty()) out.tls.configuration.setCaCertificates(reader.certificates(files.authorities));
-    if (!files.certificate.isEmpty()) reader.addOwn(files, out.tls.configuration);
-    out.problem = reader.problem();
+    if (!files.caCertificates.isEmpty())
+        out.tls.configuration.setCaCertificates(reader.certificates(files.caCertificates));
+    if (!files.certificate.isEmpty()) reader.addClientCertificate(files, out.tls.configuration);
+    out.error = reader.error();
     return out;
 }
 

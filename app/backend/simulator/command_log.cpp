@@ -20,7 +20,7 @@ std::string oneLine(std::string text) {
 /// Leads from one place in a run to the next, as a step of a scenario; empty if there is nothing between them. A step
 /// `at` handles every event that is due by its time. If a command came before some of the events due at the same
 /// instant, its place is written as `step` with a count of events instead.
-std::string wayTo(const scenario::ExecutedCommand& next, VirtualTime at, std::uint64_t events) {
+std::string stepTo(const scenario::ExecutedCommand& next, VirtualTime at, std::uint64_t events) {
     const std::uint64_t passed = next.events - events;
     if (next.hasSimultaneousEvents)
         return passed == 0 ? "" : "step" + (passed > 1 ? " " + std::to_string(passed) : "") + "\n";
@@ -30,14 +30,14 @@ std::string wayTo(const scenario::ExecutedCommand& next, VirtualTime at, std::ui
 }  // namespace
 
 CommandLog::CommandLog(const sim::SimulatorConfig& config, const BilingualText& question)
-    : m_ensemble((question.text.empty() ? "" : "question " + scenario::quoted(question) + "\n") +
-                 scenario::formatEnsembleLine(config) + "\n") {}
+    : m_header((question.text.empty() ? "" : "question " + scenario::quoted(question) + "\n") +
+               scenario::formatEnsembleLine(config) + "\n") {}
 
 void CommandLog::add(const scenario::ExecutedCommand& executed, bool keepAlive) {
-    m_before = {m_steps.size(), m_last, m_recorded};
-    const bool isGiven = !executed.settles && executed.source != trace::CommandSource::ExternalClient;
-    if (m_recording && isGiven && !m_recorded) m_recorded = m_steps.size();
-    std::string step = wayTo(executed, m_last.at, m_last.events);
+    m_undo = {m_steps.size(), m_last, m_recorded};
+    const bool isExplicit = !executed.settles && executed.source != trace::CommandSource::ExternalClient;
+    if (m_recording && isExplicit && !m_recorded) m_recorded = m_steps.size();
+    std::string step = stepTo(executed, m_last.at, m_last.events);
     m_last.at = executed.at;
     m_last.events = executed.events;
     if (executed.settles) {
@@ -54,9 +54,9 @@ void CommandLog::add(const scenario::ExecutedCommand& executed, bool keepAlive) 
 }
 
 void CommandLog::dropLast() {
-    m_steps.cut(m_before.size);
-    m_last = m_before.last;
-    m_recorded = m_before.recorded;
+    m_steps.truncate(m_undo.size);
+    m_last = m_undo.last;
+    m_recorded = m_undo.recorded;
 }
 
 void CommandLog::setRecording(bool on) {
@@ -65,7 +65,7 @@ void CommandLog::setRecording(bool on) {
 }
 
 std::string CommandLog::textWithEnd(const BilingualText& name, const std::string& end) const {
-    std::string out = (name.text.empty() ? "" : "scenario " + scenario::quoted(name) + "\n") + m_ensemble;
+    std::string out = (name.text.empty() ? "" : "scenario " + scenario::quoted(name) + "\n") + m_header;
     const std::size_t begin = out.size();
     out += m_steps.read();
     if (m_recorded) out.insert(begin + *m_recorded, "# recording starts here\n");
@@ -74,16 +74,16 @@ std::string CommandLog::textWithEnd(const BilingualText& name, const std::string
 }
 
 std::string CommandLog::text(const BilingualText& name, const scenario::ExecutedCommand& end) const {
-    return textWithEnd(name, wayTo(end, m_last.at, m_last.events));
+    return textWithEnd(name, stepTo(end, m_last.at, m_last.events));
 }
 
 QString CommandLog::writeReport(const std::string& headline) const {
     QTemporaryFile file(QDir::tempPath() + QStringLiteral("/quorumscope-failed-XXXXXX.scenario"));
     if (!file.open()) return {};
     const std::string content = "# " + oneLine(headline) + "\n" + textWithEnd({"failed"}, {});
-    const bool whole =
+    const bool complete =
         file.write(content.data(), static_cast<qint64>(content.size())) == static_cast<qint64>(content.size());
-    if (!whole || !file.flush()) return {};
+    if (!complete || !file.flush()) return {};
     file.setAutoRemove(false);
     return file.fileName();
 }

@@ -34,23 +34,23 @@ public:
 
 private:
     /// Place and source of the last command.
-    struct Last {
+    struct Position {
         VirtualTime at;
         std::uint64_t events = 0;
         trace::CommandSource source = trace::CommandSource::Scenario;
     };
     /// State before the last command, for dropLast().
-    struct Before {
+    struct UndoState {
         std::size_t size = 0;
-        Last last;
+        Position last;
         std::optional<std::size_t> recorded;
     };
     std::string textWithEnd(const BilingualText& name, const std::string& end) const;
 
-    std::string m_ensemble;  ///< the lines of the question and the ensemble
+    std::string m_header;  ///< the lines of the question and the ensemble
     SpooledText m_steps;
-    Last m_last;
-    Before m_before;
+    Position m_last;
+    UndoState m_undo;
     bool m_recording = false;
     std::optional<std::size_t> m_recorded;  ///< place of the comment in m_steps; none: no command has followed yet
 };

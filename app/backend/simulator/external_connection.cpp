@@ -58,16 +58,16 @@ std::string withoutPassword(const std::string& payload) {
 }  // namespace
 
 void ExternalConnection::fromClient(std::string_view bytes, WallMs now) {
-    if (m_finished || m_phase == Phase::Word) return;  // a four-letter word takes no further input
-    m_lastHeard = now;
-    if (!waits()) m_waitsSince = now;
+    if (m_finished || m_phase == Phase::FourLetterWord) return;  // a four-letter word takes no further input
+    m_lastReceived = now;
+    if (!isWaiting()) m_waitingSince = now;
     m_input.feed(bytes);
     readFrames();
 }
 
 void ExternalConnection::fromReplica(std::string_view bytes, bool closed, WallMs now, VirtualTime virtualNow) {
     if (m_finished) return;
-    if (m_phase == Phase::Word) {
+    if (m_phase == Phase::FourLetterWord) {
         m_toClient += bytes;
     } else {
         m_output.feed(bytes);
@@ -85,34 +85,36 @@ void ExternalConnection::fromReplica(std::string_view bytes, bool closed, WallMs
 
 void ExternalConnection::tcpClosed() {
     if (m_finished) return;
-    const bool half = m_phase != Phase::Word && m_phase != Phase::Connecting && !m_input.buffered().empty();
-    end(half ? makeText<Phrase::DisconnectedMidFrame>() : Text(), true);
+    const bool midFrame =
+        m_phase != Phase::FourLetterWord && m_phase != Phase::Connecting && !m_input.buffered().empty();
+    end(midFrame ? makeText<Phrase::DisconnectedMidFrame>() : Text(), true);
 }
 
 void ExternalConnection::tick(WallMs now, VirtualTime virtualNow) {
     if (m_finished) return;
-    if (m_phase == Phase::Greeting && now - m_opened > GreetingMs) {
-        end(makeText<Phrase::NoConnectRequest>(GreetingMs / 1000), true);
+    if (m_phase == Phase::Handshake && now - m_opened > HandshakeTimeoutMs) {
+        end(makeText<Phrase::NoConnectRequest>(HandshakeTimeoutMs / 1000), true);
         return;
     }
     if (m_phase != Phase::Established) return;
-    if (!mayPassOn() || !wantsInput()) m_lastHeard = now;  // its input is held back here, so its silence means nothing
-    if (now - m_lastHeard > m_timeoutMs) {
+    if (!canForward() || !wantsInput())
+        m_lastReceived = now;  // its input is held back here, so its silence means nothing
+    if (now - m_lastReceived > m_timeoutMs) {
         end(makeText<Phrase::IdleTimeout>(m_timeoutMs), true);
         return;
     }
     if (virtualNow < m_nextPing) return;
-    if (!std::exchange(m_spoke, false)) passOn(pingFrame(), true);
+    if (!std::exchange(m_sentRequest, false)) forward(pingFrame(), true);
     m_nextPing = virtualNow + VirtualTime::ofMs(m_timeoutMs / 3);
 }
 
-void ExternalConnection::cutOff(const Text& why) {
+void ExternalConnection::abort(const Text& reason) {
     m_replicaClosed = true;
-    end(why, true);
+    end(reason, true);
 }
 
-void ExternalConnection::forgive(WallMs span) {
-    m_lastHeard += span;
+void ExternalConnection::extendTimeout(WallMs span) {
+    m_lastReceived += span;
 }
 
 void ExternalConnection::setFrozen(bool frozen) {
@@ -132,24 +134,25 @@ std::vector<ExternalCommand> ExternalConnection::takeCommands() {
     return std::exchange(m_commands, {});
 }
 
-std::string ExternalConnection::takeToClient() {
+std::string ExternalConnection::takeOutput() {
     return std::exchange(m_toClient, {});
 }
 
-bool ExternalConnection::mayPassOn() const {
+bool ExternalConnection::canForward() const {
     if (m_outputFull) return false;
-    const auto withIt = static_cast<std::size_t>(m_unanswered) + 1;
-    return m_unanswered == 0 || (m_unanswered < MaxUnanswered && withIt * m_responseBytes <= ResponseBudget);
+    const auto outstandingAfter = static_cast<std::size_t>(m_outstanding) + 1;
+    return m_outstanding == 0 ||
+           (m_outstanding < MaxOutstanding && outstandingAfter * m_responseBytes <= ResponseBudget);
 }
 
 void ExternalConnection::readFrames() {
-    if (m_phase == Phase::Greeting) detectProtocol();
-    while (!m_finished && mayPassOn() && (m_phase == Phase::Greeting || m_phase == Phase::Established)) {
+    if (m_phase == Phase::Handshake) detectProtocol();
+    while (!m_finished && canForward() && (m_phase == Phase::Handshake || m_phase == Phase::Established)) {
         const auto payload = m_input.next();
         if (!payload) break;
-        if (m_phase == Phase::Greeting) {
+        if (m_phase == Phase::Handshake) {
             m_phase = Phase::Connecting;
-            passOn(frameOf(*payload), false);
+            forward(frameOf(*payload), false);
         } else {
             handleRequest(*payload);
         }
@@ -161,8 +164,8 @@ void ExternalConnection::detectProtocol() {
     const std::string& bytes = m_input.buffered();
     if (bytes.size() < codec::LengthSize) return;
     if (codec::isFourLetterWord(std::string_view(bytes).substr(0, codec::LengthSize))) {
-        m_phase = Phase::Word;
-        passOn(bytes.substr(0, codec::LengthSize), false);
+        m_phase = Phase::FourLetterWord;
+        forward(bytes.substr(0, codec::LengthSize), false);
         m_input = {};
         return;
     }
@@ -174,7 +177,7 @@ void ExternalConnection::detectProtocol() {
     }
 }
 
-void ExternalConnection::passOn(std::string bytes, bool keepAlive) {
+void ExternalConnection::forward(std::string bytes, bool keepAlive) {
     // The Lab learns of a connection with its four-letter word or connect request, and never of one that ends before.
     if (!m_openTaken && m_commands.empty()) m_commands.push_back({command::ConnectionOpen{m_id, m_node}});
     m_commandBytes += bytes.size();
@@ -188,17 +191,17 @@ void ExternalConnection::handleRequest(const std::string& payload) {
     }
     std::string frame = withoutPassword(payload);
     if (frame == pingFrame()) {
-        ++m_pingsOwed;
+        ++m_pendingPings;
         respondToPings();
         return;
     }
-    ++m_unanswered;
-    m_spoke = true;
-    passOn(std::move(frame), false);
+    ++m_outstanding;
+    m_sentRequest = true;
+    forward(std::move(frame), false);
 }
 
 void ExternalConnection::handleReply(const std::string& payload, WallMs now, VirtualTime virtualNow) {
-    m_waitsSince = now;
+    m_waitingSince = now;
     if (m_phase == Phase::Connecting) {
         establish(payload, now, virtualNow);
         m_toClient += frameOf(payload);
@@ -210,7 +213,7 @@ void ExternalConnection::handleReply(const std::string& payload, WallMs now, Vir
     if (realZxid) m_lastZxid = std::max(m_lastZxid, header->zxid);
     if (header->xid == codec::XidPing) return;  // the answer to a keep-alive ping, which the client did not send
     if (header->xid != codec::XidNotification) {
-        if (m_unanswered > 0) --m_unanswered;
+        if (m_outstanding > 0) --m_outstanding;
         m_responseBytes = std::max(payload.size(), m_responseBytes - m_responseBytes / 8);
     }
     m_toClient += frameOf(payload);
@@ -223,21 +226,21 @@ void ExternalConnection::establish(const std::string& payload, WallMs now, Virtu
     m_timeoutMs = response->timeoutMs;
     m_session = response->session;
     m_nextPing = virtualNow;  // at once: the reply carries the server's zxid, which answers to the client's pings need
-    m_lastHeard = now;        // until here the client waited for the reply
+    m_lastReceived = now;     // until here the client waited for the reply
     m_phase = Phase::Established;
 }
 
 void ExternalConnection::respondToPings() {
     if (m_frozen || m_phase != Phase::Established || m_finished) return;
-    for (; m_pingsOwed > 0; --m_pingsOwed)
+    for (; m_pendingPings > 0; --m_pendingPings)
         m_toClient += pingReply(m_lastZxid);
 }
 
-void ExternalConnection::end(const Text& complaint, bool abortive) {
+void ExternalConnection::end(const Text& closeReason, bool abortive) {
     if (m_finished) return;
     m_finished = true;
     m_abortive = abortive;
-    m_complaint = complaint;
+    m_closeReason = closeReason;
     m_nextPing = VirtualTime::never();
     if (!m_openTaken || m_replicaClosed) {
         m_commands.clear();

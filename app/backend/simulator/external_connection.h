@@ -31,11 +31,11 @@ public:
     /// Greatest length of the first frame, a connect request. Most have 44 or 45 bytes; a longer password needs more.
     static constexpr std::size_t MaxConnectRequest = 1024;
     /// Time for the first whole frame to arrive.
-    static constexpr WallMs GreetingMs = 10'000;
+    static constexpr WallMs HandshakeTimeoutMs = 10'000;
     /// Reading from the client stops while this much of its input waits for the Lab.
     static constexpr std::size_t MaxWaitingBytes = 2u << 20;
     /// Highest number of requests without a reply; later ones are held back.
-    static constexpr int MaxUnanswered = 64;
+    static constexpr int MaxOutstanding = 64;
     /// Highest number of bytes that the replies to all unanswered requests may have together, if each reply is as long
     /// as the recent ones. A request of a few bytes may ask for a megabyte, and the Lab handles all waiting requests of
     /// one client before it turns to the next.
@@ -44,15 +44,15 @@ public:
     static constexpr std::size_t InitialResponseEstimate = ResponseBudget / 16;
 
     ExternalConnection(ConnectionId id, NodeId node, WallMs now)
-        : m_id(id), m_node(node), m_opened(now), m_lastHeard(now) {}
+        : m_id(id), m_node(node), m_opened(now), m_lastReceived(now) {}
 
     NodeId node() const { return m_node; }
     /// The client's session; 0 until the replica has granted one.
     SessionId session() const { return m_session; }
     std::int32_t timeoutMs() const { return m_timeoutMs; }
     /// Whether the client waits for a reply, and since when: its request, or the last reply if others came before.
-    bool waits() const { return !m_finished && (m_phase == Phase::Connecting || m_unanswered > 0); }
-    WallMs since() const { return m_waitsSince; }
+    bool isWaiting() const { return !m_finished && (m_phase == Phase::Connecting || m_outstanding > 0); }
+    WallMs waitingSince() const { return m_waitingSince; }
 
     // --- inputs
     void fromClient(std::string_view bytes, WallMs now);
@@ -61,13 +61,13 @@ public:
     /// The socket ended: the client closed it or is dead.
     void tcpClosed();
     /// Ends the connection without a command to the Lab, because the replica died, the Lab refused a command of the
-    /// client, or the Lab has ended. `why`: the complaint().
-    void cutOff(const Text& why);
+    /// client, or the Lab has ended. `why`: the closeReason().
+    void abort(const Text& reason);
     /// Ends the connection if the client was silent for too long in wall time; pings the replica if that is due in
     /// virtual time.
     void tick(WallMs now, VirtualTime virtualNow);
     /// Does not count `span` as silence of the client, because this process did not run then.
-    void forgive(WallMs span);
+    void extendTimeout(WallMs span);
     /// While the replica is frozen, the client's pings wait for an answer. They are answered when the replica thaws.
     void setFrozen(bool frozen);
     /// `full`: the client does not read its replies. Its requests are held back until it does.
@@ -76,12 +76,12 @@ public:
     // --- outputs
     std::vector<ExternalCommand> takeCommands();
     bool hasCommands() const { return !m_commands.empty(); }
-    std::string takeToClient();
+    std::string takeOutput();
     /// True: the socket is to be closed, after the bytes to the client were written, or at once if `abortive()`.
     bool finished() const { return m_finished; }
     bool abortive() const { return m_abortive; }
     /// The reason for which the connection ended, for the log; empty if it ended in an ordinary way.
-    const Text& complaint() const { return m_complaint; }
+    const Text& closeReason() const { return m_closeReason; }
     /// False: too much input waits for the Lab. Further bytes stay in the socket, and TCP holds the client back.
     bool wantsInput() const { return waitingBytes() < MaxWaitingBytes; }
     /// Virtual time at which the next ping to the replica is due; never() without a session.
@@ -89,29 +89,29 @@ public:
 
 private:
     enum class Phase : std::uint8_t {
-        Greeting,     ///< neither a four-letter word nor a whole frame has arrived yet
-        Word,         ///< a four-letter word was passed on; its reply goes to the client as it is
-        Connecting,   ///< the connect request was passed on; further frames wait
-        Established,  ///< the session exists
+        Handshake,       ///< neither a four-letter word nor a whole frame has arrived yet
+        FourLetterWord,  ///< a four-letter word was passed on; its reply goes to the client as it is
+        Connecting,      ///< the connect request was passed on; further frames wait
+        Established,     ///< the session exists
     };
 
     std::size_t waitingBytes() const { return m_input.buffered().size() + m_commandBytes; }
     void readFrames();
-    bool mayPassOn() const;
+    bool canForward() const;
     /// Tells a four-letter word, a possible connect request and garbage apart by the first four bytes.
     void detectProtocol();
-    void passOn(std::string bytes, bool keepAlive);
+    void forward(std::string bytes, bool keepAlive);
     void handleRequest(const std::string& payload);
     void handleReply(const std::string& payload, WallMs now, VirtualTime virtualNow);
     void establish(const std::string& payload, WallMs now, VirtualTime virtualNow);
     void respondToPings();
-    void end(const Text& complaint, bool abortive);
+    void end(const Text& closeReason, bool abortive);
 
     const ConnectionId m_id;
     const NodeId m_node;
     const WallMs m_opened;
-    Phase m_phase = Phase::Greeting;
-    WallMs m_lastHeard;
+    Phase m_phase = Phase::Handshake;
+    WallMs m_lastReceived;
     codec::FrameReader m_input;                    ///< bytes from the client that are not handled yet
     codec::FrameReader m_output{codec::MaxReply};  ///< bytes from the replica that are not a whole frame yet
     std::string m_toClient;                        ///< bytes for the socket
@@ -123,16 +123,16 @@ private:
     bool m_outputFull = false;
     bool m_finished = false;
     bool m_abortive = false;
-    Text m_complaint;
+    Text m_closeReason;
     SessionId m_session;
     std::int32_t m_timeoutMs = 0;
-    Zxid m_lastZxid;      ///< largest zxid of the replies; the answers to the client's pings carry it
-    int m_pingsOwed = 0;  ///< number of the client's pings without an answer yet
-    WallMs m_waitsSince = 0;
-    int m_unanswered = 0;  ///< number of requests passed on minus number of replies
+    Zxid m_lastZxid;         ///< largest zxid of the replies; the answers to the client's pings carry it
+    int m_pendingPings = 0;  ///< number of the client's pings without an answer yet
+    WallMs m_waitingSince = 0;
+    int m_outstanding = 0;  ///< number of requests passed on minus number of replies
     std::size_t m_responseBytes =
         InitialResponseEstimate;  ///< length of the longest recent reply; decays with shorter ones
-    bool m_spoke = false;         ///< the client sent a request since m_nextPing was set
+    bool m_sentRequest = false;   ///< the client sent a request since m_nextPing was set
     VirtualTime m_nextPing = VirtualTime::never();
 };
 

@@ -16,15 +16,15 @@ namespace {
 
 constexpr qint64 ReadBuffer = 256 << 10;
 constexpr qint64 ReadChunk = 64 << 10;
-constexpr qint64 SlowReader = 1 << 20;  ///< bytes of unwritten output above which a client's requests are held back
-constexpr int LingerMs = 5'000;         ///< a closing socket may take this long to drain
+constexpr qint64 MaxUnsentBytes = 1 << 20;  ///< bytes of unwritten output above which a client's requests are held back
+constexpr int LingerMs = 5'000;             ///< a closing socket may take this long to drain
 constexpr WallMs ReopenMs = 500;
 constexpr WallMs StallMs = 500;  ///< a longer gap between ticks means this process did not run
 
 /// Lets the socket reset its connection when it closes, as the kernel does for a process that dies with unread input.
 void resetOnClose(const QTcpSocket& socket) {
-    const linger atOnce{1, 0};
-    ::setsockopt(static_cast<int>(socket.socketDescriptor()), SOL_SOCKET, SO_LINGER, &atOnce, sizeof atOnce);
+    const linger noLinger{1, 0};
+    ::setsockopt(static_cast<int>(socket.socketDescriptor()), SOL_SOCKET, SO_LINGER, &noLinger, sizeof noLinger);
 }
 
 }  // namespace
@@ -40,14 +40,14 @@ Gateway::~Gateway() {
     }
 }
 
-PortBlock Gateway::listen(quint16 first, WhenBusy whenBusy) {
+PortBlock Gateway::listen(quint16 first, BusyPortPolicy busyPortPolicy) {
     PortBlock out;
     out.busyPort = openBlock(first);
     if (out.busyPort == 0) {
         out.first = first;
     } else {
         out.nextFree = findFreeBlock(out.busyPort + 1, static_cast<int>(m_ports.size()));
-        if (whenBusy == WhenBusy::NextBlock && out.nextFree != 0 && openBlock(out.nextFree) == 0) {
+        if (busyPortPolicy == BusyPortPolicy::NextBlock && out.nextFree != 0 && openBlock(out.nextFree) == 0) {
             out.first = out.nextFree;
         }
     }
@@ -92,10 +92,10 @@ void Gateway::closeAll() {
     for (Port& port : m_ports)
         port.server.reset();
     for (auto& [id, client] : m_clients) {
-        client.logic.cutOff({});
-        settle(client);
+        client.logic.abort({});
+        flushClient(client);
     }
-    sweep();
+    removeClosedClients();
     m_clientsChanged = false;
     emit endpointsChanged(endpoints());
     emit clientsChanged({});
@@ -122,10 +122,10 @@ QList<ExternalClient> Gateway::clients() const {
 PeerProgram Gateway::programOf(ConnectionId connection) const {
     const auto it = m_clients.find(connection);
     if (it == m_clients.end() || !it->second.socket || m_clients.size() > MaxProgramLookups) return {};
-    return programBetween(it->second.socket->peerPort(), it->second.socket->localPort());
+    return findPeerProgram(it->second.socket->peerPort(), it->second.socket->localPort());
 }
 
-int Gateway::waiting() const {
+int Gateway::pendingCount() const {
     return static_cast<int>(std::count_if(m_clients.begin(), m_clients.end(),
                                           [](const auto& each) { return each.second.logic.hasCommands(); }));
 }
@@ -133,8 +133,8 @@ int Gateway::waiting() const {
 WallMs Gateway::longestWaitMs() const {
     WallMs longest = 0;
     for (const auto& [id, client] : m_clients)
-        if (client.socket && client.logic.waits())
-            longest = std::max<WallMs>(longest, m_clock.elapsed() - client.logic.since());
+        if (client.socket && client.logic.isWaiting())
+            longest = std::max<WallMs>(longest, m_clock.elapsed() - client.logic.waitingSince());
     return longest;
 }
 
@@ -156,16 +156,16 @@ void Gateway::setNode(NodeId node, bool alive, bool silent) {
     if (died) port.server->close();
     for (auto& [id, client] : m_clients) {
         if (client.logic.node() != node) continue;
-        if (died && !silent) client.logic.cutOff({});
+        if (died && !silent) client.logic.abort({});
         if (wasOff) client.logic.tcpClosed();
-        client.logic.setFrozen(silent || client.isCutOff);
-        settle(client);
+        client.logic.setFrozen(silent || client.isIsolated);
+        flushClient(client);
     }
     if (reopen && !port.server->listen(m_address, port.number)) {
         emit logged(makeText<Phrase::PortTaken>(port.number, node));
     }
     if (died || reopen) emit endpointsChanged(endpoints());
-    announce();
+    emitPendingSignals();
 }
 
 void Gateway::accept(NodeId node) {
@@ -174,8 +174,8 @@ void Gateway::accept(NodeId node) {
         socket->setParent(this);
         const QString address =
             QStringLiteral("%1:%2").arg(socket->peerAddress().toString(), QString::number(socket->peerPort()));
-        if (countAt(node) >= MaxPerReplica) {
-            emit logged(makeText<Phrase::ConnectionRefused>(address.toStdString(), node, MaxPerReplica));
+        if (countAt(node) >= MaxClientsPerReplica) {
+            emit logged(makeText<Phrase::ConnectionRefused>(address.toStdString(), node, MaxClientsPerReplica));
             socket->abort();
             socket->deleteLater();
             continue;
@@ -188,7 +188,7 @@ void Gateway::accept(NodeId node) {
                              .first->second;
         client.logic.setFrozen(port.silent);
         connect(socket, &QTcpSocket::readyRead, this, [this, id] { read(id, false); });
-        // Queued: a failing write emits this signal in the middle of settle().
+        // Queued: a failing write emits this signal in the middle of flushClient().
         connect(
             socket, &QTcpSocket::disconnected, this, [this, id] { read(id, true); }, Qt::QueuedConnection);
         m_clientsChanged = true;
@@ -200,8 +200,8 @@ void Gateway::read(ConnectionId id, bool disconnected) {
     if (it == m_clients.end() || !it->second.socket) return;
     readFrom(it->second);
     if (disconnected) it->second.logic.tcpClosed();
-    settle(it->second);
-    announce();
+    flushClient(it->second);
+    emitPendingSignals();
 }
 
 void Gateway::readFrom(Client& client) {
@@ -211,16 +211,16 @@ void Gateway::readFrom(Client& client) {
     }
 }
 
-void Gateway::settle(Client& client) {
+void Gateway::flushClient(Client& client) {
     if (!client.socket) return;
-    const std::string bytes = client.logic.takeToClient();
+    const std::string bytes = client.logic.takeOutput();
     if (!bytes.empty()) {
         client.socket->write(bytes.data(), static_cast<qint64>(bytes.size()));
         client.socket->flush();
     }
-    client.logic.setOutputFull(client.socket->bytesToWrite() > SlowReader);
+    client.logic.setOutputFull(client.socket->bytesToWrite() > MaxUnsentBytes);
     if (!client.logic.finished()) return;
-    if (!client.logic.complaint().empty()) log(client, client.logic.complaint());
+    if (!client.logic.closeReason().empty()) log(client, client.logic.closeReason());
     closeSocket(client);
 }
 
@@ -239,15 +239,15 @@ void Gateway::closeSocket(Client& client) {
     socket->disconnectFromHost();
 }
 
-void Gateway::heedCuts(const std::function<bool(ConnectionId)>& isCutOff) {
+void Gateway::applyIsolation(const std::function<bool(ConnectionId)>& isIsolated) {
     bool changed = false;
     for (auto& [id, client] : m_clients) {
-        if (std::exchange(client.isCutOff, isCutOff(id)) == client.isCutOff) continue;
-        client.logic.setFrozen(portOf(client.logic.node()).silent || client.isCutOff);
-        settle(client);
+        if (std::exchange(client.isIsolated, isIsolated(id)) == client.isIsolated) continue;
+        client.logic.setFrozen(portOf(client.logic.node()).silent || client.isIsolated);
+        flushClient(client);
         changed = true;
     }
-    if (changed) announce();
+    if (changed) emitPendingSignals();
 }
 
 void Gateway::reserve(ConnectionId upTo) {
@@ -260,9 +260,9 @@ void Gateway::deliver(const std::vector<sim::ClientOutput>& outputs, VirtualTime
         if (it == m_clients.end()) continue;
         Client& client = it->second;
         client.logic.fromReplica(output.bytes, output.closed, m_clock.elapsed(), virtualNow);
-        settle(client);
+        flushClient(client);
     }
-    sweep();
+    removeClosedClients();
 }
 
 std::vector<ExternalCommand> Gateway::takeCommands() {
@@ -272,19 +272,19 @@ std::vector<ExternalCommand> Gateway::takeCommands() {
         for (ExternalCommand& each : client.logic.takeCommands())
             out.push_back(std::move(each));
     }
-    sweep();
+    removeClosedClients();
     return out;
 }
 
-void Gateway::refused(ConnectionId connection, const Text& why) {
+void Gateway::rejectConnection(ConnectionId connection, const Text& reason) {
     const auto it = m_clients.find(connection);
     if (it == m_clients.end()) return;
-    it->second.logic.cutOff(why);
-    settle(it->second);
-    sweep();
+    it->second.logic.abort(reason);
+    flushClient(it->second);
+    removeClosedClients();
 }
 
-bool Gateway::hangUp(ConnectionId connection) {
+bool Gateway::abortConnection(ConnectionId connection) {
     const auto it = m_clients.find(connection);
     if (it == m_clients.end() || !it->second.socket) return false;
     resetOnClose(*it->second.socket);
@@ -297,15 +297,15 @@ void Gateway::tick(VirtualTime virtualNow) {
     const WallMs gap = now - std::exchange(m_lastTick, now);
     reopenPorts();
     for (auto& [id, client] : m_clients) {
-        if (gap > StallMs) client.logic.forgive(gap);
+        if (gap > StallMs) client.logic.extendTimeout(gap);
         if (client.socket) {
-            client.logic.setOutputFull(client.socket->bytesToWrite() > SlowReader);
+            client.logic.setOutputFull(client.socket->bytesToWrite() > MaxUnsentBytes);
             readFrom(client);
         }
         client.logic.tick(now, virtualNow);
-        settle(client);
+        flushClient(client);
     }
-    announce();
+    emitPendingSignals();
 }
 
 VirtualTime Gateway::nextPing() const {
@@ -319,16 +319,16 @@ void Gateway::log(const Client& client, const Text& what) {
     emit logged(makeText<Phrase::ConnectionEnded>(client.address.toStdString(), client.logic.node(), what));
 }
 
-void Gateway::sweep() {
+void Gateway::removeClosedClients() {
     std::erase_if(m_clients, [](const auto& each) { return !each.second.socket && !each.second.logic.hasCommands(); });
 }
 
 /// Emits the signals that are due. A slot may call back and change the connections, so callers touch no connection
 /// after this call.
-void Gateway::announce() {
-    sweep();
+void Gateway::emitPendingSignals() {
+    removeClosedClients();
     if (std::exchange(m_clientsChanged, false)) emit clientsChanged(clients());
-    if (waiting() > 0) emit commandsWaiting();
+    if (pendingCount() > 0) emit commandsAvailable();
 }
 
 }  // namespace qs::app

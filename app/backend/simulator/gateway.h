@@ -23,20 +23,20 @@ class QTcpSocket;
 namespace qs::app {
 
 /// The reaction of Gateway::listen() to a port that is in use: it takes the next free block, or opens no port.
-enum class WhenBusy : std::uint8_t { NextBlock, Refuse };
+enum class BusyPortPolicy : std::uint8_t { NextBlock, Fail };
 
 class Gateway : public QObject {
     Q_OBJECT
 public:
-    static constexpr int MaxPerReplica = 60;  ///< most clients of one replica, like ZooKeeper's maxClientCnxns
+    static constexpr int MaxClientsPerReplica = 60;  ///< most clients of one replica, like ZooKeeper's maxClientCnxns
 
     /// `address`: the address of this computer at which the ports are opened.
     explicit Gateway(int replicas, const QHostAddress& address = QHostAddress(QHostAddress::LocalHost),
                      QObject* parent = nullptr);
     ~Gateway() override;
 
-    /// Opens the ports first .. first + replicas - 1. `whenBusy`: the reaction if one of them is in use.
-    PortBlock listen(quint16 first, WhenBusy whenBusy);
+    /// Opens the ports first .. first + replicas - 1. `busyPortPolicy`: the reaction if one of them is in use.
+    PortBlock listen(quint16 first, BusyPortPolicy busyPortPolicy);
     /// Closes every port and resets every connection, without commands to the Lab.
     void closeAll();
     /// Keeps connection numbers up to `upTo` free for the connections of a scenario.
@@ -46,7 +46,7 @@ public:
     /// The program that has the connection; not known if there are more than MaxProgramLookups connections.
     PeerProgram programOf(ConnectionId connection) const;
     /// Number of connections whose commands have not been taken yet.
-    int waiting() const;
+    int pendingCount() const;
     /// Wall time for which a client has been waiting for its next reply, of all clients the longest; 0: none waits.
     WallMs longestWaitMs() const;
 
@@ -54,24 +54,24 @@ public:
     /// replica is frozen, or its computer is off. The pings of its clients stay unanswered then, and the clients of a
     /// computer that is off are reset only when it is on again.
     void setNode(NodeId node, bool alive, bool silent);
-    /// While the client of a connection is cut off, its pings stay unanswered, too. `isCutOff`: tells it for each
+    /// While the client of a connection is cut off, its pings stay unanswered, too. `isIsolated`: tells it for each
     /// connection.
-    void heedCuts(const std::function<bool(ConnectionId)>& isCutOff);
+    void applyIsolation(const std::function<bool(ConnectionId)>& isIsolated);
     void deliver(const std::vector<sim::ClientOutput>& outputs, VirtualTime virtualNow);
     /// Removes and returns the waiting commands of all connections. The commands of one connection are in order.
     std::vector<ExternalCommand> takeCommands();
     /// Resets a connection, because the Lab refused one of its commands. `why`: the reason, for the log.
-    void refused(ConnectionId connection, const Text& why);
+    void rejectConnection(ConnectionId connection, const Text& reason);
     /// Breaks the connection of a client, as a network does. The Lab learns it like any other end of a connection.
     /// Returns false if there is no such connection.
-    bool hangUp(ConnectionId connection);
+    bool abortConnection(ConnectionId connection);
     /// Handles timeouts and pings that are due, reads input that was held back, and tries again to open ports that
     /// another program has taken. To be called every few milliseconds, and when virtual time reaches nextPing().
     void tick(VirtualTime virtualNow);
     VirtualTime nextPing() const;
 
 signals:
-    void commandsWaiting();
+    void commandsAvailable();
     void endpointsChanged(const QList<qs::app::Endpoint>& endpoints);
     void clientsChanged(const QList<qs::app::ExternalClient>& clients);
     void logged(const qs::Text& line);
@@ -87,7 +87,7 @@ private:
         ExternalConnection logic;
         QTcpSocket* socket;  ///< socket of the client; null once closed
         QString address;
-        bool isCutOff = false;  ///< see heedCuts()
+        bool isIsolated = false;  ///< see applyIsolation()
     };
 
     NodeId nodeAt(std::size_t index) const { return NodeId{static_cast<std::uint8_t>(index + 1)}; }
@@ -101,11 +101,11 @@ private:
     void read(ConnectionId id, bool disconnected);
     void readFrom(Client& client);
     /// Writes the waiting output of a connection to its socket, and closes the socket if the connection has finished.
-    void settle(Client& client);
+    void flushClient(Client& client);
     void closeSocket(Client& client);
     void log(const Client& client, const Text& what);
-    void sweep();
-    void announce();
+    void removeClosedClients();
+    void emitPendingSignals();
 
     const QHostAddress m_address;
     std::vector<Port> m_ports;

@@ -19,12 +19,12 @@ ConnectionId connectionOf(const command::Command& command) {
 std::optional<Result<Text>> GatewayBridge::intercept(const command::Command& command, trace::CommandSource source) {
     if (source == trace::CommandSource::User) {
         if (const auto* close = std::get_if<command::ConnectionClose>(&command)) {
-            if (m_gateway.hangUp(close->connection)) return makeText<Phrase::ConnectionReset>();
+            if (m_gateway.abortConnection(close->connection)) return makeText<Phrase::ConnectionReset>();
             return Error{{}, makeText<Phrase::NoSuchConnection>()};
         }
         if (connectionOf(command)) return Error{{}, makeText<Phrase::ConnIsReserved>()};
     }
-    if (const auto* named = std::get_if<command::NameClient>(&command); named && m_programs.keeps(named->name))
+    if (const auto* named = std::get_if<command::NameClient>(&command); named && m_programs.isReserved(named->name))
         return Error{{}, makeText<Phrase::ClientNameInUse>(named->name)};
     return std::nullopt;
 }
@@ -35,7 +35,7 @@ bool GatewayBridge::executeRequests() {
     for (const ExternalCommand& each : commands) {
         if (opened) nameClient(std::get<command::ConnectionSend>(each.command));
         const auto result = m_run.execute(each.command, trace::CommandSource::ExternalClient, each.keepAlive);
-        if (!result.ok()) m_gateway.refused(connectionOf(each.command), result.error().text);
+        if (!result.ok()) m_gateway.rejectConnection(connectionOf(each.command), result.error().text);
         opened = result.ok() && std::holds_alternative<command::ConnectionOpen>(each.command);
     }
     return !commands.empty();
@@ -53,7 +53,7 @@ void GatewayBridge::nameClient(const command::ConnectionSend& handshake) {
 }
 
 void GatewayBridge::updateGateway() {
-    for (const command::NameClient& named : m_run.takeRenamings()) {
+    for (const command::NameClient& named : m_run.takeRenames()) {
         // The old name is the one that the process has just released. Its fault has moved to the new name.
         const auto useOf = [this](const std::string& each) {
             return command::ClientNameStatus{false, m_run.simulator().nameUsage(each).isExternal, {}};
@@ -63,7 +63,7 @@ void GatewayBridge::updateGateway() {
     for (const NodeId node : m_run.simulator().membership().all().nodes())
         m_gateway.setNode(node, m_run.simulator().alive(node),
                           m_run.simulator().frozen(node) || m_run.simulator().poweredOff(node));
-    m_gateway.heedCuts([this](ConnectionId client) { return m_run.simulator().isCutOff(client); });
+    m_gateway.applyIsolation([this](ConnectionId client) { return m_run.simulator().isCutOff(client); });
     const auto outputs = m_run.simulator().takeClientOutput();
     if (!outputs.empty()) m_gateway.deliver(outputs, m_run.simulator().now());
 }

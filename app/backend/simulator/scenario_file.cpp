@@ -3,22 +3,22 @@
 #include <QDir>
 #include <QFile>
 
+#include "app/common/built_in_scenarios.h"
 #include "app/common/save_file.h"
-#include "app/common/supplied_scenarios.h"
 #include "engine/base/io/output_file.h"
 #include "engine/base/phrases.h"
 #include "engine/simulation/scenario/runner.h"
 
 namespace qs::app {
 
-std::vector<SuppliedScenario> listSuppliedScenarios() {
-    const QDir folder(suppliedScenarios());
-    QFile order(folder.filePath(QStringLiteral("order.txt")));
-    std::vector<SuppliedScenario> out;
+std::vector<BuiltInScenario> listBuiltInScenarios() {
+    const QDir directory(builtInScenarioDirectory());
+    QFile order(directory.filePath(QStringLiteral("order.txt")));
+    std::vector<BuiltInScenario> out;
     if (!order.open(QIODevice::ReadOnly)) return out;
     for (const QString& line : QString::fromUtf8(order.readAll()).split(u'\n')) {
         if (line.isEmpty() || line.startsWith(u'#')) continue;
-        const QString file = folder.filePath(line + QStringLiteral(".scenario"));
+        const QString file = directory.filePath(line + QStringLiteral(".scenario"));
         const auto scenario = readScenario(file);
         if (scenario) out.push_back({file, scenario->name, scenario->question, lessonPages(*scenario).size()});
     }
@@ -30,19 +30,19 @@ bool isLesson(const scenario::Scenario& scenario) {
 }
 
 Result<scenario::Scenario> readScenario(const QString& file, io::Pipes pipes,
-                                        const std::function<bool(int percent)>& goesOn) {
-    constexpr std::size_t Portion = std::size_t{1} << 18U;
+                                        const std::function<bool(int percent)>& onProgress) {
+    constexpr std::size_t ChunkBytes = std::size_t{1} << 18U;
     const auto text = io::readFile(file.toStdString(), scenario::MaxScenarioBytes, pipes);
     if (!text) return text.error();
     const std::string_view view = *text;
     scenario::IncrementalParser reading(view, file.toStdString());
-    for (std::size_t done = Portion; reading.parseMore(Portion); done += Portion)
-        if (goesOn && !goesOn(static_cast<int>(std::min(done, view.size()) * 100 / view.size())))
+    for (std::size_t done = ChunkBytes; reading.parseMore(ChunkBytes); done += ChunkBytes)
+        if (onProgress && !onProgress(static_cast<int>(std::min(done, view.size()) * 100 / view.size())))
             return Error{file.toStdString(), "canceled"};
     return reading.finish();
 }
 
-Result<std::vector<scenario::Scenario>> readFutures(const QString& file) {
+Result<std::vector<scenario::Scenario>> readBranches(const QString& file) {
     const auto scenario = readScenario(file, io::Pipes::Allow);
     if (!scenario) return scenario.error();
     return scenario::expandBranches(*scenario);
@@ -58,16 +58,16 @@ std::optional<Error> writeScenario(const QString& file, const QString& text) {
 std::optional<scenario::Scenario> withoutLastMove(scenario::Scenario run) {
     std::vector<scenario::Step>& steps = run.steps.detach();
     trace::CommandSource source = trace::CommandSource::Scenario;
-    VirtualTime stood;  // time of the last move
+    VirtualTime lastMoveTime;  // time of the last move
     auto last = steps.end();
     for (auto step = steps.begin(); step != steps.end(); ++step) {
         if (const auto* by = std::get_if<scenario::By>(&step->action)) source = by->source;
         const auto* until = std::get_if<scenario::Delay>(&step->action);
-        const bool hasRun = until && until->time > stood;
+        const bool hasRun = until && until->time > lastMoveTime;
         const bool isMove = source == trace::CommandSource::User && std::holds_alternative<scenario::Do>(step->action);
         if (!hasRun && !isMove) continue;
         last = step;
-        if (hasRun) stood = until->time;
+        if (hasRun) lastMoveTime = until->time;
     }
     if (last == steps.end()) return std::nullopt;
     steps.erase(last, steps.end());
@@ -76,7 +76,7 @@ std::optional<scenario::Scenario> withoutLastMove(scenario::Scenario run) {
 
 namespace {
 
-PlayedScenario played(scenario::Runner& runner) {
+PlayedScenario resultOf(scenario::Runner& runner) {
     const scenario::Scenario& scenario = runner.scenario();
     return {scenario.name, scenario.question, scenario.config.seed, runner.simulator().setting(), runner.takeBatch()};
 }
@@ -84,14 +84,14 @@ PlayedScenario played(scenario::Runner& runner) {
 }  // namespace
 
 Result<PlayedScenario> playScenario(const QString& file, VirtualTime until) {
-    const auto futures = readFutures(file);
-    if (!futures) return futures.error();
-    scenario::Runner runner(futures->front(), scenario::Runner::TranscriptMode::Narration);
+    const auto branches = readBranches(file);
+    if (!branches) return branches.error();
+    scenario::Runner runner(branches->front(), scenario::Runner::TranscriptMode::Narration);
     constexpr std::uint64_t MaxRecords = 2'000'000;
     runner.limitTrace(MaxRecords, "for a screenshot");
     runner.runUntil(until);
     if (const auto exceeded = runner.exceededLimit()) return Error{file.toStdString(), *exceeded};
-    return played(runner);
+    return resultOf(runner);
 }
 
 Result<PlayedScenario> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage) {
@@ -104,7 +104,7 @@ Result<PlayedScenario> playLesson(const QString& file, std::size_t page, LessonP
         runner.doTask();
         runner.step();
     }
-    PlayedScenario out = played(runner);
+    PlayedScenario out = resultOf(runner);
     out.pages = lessonPages(*lesson);
     out.position = runner.lessonPosition();
     return out;

@@ -16,26 +16,27 @@
 namespace qs::app {
 
 /// A scenario that comes with the program.
-struct SuppliedScenario {
+struct BuiltInScenario {
     QString file;
     BilingualText name;
     BilingualText question;  ///< question that its run answers
     std::size_t pages = 0;   ///< number of its pages as a lesson; 0: it is none
 };
-/// The scenarios in the folder suppliedScenarios(), in the order of its file order.txt. Leaves out what cannot be read.
-std::vector<SuppliedScenario> listSuppliedScenarios();
+/// The scenarios in the folder builtInScenarioDirectory(), in the order of its file order.txt. Leaves out what cannot
+/// be read.
+std::vector<BuiltInScenario> listBuiltInScenarios();
 
 /// Whether the scenario asks questions.
 bool isLesson(const scenario::Scenario& scenario);
 
-/// Reads a scenario. Errors: "FILE:LINE:COLUMN" and what was expected there, or why the file cannot be read. `goesOn`
-/// is called now and then with the part of the file that is read, in percent; if it returns false, the reading ends
-/// with some error.
+/// Reads a scenario. Errors: "FILE:LINE:COLUMN" and what was expected there, or why the file cannot be read.
+/// `onProgress` is called now and then with the part of the file that is read, in percent; if it returns false, the
+/// reading ends with some error.
 Result<scenario::Scenario> readScenario(const QString& file, io::Pipes pipes = io::Pipes::Refuse,
-                                        const std::function<bool(int percent)>& goesOn = {});
+                                        const std::function<bool(int percent)>& onProgress = {});
 /// Reads a scenario that is named on the command line, so the file may be a pipe. Returns one scenario for each of its
 /// branches, or the scenario if it has none.
-Result<std::vector<scenario::Scenario>> readFutures(const QString& file);
+Result<std::vector<scenario::Scenario>> readBranches(const QString& file);
 /// Writes the file. An existing file is replaced only if all of `text` could be written. Errors: why the file cannot be
 /// written.
 std::optional<Error> writeScenario(const QString& file, const QString& text);

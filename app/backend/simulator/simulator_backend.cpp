@@ -41,16 +41,16 @@ SimulatorBackend::SimulatorBackend(const SimulatorBackendOptions& options)
 
 template <class Work>
 void SimulatorBackend::guarded(Work&& work) {
-    if (!m_run || m_ended) return;
+    if (!m_run || m_stopped) return;
     try {
         work();
     } catch (const CheckFailed& failure) {
-        endWith(failure.what());
+        fail(failure.what());
     }
 }
 
 void SimulatorBackend::start() {
-    if (m_run || m_ended) return;
+    if (m_run || m_stopped) return;
     setCheckHook([this](const std::string& message) -> std::string {
         const QString file =
             m_run ? m_run->log().writeReport(message) : CommandLog(configOf(m_options)).writeReport(message);
@@ -60,9 +60,9 @@ void SimulatorBackend::start() {
     try {
         createRun();
         if (!openPorts()) return;
-        const bool isDemo = m_options.scenario && !m_options.repeat && m_options.page == 0;
+        const bool isDemo = m_options.scenario && !m_options.replay && m_options.page == 0;
         if (isDemo && m_clock.speed() == Speed{}) {
-            m_run->passFirstElection();
+            m_run->skipFirstElection();
             propagate();
         }
         m_timer = std::make_unique<QTimer>();
@@ -74,24 +74,24 @@ void SimulatorBackend::start() {
         flush();
         m_reporter->reportLesson();
     } catch (const CheckFailed& failure) {
-        endWith(failure.what());
+        fail(failure.what());
     }
 }
 
 void SimulatorBackend::createRun() {
     if (m_options.scenario) {
         m_run.emplace(*m_options.scenario);
-        if (m_options.repeat) {
+        if (m_options.replay) {
             m_run->limitReplay();
-            m_goal = RunGoal{RunGoal::What::ScenarioEnd};
-            m_clock.setSpeed(Speed{false, true, m_options.speed.speed});
+            m_goal = RunGoal{RunGoal::Kind::ScenarioEnd};
+            m_clock.setSpeed(Speed{false, true, m_options.speed.factor});
         }
-        if (m_options.page > 0) m_run->teach(m_options.page);
+        if (m_options.page > 0) m_run->startLesson(m_options.page);
     } else {
         m_run.emplace(m_options.simulator);
     }
     const QString file = m_options.scenario ? QString::fromStdString(m_options.scenario->file) : QString();
-    m_reporter.emplace(*this, *m_run, file, [this](trace::BatchPtr batch) { sendUp(std::move(batch)); });
+    m_reporter.emplace(*this, *m_run, file, [this](trace::BatchPtr batch) { emitBatch(std::move(batch)); });
 }
 
 bool SimulatorBackend::openPorts() {
@@ -101,52 +101,52 @@ bool SimulatorBackend::openPorts() {
     connect(m_gateway.get(), &Gateway::endpointsChanged, this, &Backend::endpointsChanged);
     connect(m_gateway.get(), &Gateway::clientsChanged, this, &Backend::clientsChanged);
     connect(m_gateway.get(), &Gateway::logged, this, &Backend::logged);
-    connect(m_gateway.get(), &Gateway::commandsWaiting, this, &SimulatorBackend::onRequestsPending);
+    connect(m_gateway.get(), &Gateway::commandsAvailable, this, &SimulatorBackend::onRequestsPending);
     if (m_options.scenario) m_gateway->reserve(lastExternalConnection(*m_options.scenario));
     if (m_options.clientPort == 0 || simulator().config().protocol == Protocol::Paxos) return true;
-    Text problem = roomProblem(m_options.clientPort, nodes);
-    if (problem.empty()) {
-        const PortBlock block = m_gateway->listen(m_options.clientPort, m_options.whenBusy);
+    Text error = portRangeError(m_options.clientPort, nodes);
+    if (error.empty()) {
+        const PortBlock block = m_gateway->listen(m_options.clientPort, m_options.busyPortPolicy);
         if (block.first != 0 && block.busyPort != 0)
             emit logged(qs::makeText<Phrase::UsingFallbackPorts>(block.busyPort, block.first, block.first + nodes - 1));
         if (block.first != 0) return true;
-        problem = portInUseText(block, nodes);
+        error = portInUseText(block, nodes);
     }
-    m_ended = m_options.whenBusy == WhenBusy::Refuse;
-    if (m_ended) {
-        emit portsBusy(problem);
+    m_stopped = m_options.busyPortPolicy == BusyPortPolicy::Fail;
+    if (m_stopped) {
+        emit startFailed(error);
     } else {
-        emit logged(qs::makeText<Phrase::NoExternalClients>(problem));
+        emit logged(qs::makeText<Phrase::NoExternalClients>(error));
     }
-    return !m_ended;
+    return !m_stopped;
 }
 
 void SimulatorBackend::stop() {
     if (m_timer) m_timer->stop();
-    if (!std::exchange(m_ended, true) && m_run) flush();
+    if (!std::exchange(m_stopped, true) && m_run) flush();
     m_bridge.reset();
     m_gateway.reset();
     m_timer.reset();
     setCheckHook(nullptr);
 }
 
-void SimulatorBackend::endWith(const Text& why) {
-    m_ended = true;
+void SimulatorBackend::fail(const Text& reason) {
+    m_stopped = true;
     m_pumping = false;
     if (m_timer) m_timer->stop();
     if (m_gateway) m_gateway->closeAll();
-    emit failed(why);
+    emit failed(reason);
 }
 
 void SimulatorBackend::execute(const command::Command& command, trace::CommandSource source) {
     Result<Text> result = Error{{}, qs::makeText<Phrase::EnsembleNotRunning>()};
     if (const auto intercepted = m_bridge ? m_bridge->intercept(command, source) : std::nullopt) {
         result = *intercepted;
-    } else if (replaying() && !m_ended) {
+    } else if (replaying() && !m_stopped) {
         result = Error{{}, qs::makeText<Phrase::ReplayingSavedRun>()};
     } else {
         intervene([&] {
-            m_run->read();
+            m_run->markRead();
             result = m_run->execute(command, source, false);
         });
     }
@@ -160,12 +160,12 @@ void SimulatorBackend::reportStatus() {
     emit statusReported(text);
 }
 
-void SimulatorBackend::goOnInLesson() {
-    intervene([this] { m_run->goOnInLesson(); });
+void SimulatorBackend::continueLesson() {
+    intervene([this] { m_run->continueLesson(); });
 }
 
-void SimulatorBackend::doTask() {
-    intervene([this] { m_run->doTask(); });
+void SimulatorBackend::performTask() {
+    intervene([this] { m_run->performTask(); });
 }
 
 void SimulatorBackend::intervene(const std::function<void()>& action) {
@@ -188,12 +188,12 @@ void SimulatorBackend::setRecording(bool on) {
     guarded([&] { m_run->log().setRecording(on); });
 }
 
-void SimulatorBackend::say(const QString& sentence) {
+void SimulatorBackend::showCaption(const QString& sentence) {
     if (replaying() || sentence.isEmpty()) return;
     guarded([&] {
         pump();
         collect();
-        m_run->logSaying(sentence.toStdString());
+        m_run->logCaption(sentence.toStdString());
         m_reporter->addCaption(sentence.toStdString());
         m_reporter->publish();
     });
@@ -203,7 +203,7 @@ void SimulatorBackend::setSpeed(const Speed& speed) {
     guarded([&] {
         if (!replaying()) m_goal.reset();
         pump();
-        m_run->waitForReaders(false);  // A user who changes the pace does not want to wait for a caption.
+        m_run->setPauseAtCaptions(false);  // A user who changes the pace does not want to wait for a caption.
         if (!m_goal) m_clock.setSpeed(speed);
         m_unread = 0;
         m_loggedWaiting = 0;
@@ -214,7 +214,7 @@ void SimulatorBackend::setSpeed(const Speed& speed) {
     });
 }
 
-void SimulatorBackend::goOnAfter(quint64 record) {
+void SimulatorBackend::resumeAfter(quint64 record) {
     if (m_unread == 0 || record < m_unread) return;
     m_unread = 0;
     guarded([this] { pump(); });
@@ -260,7 +260,7 @@ void SimulatorBackend::runUntil(const RunGoal& goal) {
     guarded([&] {
         m_goal.reset();
         pump();
-        if (goal.what == RunGoal::What::Time && goal.time <= simulator().now()) {
+        if (goal.kind == RunGoal::Kind::Time && goal.time <= simulator().now()) {
             emit logged(qs::makeText<Phrase::TimeAlreadyPassed>());
             return stopAtGoal(0);
         }
@@ -279,11 +279,11 @@ void SimulatorBackend::tick() {
         pump();
         if (!replaying()) m_gateway->tick(simulator().now());
         const qint64 now = wallUs();
-        if (consumerBehind()) return;
+        if (isConsumerBehind()) return;
         collect();
         const trace::Batch& pending = m_reporter->pending();
         const Speed& speed = m_clock.speed();
-        const bool animated = m_clock.speed() != 0 && m_clock.speed() < 1;
+        const bool animated = m_clock.factor() != 0 && m_clock.factor() < 1;
         const bool quiet = !simulator().activity().any() && !animated && pending.narrations.empty() &&
                            std::ranges::all_of(pending.records, slow_motion::isRoutine);
         const int interval = quiet && !m_goal ? QuietTickMs : TickMs;
@@ -292,7 +292,7 @@ void SimulatorBackend::tick() {
             return;
         m_reporter->reportSpeed(m_clock.report(now - std::exchange(m_lastPublishUs, now)));
         m_reporter->reportRate(now);
-        const bool slowMotion = !speed.paused && (speed.automatic || speed.speed < 1);
+        const bool slowMotion = !speed.paused && (speed.automatic || speed.factor < 1);
         m_reporter->reportClientWait(slowMotion, m_gateway->longestWaitMs(), now);
         m_reporter->publish();
     });
@@ -301,14 +301,14 @@ void SimulatorBackend::tick() {
 void SimulatorBackend::onRequestsPending() {
     if (m_pumping) return;
     if (!m_clock.speed().paused) return guarded([this] { pump(); });
-    if (m_clock.speed().byHand) {
+    if (m_clock.speed().manualDelivery) {
         return guarded([this] {
             serveRequests(QDeadlineTimer(QDeadlineTimer::Forever));
             propagate();
             settle();
         });
     }
-    const int waiting = m_gateway->waiting();
+    const int waiting = m_gateway->pendingCount();
     if (waiting <= m_loggedWaiting) return;
     m_loggedWaiting = waiting;
     emit logged(waiting == 1 ? qs::makeText<Phrase::OneConnectionWaiting>()
@@ -319,20 +319,20 @@ void SimulatorBackend::pump() {
     const qint64 now = wallUs();
     const qint64 passed = now - std::exchange(m_lastPumpUs, now);
     const Speed& speed = m_clock.speed();
-    if (speed.paused || m_unread != 0 || consumerBehind()) return m_clock.drop();
+    if (speed.paused || m_unread != 0 || isConsumerBehind()) return m_clock.discardBudget();
     m_pumping = true;
-    m_run->waitForReaders((speed.automatic || speed.stopsAtSentences) && !m_goal);
+    m_run->setPauseAtCaptions((speed.automatic || speed.pausesAtCaptions) && !m_goal);
     m_clock.grant(passed);
     const QDeadlineTimer deadline = timeSlice();
     bool hasMore = true;
     while (hasMore && !deadline.hasExpired())
         hasMore = advanceOnce(deadline);
-    if (hasMore) m_clock.drop();  // The simulation is too slow for this pace, and does not try to catch up.
+    if (hasMore) m_clock.discardBudget();  // The simulation is too slow for this pace, and does not try to catch up.
     // A response can release a request that the gateway held back, so serving takes several rounds. Any remaining
     // requests wait for the next call.
     constexpr int MaxRounds = 8;
     for (int round = 0; round < MaxRounds; ++round) {
-        if (speed.paused || m_unread != 0 || replaying() || m_gateway->waiting() == 0) break;
+        if (speed.paused || m_unread != 0 || replaying() || m_gateway->pendingCount() == 0) break;
         serveRequests(deadline);
         propagate();
     }
@@ -342,23 +342,23 @@ void SimulatorBackend::pump() {
 bool SimulatorBackend::advanceOnce(const QDeadlineTimer& deadline) {
     constexpr VirtualTime Stride = VirtualTime::ofMs(20);  // maximum virtual time between two checks of the deadline
     if (waitsForReader()) {
-        m_clock.drop();
+        m_clock.discardBudget();
         return false;
     }
     const Speed& speed = m_clock.speed();
     const VirtualTime now = simulator().now();
-    m_clock.follow(simulator().activity(), now);
-    const bool fullSpeed = m_goal && m_goal->flatOut;
-    VirtualTime until = fullSpeed ? now + Stride : m_clock.reach(now);
+    m_clock.updateSpeed(simulator().activity(), now);
+    const bool fullSpeed = m_goal && m_goal->fullSpeed;
+    VirtualTime until = fullSpeed ? now + Stride : m_clock.reachableTime(now);
     if (until == now) return false;
     until = std::min({until, now + Stride, m_gateway->nextPing()});
-    if (m_goal && m_goal->what == RunGoal::What::Time) until = std::min(until, m_goal->time);
+    if (m_goal && m_goal->kind == RunGoal::Kind::Time) until = std::min(until, m_goal->time);
     const auto next = m_run->nextAt();
     // Slow motion advances from event to event, because each event can change the speed.
     const bool slowMotion = speed.automatic && !fullSpeed;
     if (slowMotion) until = std::min(until, next.value_or(until));
     until = std::max(until, now);
-    const bool mayStopAtEvent = m_goal ? m_goal->what != RunGoal::What::Time : speed.stopsAtSentences;
+    const bool mayStopAtEvent = m_goal ? m_goal->kind != RunGoal::Kind::Time : speed.pausesAtCaptions;
     if (mayStopAtEvent && next && *next <= until) {
         m_run->step();
     } else {
@@ -388,21 +388,21 @@ void SimulatorBackend::serveRequests(const QDeadlineTimer& deadline) {
 }
 
 bool SimulatorBackend::waitsForReader() {
-    const BilingualText* caption = m_run->unread();
+    const BilingualText* caption = m_run->unreadCaption();
     if (!caption) {
         m_captionReadUs = 0;
     } else if (m_captionReadUs == 0) {
-        m_captionReadUs = m_lastPumpUs + SimulatorClock::readingUs(*caption);
+        m_captionReadUs = m_lastPumpUs + SimulatorClock::readingTimeUs(*caption);
     } else if (m_lastPumpUs >= m_captionReadUs) {
-        m_run->read();
+        m_run->markRead();
         m_captionReadUs = 0;
     }
-    m_clock.setStands(m_run->stands());
-    return m_run->stands();
+    m_clock.setWaitingForReader(m_run->isPausedAtCaption());
+    return m_run->isPausedAtCaption();
 }
 
 void SimulatorBackend::settle() {
-    if (!m_clock.speed().byHand || replaying()) return;
+    if (!m_clock.speed().manualDelivery || replaying()) return;
     workUntil(simulator().now(), timeSlice());
     propagate();
     if (m_run->settle()) propagate();
@@ -413,7 +413,7 @@ void SimulatorBackend::propagate() {
     m_bridge->updateGateway();
     m_reporter->reportChanges();
     if (m_goal) return checkGoal();
-    if (!m_clock.speed().stopsAtSentences || m_clock.speed().paused) return;
+    if (!m_clock.speed().pausesAtCaptions || m_clock.speed().paused) return;
     // Time stops until the UI has seen records that may produce a caption, so that the UI can pause there.
     const auto records = collect().records;
     if (std::ranges::all_of(records, slow_motion::isRoutine)) return;
@@ -423,19 +423,19 @@ void SimulatorBackend::propagate() {
 
 void SimulatorBackend::checkGoal() {
     const auto [records, violations] = collect();
-    switch (m_goal->what) {
-        case RunGoal::What::Time:
+    switch (m_goal->kind) {
+        case RunGoal::Kind::Time:
             if (simulator().now() >= m_goal->time) stopAtGoal(0);
             return;
-        case RunGoal::What::ScenarioEnd:
+        case RunGoal::Kind::ScenarioEnd:
             if (!m_run->playing()) stopAtGoal(0);
             return;
-        case RunGoal::What::Violation:
+        case RunGoal::Kind::Violation:
             if (!violations.empty()) stopAtGoal(violations.front().record);
             return;
-        case RunGoal::What::Event:
-        case RunGoal::What::RoleChange:
-        case RunGoal::What::Committed:
+        case RunGoal::Kind::Event:
+        case RunGoal::Kind::RoleChange:
+        case RunGoal::Kind::Committed:
             break;
     }
     const auto met = std::ranges::find_if(records, [this](const trace::Record& each) { return m_goal->metBy(each); });
@@ -445,7 +445,7 @@ void SimulatorBackend::checkGoal() {
 void SimulatorBackend::stopAtGoal(quint64 record) {
     Speed speed = m_clock.speed();
     speed.paused = true;
-    speed.byHand = replaying() && m_options.speed.byHand;
+    speed.manualDelivery = replaying() && m_options.speed.manualDelivery;
     m_goal.reset();
     m_clock.setSpeed(speed);
     m_timer->start(PausedTickMs);
@@ -456,7 +456,7 @@ void SimulatorBackend::stopAtGoal(quint64 record) {
 
 SimulatorReporter::Collected SimulatorBackend::collect() {
     const SimulatorReporter::Collected added = m_reporter->collect();
-    m_clock.see(added.records);
+    m_clock.observe(added.records);
     return added;
 }
 

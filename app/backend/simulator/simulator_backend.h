@@ -21,16 +21,16 @@ namespace qs::app {
 struct SimulatorBackendOptions {
     sim::SimulatorConfig simulator;  ///< configuration of the Lab; ignored if there is a scenario, which has its own
     std::optional<scenario::Scenario> scenario = {};  ///< scenario to play, without branches; none: plays none
-    std::size_t futures = 1;                          ///< futures that the file of the scenario has
+    std::size_t branchCount = 1;                      ///< futures that the file of the scenario has
     /// The scenario is a saved run. The Lab repeats it at full speed, refuses other commands until its end, and pauses
     /// there.
-    bool repeat = false;
+    bool replay = false;
     std::size_t page = 0;  ///< the scenario is a lesson, and begins with this page; 0: it is played without a pupil
     quint16 clientPort = 2181;                     ///< client port of replica 1; 0: no outside clients
     QHostAddress listen{QHostAddress::LocalHost};  ///< address of this computer at which outside clients connect
-    WhenBusy whenBusy = WhenBusy::NextBlock;
-    /// The pace at the start. A saved run is repeated at full speed, and then stands; its speed and byHand count from
-    /// there on.
+    BusyPortPolicy busyPortPolicy = BusyPortPolicy::NextBlock;
+    /// The pace at the start. A saved run is repeated at full speed, and then stands; its speed and manualDelivery
+    /// count from there on.
     Speed speed;
     Challenge challenge = {};  ///< game that the user plays with the ensemble, of which the Lab knows nothing
 };
@@ -53,17 +53,17 @@ public:
     void reportStatus() override;
 
     void setSpeed(const Speed& speed) override;
-    void goOnAfter(quint64 record) override;
+    void resumeAfter(quint64 record) override;
     void stepEvent() override;
     void stepMessage() override;
     void runUntil(const RunGoal& goal) override;
 
-    void goOnInLesson() override;
-    void doTask() override;
+    void continueLesson() override;
+    void performTask() override;
 
     void reportRun(const BilingualText& name) override;
     void setRecording(bool on) override;
-    void say(const QString& sentence) override;
+    void showCaption(const QString& sentence) override;
 
 private:
     void createRun();
@@ -72,7 +72,7 @@ private:
     /// Runs `work` if the backend is running. A failed internal check in `work` ends the backend.
     template <class Work>
     void guarded(Work&& work);
-    void endWith(const Text& why);
+    void fail(const Text& reason);
     /// Catches up with the clock, runs `action`, and passes on its effects.
     void intervene(const std::function<void()>& action);
     /// If paused, executes the requests that arrived during the pause, runs `step`, and publishes the trace.
@@ -100,7 +100,7 @@ private:
     SimulatorReporter::Collected collect();
     void flush();
 
-    bool replaying() const { return m_goal && m_goal->what == RunGoal::What::ScenarioEnd; }
+    bool replaying() const { return m_goal && m_goal->kind == RunGoal::Kind::ScenarioEnd; }
     qint64 wallUs() const { return m_wall.nsecsElapsed() / 1000; }
     sim::Simulator& simulator() { return m_run->simulator(); }
 
@@ -120,7 +120,7 @@ private:
     std::uint64_t m_unread = 0;  ///< the record that the UI must process before time continues, or 0
     int m_loggedWaiting = 0;     ///< number of external connections already logged as waiting during this pause
     bool m_pumping = false;
-    bool m_ended = false;
+    bool m_stopped = false;
 };
 
 }  // namespace qs::app

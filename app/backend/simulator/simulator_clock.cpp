@@ -11,10 +11,10 @@ namespace qs::app {
 
 void SimulatorClock::setSpeed(const Speed& speed) {
     m_speed = speed;
-    m_debtUs = 0;
-    m_standsUs = m_apartUs = 0;
+    m_budgetUs = 0;
+    m_holdUs = m_cooldownUs = 0;
     m_idleUs = IdleDelayUs;
-    follow(m_activity, m_changedAt);
+    updateSpeed(m_activity, m_changedAt);
 }
 
 double SimulatorClock::slowMotionSpeed() const {
@@ -37,66 +37,66 @@ double SimulatorClock::slowMotionSpeed() const {
     return 1;
 }
 
-void SimulatorClock::follow(const sim::Activity& activity, VirtualTime now) {
+void SimulatorClock::updateSpeed(const sim::Activity& activity, VirtualTime now) {
     if (activity.changes != m_activity.changes || activity.kind != m_activity.kind) m_changedAt = now;
     m_activity = activity;
     if (m_speed.paused) {
-        m_speed = 0;
+        m_factor = 0;
     } else if (!m_speed.automatic) {
-        m_speed = m_speed.speed;
+        m_factor = m_speed.factor;
     } else {
         // A message takes at most 1.2 times the mean latency, unless a fault delays it.
         const double usual = 1.2 * static_cast<double>(std::max<std::int64_t>(m_latency.us, 1));
         const double late = static_cast<double>((now - m_changedAt).us) / usual;
-        m_speed = std::min(1.0, slowMotionSpeed() * std::max(1.0, late));
+        m_factor = std::min(1.0, slowMotionSpeed() * std::max(1.0, late));
     }
 }
 
-void SimulatorClock::see(std::span<const trace::Record> news) {
-    if (m_speed.paused || !m_speed.automatic || m_apartUs > 0) return;
+void SimulatorClock::observe(std::span<const trace::Record> records) {
+    if (m_speed.paused || !m_speed.automatic || m_cooldownUs > 0) return;
     // The opening of a session is no activity, so that time does not stand at its commit.
     const bool isWriting = m_activity.kind == sim::Activity::Kind::Writing;
     const auto isEarly = [this](const trace::Record& r) { return slow_motion::isEarlyCommit(r, m_voters); };
-    const qint64 stands = std::ranges::any_of(news, slow_motion::isTakenOver) ? slow_motion::TakenOverUs
-                          : isWriting && std::ranges::any_of(news, isEarly)   ? slow_motion::CommitUs
-                                                                              : 0;
-    if (stands == 0) return;
-    m_standsUs = stands;
-    m_apartUs = stands + CommitApartUs;
-    m_debtUs = 0;
+    const qint64 holdUs = std::ranges::any_of(records, slow_motion::isValueAdopted) ? slow_motion::ValueAdoptedUs
+                          : isWriting && std::ranges::any_of(records, isEarly)      ? slow_motion::CommitUs
+                                                                                    : 0;
+    if (holdUs == 0) return;
+    m_holdUs = holdUs;
+    m_cooldownUs = holdUs + MinHoldIntervalUs;
+    m_budgetUs = 0;
 }
 
 void SimulatorClock::grant(qint64 wallUs) {
     const qint64 passed = std::max<qint64>(wallUs, 0);
-    const qint64 stood = std::min(passed, m_standsUs);
-    m_standsUs -= stood;
-    m_apartUs = std::max<qint64>(m_apartUs - passed, 0);
-    m_debtUs = std::min(m_debtUs + static_cast<double>(passed - stood), static_cast<double>(MaxDebtUs));
+    const qint64 held = std::min(passed, m_holdUs);
+    m_holdUs -= held;
+    m_cooldownUs = std::max<qint64>(m_cooldownUs - passed, 0);
+    m_budgetUs = std::min(m_budgetUs + static_cast<double>(passed - held), static_cast<double>(MaxBudgetUs));
 }
 
-VirtualTime SimulatorClock::reach(VirtualTime now) const {
-    return now + VirtualTime{static_cast<std::int64_t>(std::floor(m_debtUs * m_speed))};
+VirtualTime SimulatorClock::reachableTime(VirtualTime now) const {
+    return now + VirtualTime{static_cast<std::int64_t>(std::floor(m_budgetUs * m_factor))};
 }
 
 void SimulatorClock::spend(VirtualTime span) {
-    m_debtUs = std::max(0.0, m_debtUs - static_cast<double>(span.us) / m_speed);
+    m_budgetUs = std::max(0.0, m_budgetUs - static_cast<double>(span.us) / m_factor);
 }
 
-qint64 SimulatorClock::readingUs(const BilingualText& text) {
-    constexpr qint64 LookUs = 2'000'000;
+qint64 SimulatorClock::readingTimeUs(const BilingualText& text) {
+    constexpr qint64 GlanceUs = 2'000'000;
     constexpr qint64 LetterUs = 32'000;
     constexpr qint64 HanziUs = 80'000;
     const qint64 english = QString::fromStdString(text.text).size() * LetterUs;
-    return LookUs + std::max(english, QString::fromStdString(text.chinese).size() * HanziUs);
+    return GlanceUs + std::max(english, QString::fromStdString(text.chinese).size() * HanziUs);
 }
 
 SimulatorClock::Report SimulatorClock::report(qint64 wallUs) {
     if (m_speed.paused) return {0, makeText<Phrase::Paused>()};
-    if (m_stands) return {0, makeText<Phrase::PausedForCaption>()};
-    if (!m_speed.automatic) return {m_speed.speed, QString::number(m_speed.speed).toStdString() + "x"};
-    if (m_activity.any()) m_slow = slowMotionSpeed();
+    if (m_waitingForReader) return {0, makeText<Phrase::PausedForCaption>()};
+    if (!m_speed.automatic) return {m_speed.factor, QString::number(m_speed.factor).toStdString() + "x"};
+    if (m_activity.any()) m_lastActiveSpeed = slowMotionSpeed();
     m_idleUs = m_activity.any() ? 0 : std::min(m_idleUs + wallUs, IdleDelayUs);
-    if (m_idleUs < IdleDelayUs) return {m_slow, makeText<Phrase::SlowForMessages>()};
+    if (m_idleUs < IdleDelayUs) return {m_lastActiveSpeed, makeText<Phrase::SlowForMessages>()};
     return {1.0, "1x"};
 }
 

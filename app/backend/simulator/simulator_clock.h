@@ -26,9 +26,9 @@ public:
     static constexpr double ClientUs = 500'000;
     static constexpr double DiskUs = 250'000;
     /// Least wall time between two events at which time stands, so that a busy ensemble does not stand at each.
-    static constexpr qint64 CommitApartUs = 4'000'000;
+    static constexpr qint64 MinHoldIntervalUs = 4'000'000;
     /// Granted wall time beyond this is dropped, so that the Lab never catches up in a burst.
-    static constexpr qint64 MaxDebtUs = 50'000;
+    static constexpr qint64 MaxBudgetUs = 50'000;
     /// At the calm pace, report() says "1x" only after nothing was under way for this much wall time, so that its text
     /// does not flicker.
     static constexpr qint64 IdleDelayUs = 150'000;
@@ -40,32 +40,32 @@ public:
 
     void setSpeed(const Speed& speed);
     const Speed& speed() const { return m_speed; }
-    /// Sets the speed by what is under way at `now`. To be called before reach().
-    void follow(const sim::Activity& activity, VirtualTime now);
+    /// Sets the speed by what is under way at `now`. To be called before reachableTime().
+    void updateSpeed(const sim::Activity& activity, VirtualTime now);
     /// Virtual time per wall time; 0 while paused.
-    double speed() const { return m_speed; }
+    double factor() const { return m_factor; }
 
     /// Takes in what has happened since the last call. If a write was committed before all voters have acknowledged it,
-    /// the calm pace stands for calm::CommitUs; where a proposer takes over a value, for calm::TakenOverUs.
-    void see(std::span<const trace::Record> news);
+    /// the calm pace stands for calm::CommitUs; where a proposer takes over a value, for calm::ValueAdoptedUs.
+    void observe(std::span<const trace::Record> records);
 
     /// Adds wall time that has passed to the time that may be spent.
     void grant(qint64 wallUs);
     /// Forgets the granted time that is not spent.
-    void drop() { m_debtUs = 0; }
+    void discardBudget() { m_budgetUs = 0; }
     /// The virtual time at which the granted wall time is used up. Requires: not paused.
-    VirtualTime reach(VirtualTime now) const;
+    VirtualTime reachableTime(VirtualTime now) const;
     /// Subtracts from the granted wall time what `span` of virtual time costs. Requires: not paused.
     void spend(VirtualTime span);
 
     /// Wall time in which the text is read, in either language, and the picture is looked at.
-    static qint64 readingUs(const BilingualText& text);
+    static qint64 readingTimeUs(const BilingualText& text);
     /// Tells report() whether time stands for a reader.
-    void setStands(bool stands) { m_stands = stands; }
+    void setWaitingForReader(bool waiting) { m_waitingForReader = waiting; }
 
     struct Report {
         double speed = 1.0;
-        Text why;
+        Text reason;
         bool operator==(const Report&) const = default;
     };
     /// The speed and its reason, as shown to the user. `wallUs`: wall time since the last call.
@@ -79,15 +79,15 @@ private:
     VirtualTime m_fsync;    ///< mean time of a sync
     int m_voters;           ///< number of voters of ZAB; 0: another protocol
     Speed m_speed;
-    double m_speed = 1;
+    double m_factor = 1;
     sim::Activity m_activity;
-    VirtualTime m_changedAt;        ///< virtual time at which m_activity changed last
-    double m_debtUs = 0;            ///< granted wall time not spent yet
-    qint64 m_standsUs = 0;          ///< wall time for which time still stands at an event
-    qint64 m_apartUs = 0;           ///< wall time until it may stand at another event
-    qint64 m_idleUs = IdleDelayUs;  ///< wall time since anything was under way, at most IdleDelayUs
-    double m_slow = 1;              ///< speed while something was under way last
-    bool m_stands = false;          ///< time stands for a reader
+    VirtualTime m_changedAt;          ///< virtual time at which m_activity changed last
+    double m_budgetUs = 0;            ///< granted wall time not spent yet
+    qint64 m_holdUs = 0;              ///< wall time for which time still stands at an event
+    qint64 m_cooldownUs = 0;          ///< wall time until it may stand at another event
+    qint64 m_idleUs = IdleDelayUs;    ///< wall time since anything was under way, at most IdleDelayUs
+    double m_lastActiveSpeed = 1;     ///< speed while something was under way last
+    bool m_waitingForReader = false;  ///< time stands for a reader
 };
 
 }  // namespace qs::app

@@ -4,7 +4,7 @@
 #include <QThread>
 #include <utility>
 
-#include "app/common/supplied_scenarios.h"
+#include "app/common/built_in_scenarios.h"
 
 namespace qs::app {
 
@@ -13,7 +13,7 @@ SimulatorReporter::Collected SimulatorReporter::collect() {
     const std::size_t violations = m_pending.violations.size();
     append(m_pending, m_run.takeBatch());
     if (!m_backend.thread()->isInterruptionRequested()) {  // A canceled scenario has no result.
-        if ((m_run.failure() || m_run.isTakenOver()) && !std::exchange(m_earlyEndReported, true)) reportEarlyEnd();
+        if ((m_run.failure() || m_run.isInterrupted()) && !std::exchange(m_earlyEndReported, true)) reportEarlyEnd();
         if (m_run.report() && !std::exchange(m_resultReported, true)) emit m_backend.scenarioEnded(*m_run.report());
     }
     m_rateRecords += m_pending.records.size() - records;
@@ -26,10 +26,10 @@ SimulatorReporter::Collected SimulatorReporter::collect() {
 void SimulatorReporter::reportEarlyEnd() {
     const std::string message = m_run.failure().value_or(Error()).message();
     std::erase_if(m_pending.narrations, [&](const trace::Narration& saying) { return saying.message.text == message; });
-    if (m_run.isTakenOver()) return emit m_backend.takenOver();
+    if (m_run.isInterrupted()) return emit m_backend.scenarioInterrupted();
     const LessonPosition::Stage stage = m_run.lessonPosition().stage;
     if (stage == LessonPosition::Stage::Finished) return;
-    const bool builtIn = QFileInfo(m_scenarioFile).path() == suppliedScenarios();
+    const bool builtIn = QFileInfo(m_scenarioFile).path() == builtInScenarioDirectory();
     if (stage != LessonPosition::Stage::Failed || !builtIn) emit m_backend.logged(message);
 }
 
@@ -54,13 +54,13 @@ void SimulatorReporter::reportChanges() {
 void SimulatorReporter::reportLesson() {
     if (m_run.lessonPosition() == m_lesson) return;
     m_lesson = m_run.lessonPosition();
-    emit m_backend.lessonMoved(m_lesson);
+    emit m_backend.lessonAdvanced(m_lesson);
 }
 
 void SimulatorReporter::reportSpeed(const SimulatorClock::Report& speed) {
     if (m_speed == speed) return;
     m_speed = speed;
-    emit m_backend.speedChanged(speed.speed, speed.why);
+    emit m_backend.speedChanged(speed.speed, speed.reason);
 }
 
 void SimulatorReporter::reportRate(qint64 nowUs) {

@@ -52,18 +52,18 @@ void SimulatorRun::takeCommands() {
     if (!m_runner) return;
     for (const scenario::ExecutedCommand& each : m_runner->takeCommands()) {
         m_log.add(each);
-        noteRenaming(each.command, each.source);
+        recordRename(each.command, each.source);
     }
 }
 
-void SimulatorRun::noteRenaming(const command::Command& command, trace::CommandSource source) {
+void SimulatorRun::recordRename(const command::Command& command, trace::CommandSource source) {
     const auto* named = std::get_if<command::NameClient>(&command);
-    if (named && source != trace::CommandSource::ExternalClient) m_renamings.push_back(*named);
+    if (named && source != trace::CommandSource::ExternalClient) m_renames.push_back(*named);
 }
 
-std::vector<command::NameClient> SimulatorRun::takeRenamings() {
+std::vector<command::NameClient> SimulatorRun::takeRenames() {
     takeCommands();
-    return std::exchange(m_renamings, {});
+    return std::exchange(m_renames, {});
 }
 
 CommandLog& SimulatorRun::log() {
@@ -72,19 +72,19 @@ CommandLog& SimulatorRun::log() {
 }
 
 /// Takes over the commands and answers of the scenario and, once it has ended, its Lab and checks.
-void SimulatorRun::follow() {
+void SimulatorRun::checkScenarioEnd() {
     if (!m_runner) return;
     takeCommands();
     auto responses = m_runner->takeResponses();
     m_responses.insert(m_responses.end(), responses.begin(), responses.end());
-    if (m_runner->finished()) letGo();
+    if (m_runner->finished()) releaseRunner();
 }
 
-void SimulatorRun::letGo() {
+void SimulatorRun::releaseRunner() {
     append(m_batch, m_runner->takeBatch());
     m_failure = m_runner->failure();
     m_report = m_runner->report();
-    m_isTakenOver = m_hasGuest && !m_isTaught && (m_failure || !m_runner->finished());
+    m_isInterrupted = m_hasUserCommand && !m_isLesson && (m_failure || !m_runner->finished());
     m_lessonPosition = m_runner->lessonPosition();
     auto [simulator, suite] = std::move(*m_runner).release();
     m_simulator.emplace(std::move(simulator));
@@ -92,49 +92,49 @@ void SimulatorRun::letGo() {
     m_runner.reset();
 }
 
-void SimulatorRun::waitForReaders(bool on) {
+void SimulatorRun::setPauseAtCaptions(bool on) {
     if (m_runner) m_runner->setPauseOnNarration(on);
 }
 
-void SimulatorRun::read() {
+void SimulatorRun::markRead() {
     if (m_runner) m_runner->markRead();
 }
 
-void SimulatorRun::passFirstElection() {
+void SimulatorRun::skipFirstElection() {
     constexpr VirtualTime MaxDuration = VirtualTime::ofMs(30'000);
     constexpr std::uint64_t MaxEvents = 50'000;
     if (simulator().config().protocol != Protocol::Zab) return;
-    waitForReaders(true);
-    while (playing() && !unread() && !simulator().leader() && nextAt().value_or(VirtualTime::never()) <= MaxDuration &&
-           simulator().eventsHandled() < MaxEvents)
+    setPauseAtCaptions(true);
+    while (playing() && !unreadCaption() && !simulator().leader() &&
+           nextAt().value_or(VirtualTime::never()) <= MaxDuration && simulator().eventsHandled() < MaxEvents)
         step();
 }
 
-void SimulatorRun::teach(std::size_t page) {
-    m_isTaught = true;
+void SimulatorRun::startLesson(std::size_t page) {
+    m_isLesson = true;
     m_runner->startLesson(page);
-    follow();
+    checkScenarioEnd();
 }
 
-void SimulatorRun::goOnInLesson() {
+void SimulatorRun::continueLesson() {
     if (!m_runner) return;
     m_runner->continueLesson();
-    follow();
+    checkScenarioEnd();
 }
 
-void SimulatorRun::doTask() {
+void SimulatorRun::performTask() {
     if (!m_runner) return;
     m_runner->doTask();
-    follow();
+    checkScenarioEnd();
 }
 
 bool SimulatorRun::deliversBy(VirtualTime latest) const {
     std::optional<scenario::Runner> runner = m_runner;
-    std::optional<sim::Simulator> alone = m_simulator;
-    const sim::Simulator& ahead = runner ? runner->simulator() : *alone;
+    std::optional<sim::Simulator> standalone = m_simulator;
+    const sim::Simulator& ahead = runner ? runner->simulator() : *standalone;
     const std::uint64_t before = ahead.activity().delivered;
     while ((runner ? runner->nextAt() : ahead.nextEventAt()).value_or(VirtualTime::never()) <= latest) {
-        if (!(runner ? runner->step() : alone->step())) return false;
+        if (!(runner ? runner->step() : standalone->step())) return false;
         if (ahead.activity().delivered > before) return true;
     }
     return false;
@@ -147,7 +147,7 @@ std::optional<VirtualTime> SimulatorRun::nextAt() const {
 void SimulatorRun::runUntil(VirtualTime until) {
     if (m_runner) {
         m_runner->runUntil(until);
-        follow();
+        checkScenarioEnd();
     }
     if (m_simulator) m_simulator->runUntil(until);
 }
@@ -155,14 +155,14 @@ void SimulatorRun::runUntil(VirtualTime until) {
 bool SimulatorRun::step() {
     if (!m_runner) return m_simulator->step();
     const bool moved = m_runner->step();
-    follow();
+    checkScenarioEnd();
     return moved;
 }
 
 namespace {
 
 /// Whether a client gives the command. The others change nodes, links or timers.
-bool isOfClient(const command::Command& command) {
+bool isClientCommand(const command::Command& command) {
     const auto isOne = [&]<class... Of>() { return (std::holds_alternative<Of>(command) || ...); };
     return isOne.operator()<command::ClientStart, command::ClientRequest, command::ClientAction, command::NameClient,
                             command::RunRecipe, command::Propose>();
@@ -174,27 +174,27 @@ Result<Text> SimulatorRun::execute(const command::Command& command, trace::Comma
     takeCommands();
     // The command is logged before it runs: if it breaks the engine, the report must end with it.
     m_log.add(scenario::makeExecutedCommand(simulator(), command, source), keepAlive);
-    const command::Command meant = m_runner ? scenario::resolveSelectors(command, simulator()) : command::Command();
+    const command::Command resolved = m_runner ? scenario::resolveSelectors(command, simulator()) : command::Command();
     auto response = simulator().execute(command, source);
     if (!response) m_log.dropLast();
-    if (response) noteRenaming(command, source);
+    if (response) recordRename(command, source);
     if (!m_runner) return response;
     m_runner->collect();
     if (!response) return response;
-    m_runner->onUserCommand(meant);
+    m_runner->onUserCommand(resolved);
     if (source != trace::CommandSource::User) return response;
-    m_hasGuest = true;
-    if (isOfClient(command) || m_isTaught) return response;
-    follow();
-    if (m_runner) letGo();
+    m_hasUserCommand = true;
+    if (isClientCommand(command) || m_isLesson) return response;
+    checkScenarioEnd();
+    if (m_runner) releaseRunner();
     return response;
 }
 
-void SimulatorRun::logSaying(const std::string& sentence) {
+void SimulatorRun::logCaption(const std::string& caption) {
     takeCommands();
-    scenario::ExecutedCommand saying = end();
-    saying.narration = {sentence};
-    m_log.add(saying);
+    scenario::ExecutedCommand step = end();
+    step.narration = {caption};
+    m_log.add(step);
 }
 
 bool SimulatorRun::settle() {
@@ -220,7 +220,7 @@ trace::Batch SimulatorRun::takeBatch() {
 }
 
 std::vector<client::NamedResponse> SimulatorRun::takeResponses() {
-    follow();
+    checkScenarioEnd();
     auto out = std::exchange(m_responses, {});
     if (!m_simulator) return out;
     auto more = m_simulator->takeClientResponses();

@@ -24,13 +24,13 @@ public:
     bool playing() const { return m_runner.has_value(); }
 
     /// The same as in scenario::Runner: the scenario stands after each of its texts until it is read.
-    void waitForReaders(bool on);
-    const BilingualText* unread() const { return m_runner ? m_runner->unreadNarration() : nullptr; }
-    void read();
-    bool stands() const { return m_runner && m_runner->isPaused(); }
+    void setPauseAtCaptions(bool on);
+    const BilingualText* unreadCaption() const { return m_runner ? m_runner->unreadNarration() : nullptr; }
+    void markRead();
+    bool isPausedAtCaption() const { return m_runner && m_runner->isPaused(); }
     /// Plays the scenario at once up to its first leader or its first text, whatever comes first. An election at the
     /// beginning is news only to a scenario that says something before it.
-    void passFirstElection();
+    void skipFirstElection();
     /// Limits the trace of a saved run that is replayed at full speed, because the window keeps all of it. Requires:
     /// playing().
     void limitReplay();
@@ -41,13 +41,13 @@ public:
     /// Whether the scenario ended early because the user has taken over. It ends with the first command of the user to
     /// nodes, links or timers, and with a step that fails after the user's clients have asked for something. A lesson
     /// has its own rules.
-    bool isTakenOver() const { return m_isTakenOver; }
+    bool isInterrupted() const { return m_isInterrupted; }
 
     /// The same as in scenario::Runner, for a scenario that is a lesson.
-    void teach(std::size_t page);
+    void startLesson(std::size_t page);
     const LessonPosition& lessonPosition() const { return m_runner ? m_runner->lessonPosition() : m_lessonPosition; }
-    void goOnInLesson();
-    void doTask();
+    void continueLesson();
+    void performTask();
 
     /// Virtual time of the Lab's next event or of the scenario's next step; none: nothing is pending.
     std::optional<VirtualTime> nextAt() const;
@@ -62,7 +62,7 @@ public:
     Result<Text> execute(const command::Command& command, trace::CommandSource source, bool keepAlive);
 
     /// Logs a sentence for the audience, as `say` in a scenario is logged.
-    void logSaying(const std::string& sentence);
+    void logCaption(const std::string& caption);
     /// Lets the Lab settle, and logs it. Returns false if nothing was to be finished.
     bool settle();
 
@@ -70,7 +70,7 @@ public:
     trace::Batch takeBatch();
     std::vector<client::NamedResponse> takeResponses();
     /// The names that the user or the scenario has given to outside clients since the last call.
-    std::vector<command::NameClient> takeRenamings();
+    std::vector<command::NameClient> takeRenames();
 
     /// All commands executed so far, including those of the scenario.
     CommandLog& log();
@@ -79,9 +79,9 @@ public:
 
 private:
     void takeCommands();
-    void noteRenaming(const command::Command& command, trace::CommandSource source);
-    void follow();
-    void letGo();
+    void recordRename(const command::Command& command, trace::CommandSource source);
+    void checkScenarioEnd();
+    void releaseRunner();
 
     /// Plays the scenario. Set until the scenario has ended; after that, or without a scenario, m_simulator and m_suite
     /// are set instead.
@@ -92,12 +92,12 @@ private:
     LessonPosition m_lessonPosition;  ///< place of the lesson at its end
     trace::Batch m_batch;             ///< last batch of m_runner, not taken yet
     std::vector<client::NamedResponse> m_responses;
-    std::vector<command::NameClient> m_renamings;
+    std::vector<command::NameClient> m_renames;
     std::optional<Error> m_failure;
     std::optional<scenario::Report> m_report;
-    bool m_isTaught = false;  ///< teach() was called
-    bool m_hasGuest = false;  ///< the user has given a command while the scenario played
-    bool m_isTakenOver = false;
+    bool m_isLesson = false;        ///< startLesson() was called
+    bool m_hasUserCommand = false;  ///< the user has given a command while the scenario played
+    bool m_isInterrupted = false;
 };
 
 /// The highest number of an outside connection in the scenario's commands; none: no such connection.

@@ -8,13 +8,13 @@
 namespace qs::app {
 
 void SpooledText::append(std::string_view text) {
-    if (m_end.size() >= MaxInMemoryBytes) spool();
-    m_end += text;
+    if (m_tail.size() >= MaxInMemoryBytes) spool();
+    m_tail += text;
 }
 
-void SpooledText::cut(std::size_t size) {
+void SpooledText::truncate(std::size_t size) {
     QS_CHECK(size >= m_spooled);
-    m_end.resize(size - m_spooled);
+    m_tail.resize(size - m_spooled);
 }
 
 void SpooledText::spool() {
@@ -25,12 +25,12 @@ void SpooledText::spool() {
         if (m_failed) return;
         QFile::remove(m_file->fileName());
     }
-    const auto size = static_cast<qint64>(m_end.size());
-    const bool written = m_file->seek(static_cast<qint64>(m_spooled)) && m_file->write(m_end.data(), size) == size;
+    const auto size = static_cast<qint64>(m_tail.size());
+    const bool written = m_file->seek(static_cast<qint64>(m_spooled)) && m_file->write(m_tail.data(), size) == size;
     m_failed = !written || !m_file->flush();
     if (m_failed) return;
-    m_spooled += m_end.size();
-    m_end.clear();
+    m_spooled += m_tail.size();
+    m_tail.clear();
 }
 
 std::string SpooledText::read() const {
@@ -40,7 +40,7 @@ std::string SpooledText::read() const {
         const qint64 count = m_file->read(out.data(), static_cast<qint64>(m_spooled));
         out.resize(static_cast<std::size_t>(std::max<qint64>(count, 0)));
     }
-    return out + m_end;
+    return out + m_tail;
 }
 
 }  // namespace qs::app

@@ -15,10 +15,10 @@ public:
     /// stays in memory.
     static constexpr std::size_t MaxInMemoryBytes = std::size_t{256} << 10U;
 
-    std::size_t size() const { return m_spooled + m_end.size(); }
+    std::size_t size() const { return m_spooled + m_tail.size(); }
     void append(std::string_view text);
     /// Removes everything behind the first `size` bytes. Requires: the last append() began there.
-    void cut(std::size_t size);
+    void truncate(std::size_t size);
     /// The whole text; if the file cannot be read, only the part in memory.
     std::string read() const;
 
@@ -27,7 +27,7 @@ private:
 
     std::unique_ptr<QTemporaryFile> m_file;  ///< null: there is none yet
     std::size_t m_spooled = 0;               ///< number of bytes in the file
-    std::string m_end;
+    std::string m_tail;
     bool m_failed = false;  ///< the file could not be written
 };
 

@@ -19,19 +19,20 @@ std::uint32_t msOf(VirtualTime span) {
 
 void CallList::apply(const trace::Record& record) {
     if (const auto* call = trace::as<trace::ClientCall>(record)) {
-        m_open[{call->connection, call->xid}] = {m_calls.size(), record.node, call->session, 0, {}};
+        m_pending[{call->connection, call->xid}] = {m_calls.size(), record.node, call->session, 0, {}};
         add(record);
-        m_calls.back().thereMs = msOf(faultOf(call->session, record).delay);
+        m_calls.back().requestDelayMs = msOf(faultOf(call->session, record).delay);
     } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
         onReturn(record, *response);
-    } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
-        onEnd(record, *gone);
+    } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(record)) {
+        onDisconnected(record, *disconnected);
     } else if (const auto command = connectionResetOf(record, m_index.tables())) {
-        if (const auto* reset = std::get_if<command::ResetClient>(&*command)) m_breaking[reset->client] = seqOf(record);
+        if (const auto* reset = std::get_if<command::ResetClient>(&*command))
+            m_resetCommands[reset->client] = seqOf(record);
         if (const auto* close = std::get_if<command::ConnectionClose>(&*command))
-            m_breakingConnection[close->connection] = seqOf(record);
+            m_closeCommands[close->connection] = seqOf(record);
     } else if (trace::as<trace::NodeKilled>(record)) {
-        lose(record, [&record](const auto& open) { return open.second.node == record.node; });
+        abortPending(record, [&record](const auto& open) { return open.second.node == record.node; });
     } else if (const auto* link = trace::as<trace::ClientLinkChanged>(record)) {
         onFault(record, m_index.tables().text(link->client));
     } else if (trace::as<trace::WatchFired>(record) || trace::as<trace::SessionOpened>(record) ||
@@ -46,23 +47,26 @@ void CallList::add(const trace::Record& record) {
 
 /// A client that finds no session tries again and again. It is listed only if it is told that its session has expired
 /// or, once, if it has seen more than the node.
-void CallList::onEnd(const trace::Record& record, const trace::ClientDisconnected& gone) {
-    const Text& why = m_index.tables().translatableText(gone.reason);
-    lose(record, [&gone](const auto& open) { return open.first.first == gone.connection; });
-    const bool isBehind = why.phrase == Phrase::ClientIsAhead;
-    const bool isNews = why.phrase == Phrase::SessionExpired || (isBehind && m_refused.insert(why.english).second);
-    if (!gone.session && !isNews) return;
+void CallList::onDisconnected(const trace::Record& record, const trace::ClientDisconnected& disconnected) {
+    const Text& reason = m_index.tables().translatableText(disconnected.reason);
+    abortPending(record, [&disconnected](const auto& open) { return open.first.first == disconnected.connection; });
+    const bool isBehind = reason.phrase == Phrase::ClientIsAhead;
+    const bool isNotable =
+        reason.phrase == Phrase::SessionExpired || (isBehind && m_refused.insert(reason.english).second);
+    if (!disconnected.session && !isNotable) return;
     add(record);
-    if (why.phrase != Phrase::ClientClosed) return;
-    if (const auto client = m_breaking.extract(m_requests.nameOf(gone.session))) m_calls.back().end = client.mapped();
-    if (const auto connection = m_breakingConnection.extract(gone.connection)) m_calls.back().end = connection.mapped();
+    if (reason.phrase != Phrase::ClientClosed) return;
+    if (const auto client = m_resetCommands.extract(m_requests.nameOf(disconnected.session)))
+        m_calls.back().end = client.mapped();
+    if (const auto connection = m_closeCommands.extract(disconnected.connection))
+        m_calls.back().end = connection.mapped();
 }
 
 void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& response) {
-    const auto open = m_open.find({response.connection, response.xid});
-    if (open == m_open.end()) return;
+    const auto open = m_pending.find({response.connection, response.xid});
+    if (open == m_pending.end()) return;
     Call& call = m_calls[open->second.call];
-    call.seen = m_index.clientIndex().applied(record.node);
+    call.lastApplied = m_index.clientIndex().applied(record.node);
     const ClientLinkFault fault = faultOf(response.session, record);
     if (fault.cutFrom.contains(record.node)) {
         open->second.returned = seqOf(record);
@@ -70,31 +74,31 @@ void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& 
         return;
     }
     call.end = seqOf(record);
-    call.backMs = msOf(fault.delay);
-    m_open.erase(open);
+    call.responseDelayMs = msOf(fault.delay);
+    m_pending.erase(open);
 }
 
 /// Answers that a cut has held back arrive when it is healed.
 void CallList::onFault(const trace::Record& record, const std::string& client) {
     const ClientLinkFault fault = m_index.intervals().clientFault(client, record.seq);
     const bool hasChanged = fault != m_index.intervals().clientFault(client, record.seq - 1);
-    if (hasChanged && !isOfRenaming(record, m_index.records())) add(record);
-    std::erase_if(m_open, [&](const auto& each) {
-        const Open& open = each.second;
+    if (hasChanged && !isCausedByRename(record, m_index.records())) add(record);
+    std::erase_if(m_pending, [&](const auto& each) {
+        const PendingCall& open = each.second;
         const bool arrives =
             open.returned != 0 && !fault.cutFrom.contains(open.node) && m_requests.nameOf(open.session) == client;
         if (!arrives) return false;
         m_calls[open.call].end = open.returned;
-        m_calls[open.call].backMs = msOf(record.at - open.returnedAt + fault.delay);
+        m_calls[open.call].responseDelayMs = msOf(record.at - open.returnedAt + fault.delay);
         return true;
     });
 }
 
 /// Ends the open requests for which `ends` is true without an answer.
-template <class Ends>
-void CallList::lose(const trace::Record& record, Ends ends) {
-    std::erase_if(m_open, [&](const auto& each) {
-        if (!ends(each)) return false;
+template <class Predicate>
+void CallList::abortPending(const trace::Record& record, Predicate shouldAbort) {
+    std::erase_if(m_pending, [&](const auto& each) {
+        if (!shouldAbort(each)) return false;
         m_calls[each.second.call].end = seqOf(record);
         return true;
     });

@@ -21,9 +21,9 @@ struct Call {
     /// had the answer. 0: the client has none yet. For a ClientDisconnected, seq of the command that broke the
     /// connection; 0: there was none.
     std::uint32_t end = 0;
-    trace::TxnRef seen;         ///< last transaction that the node had applied when it answered
-    std::uint32_t thereMs = 0;  ///< time by which a fault delayed the request, before `begin`
-    std::uint32_t backMs = 0;   ///< the same for the answer, after `end`
+    trace::TxnRef lastApplied;          ///< last transaction that the node had applied when it answered
+    std::uint32_t requestDelayMs = 0;   ///< time by which a fault delayed the request, before `begin`
+    std::uint32_t responseDelayMs = 0;  ///< the same for the answer, after `end`
 };
 
 class CallList final : public Projection {
@@ -37,7 +37,7 @@ public:
 
 private:
     /// A request without an answer.
-    struct Open {
+    struct PendingCall {
         std::size_t call = 0;  ///< index in m_calls
         NodeId node;
         SessionId session;
@@ -46,19 +46,19 @@ private:
     };
 
     void add(const trace::Record& record);
-    void onEnd(const trace::Record& record, const trace::ClientDisconnected& gone);
+    void onDisconnected(const trace::Record& record, const trace::ClientDisconnected& disconnected);
     void onReturn(const trace::Record& record, const trace::ClientReturn& response);
     void onFault(const trace::Record& record, const std::string& client);
-    template <class Ends>
-    void lose(const trace::Record& record, Ends ends);
+    template <class Predicate>
+    void abortPending(const trace::Record& record, Predicate shouldAbort);
     ClientLinkFault faultOf(SessionId session, const trace::Record& record) const;
 
     const TraceIndex& m_index;
     const RequestTracker& m_requests;
     std::vector<Call> m_calls;
-    std::map<RequestKey, Open> m_open;  ///< Includes answered requests while a cut holds back the response.
-    std::map<std::string, std::uint32_t> m_breaking;             ///< newest command that breaks a client's connection
-    std::map<ConnectionId, std::uint32_t> m_breakingConnection;  ///< the same for clients without a name
+    std::map<RequestKey, PendingCall> m_pending;  ///< Includes answered requests while a cut holds back the response.
+    std::map<std::string, std::uint32_t> m_resetCommands;   ///< newest command that breaks a client's connection
+    std::map<ConnectionId, std::uint32_t> m_closeCommands;  ///< the same for clients without a name
     std::set<std::string> m_refused;  ///< reasons for which clients were refused that had seen more than a node
 };
 

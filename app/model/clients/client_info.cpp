@@ -5,7 +5,7 @@
 #include <cmath>
 #include <utility>
 
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 
@@ -14,22 +14,22 @@ namespace qs::app {
 namespace {
 
 struct SessionText {
-    Q_DECLARE_TR_FUNCTIONS(SessionLife)
+    Q_DECLARE_TR_FUNCTIONS(SessionLifetime)
 };
 
 /// The time since which the connection is closed, or one of its ends stands still; never(): neither is the case.
-VirtualTime silentSince(const ConnectionSpan& span, const TraceIndex& index, const ClientIndex& clientIndex) {
+VirtualTime inactiveSince(const ConnectionSpan& span, const TraceIndex& index, const ClientIndex& clientIndex) {
     const VirtualTime now = index.now();
     if (!span.at(now)) return span.to;
     const auto server = index.nodes().find(span.node);
     const bool isServed = server == index.nodes().end() || !server->second.frozen;
     // A frozen client of this program keeps its connection, and renews nothing.
     const RecipeClient* client = index.shown().recipes().clientOf(span.session);
-    const bool stands = client && client->state == trace::ClientProcessState::Frozen;
-    if (isServed && !stands) return VirtualTime::never();
+    const bool isClientFrozen = client && client->state == trace::ClientProcessState::Frozen;
+    if (isServed && !isClientFrozen) return VirtualTime::never();
     const VirtualTime frozen =
         isServed ? client->since : index.intervals().lastFault(FaultKind::Frozen, span.node, {}, UINT64_MAX)->beginAt;
-    return std::max(std::min(frozen, now), clientIndex.closedLast(span.session, now));
+    return std::max(std::min(frozen, now), clientIndex.lastDisconnectTime(span.session, now));
 }
 
 }  // namespace
@@ -60,32 +60,33 @@ void ClientInfo::finishBatch() {
     if (m_reportedWatches > first) emit watchesFired(first);
 }
 
-SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& index, const ClientInfo& clients) {
-    using enum SessionLife::State;
+SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const TraceIndex& index,
+                                const ClientInfo& clients) {
+    using enum SessionLifetime::State;
     const ClientIndex& clientIndex = clients.sessions;
     const VirtualTime now = index.now();
     const VirtualTime timeout = VirtualTime::ofMs(timeoutMs);
     if (clientIndex.expiredAt(session) <= now) return {Expired, {}};
     if (!index.leader()) return {NoLeader, timeout};
     const ConnectionSpan* span = clientIndex.connectionOf(session, now);
-    SessionLife out{Renewed, timeout};
+    SessionLifetime out{Renewed, timeout};
     VirtualTime since;
     if (span) {
-        const std::string then = clients.requests.nameAt(clients.requests.nameOf(session), index.shown().seq());
-        const VirtualTime cut = index.intervals().cutSince(then, span->node, now);
-        out.isCutOff = !cut.isNever();
+        const std::string nameAtCursor = clients.requests.nameAt(clients.requests.nameOf(session), index.shown().seq());
+        const VirtualTime cut = index.intervals().cutSince(nameAtCursor, span->node, now);
+        out.isPartitioned = !cut.isNever();
         out.isExternal = span->external;
-        since = std::min(silentSince(*span, index, clientIndex), std::max(cut, span->from));
+        since = std::min(inactiveSince(*span, index, clientIndex), std::max(cut, span->from));
     }
     if (since.isNever()) return out;
     const VirtualTime leading = index.intervals().leaderSince(now);
     if (!leading.isNever()) since = std::max(since, leading);
-    out.state = RunningOut;
-    out.left = std::max(since + timeout - now, VirtualTime{});
+    out.state = Expiring;
+    out.remaining = std::max(since + timeout - now, VirtualTime{});
     return out;
 }
 
-NodeId replicaToList(const TraceIndex& index, NodeId last) {
+NodeId replicaToShow(const TraceIndex& index, NodeId last) {
     if (index.leader()) return index.leader();
     const auto before = index.nodes().find(last);
     if (before != index.nodes().end() && before->second.alive) return last;
@@ -94,20 +95,22 @@ NodeId replicaToList(const TraceIndex& index, NodeId last) {
     return newest == index.nodes().end() || !newest->second.alive ? last : newest->first;
 }
 
-QString lifetimeText(const SessionLife& life) {
-    const double left = static_cast<double>(life.left.us) / 1e6;
-    const QString seconds = life.isExternal ? u'~' + QString::number(std::ceil(left)) : QString::number(left, 'f', 1);
-    switch (life.state) {
-        case SessionLife::State::Renewed:
+QString lifetimeText(const SessionLifetime& lifetime) {
+    const double remaining = static_cast<double>(lifetime.remaining.us) / 1e6;
+    const QString seconds =
+        lifetime.isExternal ? u'~' + QString::number(std::ceil(remaining)) : QString::number(remaining, 'f', 1);
+    switch (lifetime.state) {
+        case SessionLifetime::State::Renewed:
             return SessionText::tr("connected");
-        case SessionLife::State::RunningOut:
-            if (life.left.us == 0) return SessionText::tr("about to expire");
-            return (life.isCutOff ? SessionText::tr("isolated, %1 s left") : SessionText::tr("expires in %1 s"))
+        case SessionLifetime::State::Expiring:
+            if (lifetime.remaining.us == 0) return SessionText::tr("about to expire");
+            return (lifetime.isPartitioned ? SessionText::tr("isolated, %1 s left")
+                                           : SessionText::tr("expires in %1 s"))
                 .arg(seconds);
-        case SessionLife::State::NoLeader:
+        case SessionLifetime::State::NoLeader:
             return SessionText::tr("paused: no leader");
-        case SessionLife::State::Expired:
-            return life.isCutOff ? SessionText::tr("isolated, expired") : SessionText::tr("expired");
+        case SessionLifetime::State::Expired:
+            return lifetime.isPartitioned ? SessionText::tr("isolated, expired") : SessionText::tr("expired");
     }
     return {};
 }
@@ -124,18 +127,18 @@ QString shortSessionName(SessionId session, const RequestTracker& requests) {
 
 QString clientName(SessionId session, const RequestTracker& requests) {
     const std::string& client = requests.clientOf(session);
-    if (isWindowClient(client)) return SessionText::tr("client \"%1\"").arg(QString::fromStdString(client));
+    if (isGuiClient(client)) return SessionText::tr("client \"%1\"").arg(QString::fromStdString(client));
     if (!client.empty()) return SessionText::tr("client %1").arg(QString::fromStdString(client));
     return QString::fromStdString(requests.externalName(session));
 }
 
-QString listedName(SessionId session, const RequestTracker& requests) {
+QString clientListName(SessionId session, const RequestTracker& requests) {
     const std::string& name = requests.nameOf(session);
-    return name.empty() ? toText(session) : listedName(name);
+    return name.empty() ? toText(session) : clientListName(name);
 }
 
-QString listedName(const std::string& client) {
-    return isWindowClient(client) ? SessionText::tr("you", "a client in a list") : spelt(client);
+QString clientListName(const std::string& client) {
+    return isGuiClient(client) ? SessionText::tr("you", "a client in a list") : toQString(client);
 }
 
 }  // namespace qs::app

@@ -44,27 +44,28 @@ private:
 
 /// The node whose tree tells of the sessions and znodes: the leader; without one, that of `last`, which was shown
 /// before, or if its process is dead, the one that has applied most.
-NodeId replicaToList(const TraceIndex& index, NodeId last);
+NodeId replicaToShow(const TraceIndex& index, NodeId last);
 
 /// Remaining time of a session.
-struct SessionLife {
+struct SessionLifetime {
     enum class State {
-        Renewed,     ///< the session has a connection, so pings renew it
-        RunningOut,  ///< nothing renews the session: it has no connection, is cut off, or its server is frozen
-        NoLeader,    ///< no leader counts the session's timeout; the next leader starts it anew
-        Expired,     ///< a leader found the session silent for too long; the transaction that closes it is under way
+        Renewed,   ///< the session has a connection, so pings renew it
+        Expiring,  ///< nothing renews the session: it has no connection, is cut off, or its server is frozen
+        NoLeader,  ///< no leader counts the session's timeout; the next leader starts it anew
+        Expired,   ///< a leader found the session silent for too long; the transaction that closes it is under way
     };
     State state = State::Renewed;
-    /// Time until the session expires. RunningOut: a leader expires sessions at its ticks, so it can take up to one
+    /// Time until the session expires. Expiring: a leader expires sessions at its ticks, so it can take up to one
     /// tick longer. Renewed and NoLeader: the whole timeout. Expired: 0.
-    VirtualTime left;
-    bool isCutOff = false;  ///< a cut between the client and its node has made the session silent
+    VirtualTime remaining;
+    bool isPartitioned = false;  ///< a cut between the client and its node has made the session silent
     /// The client is another program, whose pings the trace does not hold. It may have been silent for longer than
     /// `left` tells, even in the state Renewed.
     bool isExternal = false;
 };
-SessionLife lifeOf(SessionId session, std::int32_t timeoutMs, const TraceIndex& index, const ClientInfo& clients);
-QString lifetimeText(const SessionLife& life);
+SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const TraceIndex& index,
+                                const ClientInfo& clients);
+QString lifetimeText(const SessionLifetime& lifetime);
 
 /// Name of the session: "client ada (0x1000...)", for an outside client "python3 (0x1000...)", or "0x1000..." if the
 /// client has no name.
@@ -76,8 +77,8 @@ QString shortSessionName(SessionId session, const RequestTracker& requests);
 QString clientName(SessionId session, const RequestTracker& requests);
 /// The client's name in a list of clients: "ada", "python3", or "you" for the client through which the window writes. A
 /// client without a name has the id of its session.
-QString listedName(SessionId session, const RequestTracker& requests);
+QString clientListName(SessionId session, const RequestTracker& requests);
 /// The same for a client that commands know by that name.
-QString listedName(const std::string& client);
+QString clientListName(const std::string& client);
 
 }  // namespace qs::app

@@ -12,12 +12,12 @@
 namespace qs::app {
 
 /// The news that a client has of the end of its session.
-struct ExpiryNews {
+struct ExpiryNotice {
     enum class Kind {
         None,     ///< no server has told it
-        Perhaps,  ///< a server has told some client since, and the trace does not show which one
-        Told,
-        Back,  ///< the client has opened a new session without asking for the old one, or was started anew
+        Unknown,  ///< a server has told some client since, and the trace does not show which one
+        Notified,
+        NewSession,  ///< the client has opened a new session without asking for the old one, or was started anew
     };
     Kind kind = Kind::None;
     VirtualTime at = VirtualTime::never();  ///< time of Told or Back; never() for the others
@@ -26,7 +26,7 @@ struct ExpiryNews {
 class ExpiryTracker final : public Projection {
 public:
     /// Time for which a client is expected to come back. A program may work on for long.
-    static constexpr VirtualTime AwaitedFor = VirtualTime::ofMs(600'000);
+    static constexpr VirtualTime ReconnectTimeout = VirtualTime::ofMs(600'000);
 
     /// Requires: `index` and `requests` receive each record before this projection.
     ExpiryTracker(const TraceIndex& index, const RequestTracker& requests) : m_index(index), m_requests(requests) {}
@@ -35,14 +35,14 @@ public:
     /// Matches new sessions whose names have arrived to their expired ones, and stops waiting for overdue clients.
     void advance(VirtualTime now);
     /// The news that the client of the expired session has at `t`.
-    ExpiryNews newsOf(SessionId session, VirtualTime t) const;
+    ExpiryNotice noticeFor(SessionId session, VirtualTime t) const;
     /// The time at which the program of the expired session seems to have ended: it closed a later session, or it
     /// closed its connection and did not come back, though no fault kept it away. never(): there is no such sign.
-    VirtualTime endOf(SessionId session) const;
+    VirtualTime exitTime(SessionId session) const;
     /// The session that the record `seq` refused as expired; none: not known.
-    SessionId refusedBy(std::uint64_t seq) const;
+    SessionId rejectedSession(std::uint64_t seq) const;
     /// Number of clients that have their news.
-    std::size_t informed() const { return m_news.size(); }
+    std::size_t noticeCount() const { return m_notices.size(); }
 
 private:
     /// The moment at which a session expired, was refused or was opened.
@@ -54,19 +54,19 @@ private:
     };
 
     void onExpired(const trace::Record& record, SessionId session);
-    void onEnded(SessionId session, VirtualTime at);
-    void onRefused(Event refusal);
-    void onBack(const Event& opened);
-    void inform(SessionId session, ExpiryNews news);
+    void onClientExited(SessionId session, VirtualTime at);
+    void onRejected(Event rejection);
+    void onNewSession(const Event& opened);
+    void recordNotice(SessionId session, ExpiryNotice notice);
 
     const TraceIndex& m_index;
     const RequestTracker& m_requests;
-    std::vector<Event> m_awaited;   ///< expiries whose clients have no news, in order
-    std::vector<Event> m_refusals;  ///< in order
-    std::vector<Event> m_nameless;  ///< new sessions that wait for their names
-    std::vector<Event> m_running;   ///< expiries whose programs have not ended
-    std::map<SessionId, ExpiryNews> m_news;
-    std::map<SessionId, VirtualTime> m_ends;  ///< see endOf()
+    std::vector<Event> m_unnotified;  ///< expiries whose clients have no news, in order
+    std::vector<Event> m_rejections;  ///< in order
+    std::vector<Event> m_unnamed;     ///< new sessions that wait for their names
+    std::vector<Event> m_running;     ///< expiries whose programs have not ended
+    std::map<SessionId, ExpiryNotice> m_notices;
+    std::map<SessionId, VirtualTime> m_exitTimes;  ///< see exitTime()
 };
 
 }  // namespace qs::app

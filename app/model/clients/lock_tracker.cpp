@@ -13,21 +13,21 @@ void LockTracker::apply(const trace::Record& record) {
     m_seq = record.seq;
     m_now = record.at;
     const auto* call = m_lost.empty() ? nullptr : trace::as<trace::ClientCall>(record);
-    if (call && verbOf(call->opcode) == command::ClientVerb::Delete) giveBack(m_tables.text(call->path));
+    if (call && verbOf(call->opcode) == command::ClientVerb::Delete) markReleased(m_tables.text(call->path));
     const auto* applied = trace::as<trace::Applied>(record);
     if (!applied || applied->txn.index <= m_applied.index) return;
-    std::vector<trace::TxnRef> fresh;
+    std::vector<trace::TxnRef> newTxns;
     for (trace::TxnRef txn = applied->txn; txn.index > m_applied.index; txn = m_tables.previous(txn))
-        fresh.push_back(txn);
-    for (; !fresh.empty(); fresh.pop_back())
-        applyTxn(*m_tables.txn(fresh.back()));
+        newTxns.push_back(txn);
+    for (; !newTxns.empty(); newTxns.pop_back())
+        applyTxn(*m_tables.txn(newTxns.back()));
     m_applied = applied->txn;
 }
 
 void LockTracker::applyTxn(const tree::Txn& txn) {
     const auto change = [&](const auto& part) {
-        if (const auto* create = std::get_if<tree::CreateTxn>(&part)) join(*create, txn);
-        if (const auto* gone = std::get_if<tree::DeleteTxn>(&part)) leave(gone->path, false);
+        if (const auto* create = std::get_if<tree::CreateTxn>(&part)) enqueue(*create, txn);
+        if (const auto* deletion = std::get_if<tree::DeleteTxn>(&part)) dequeue(deletion->path, false);
     };
     change(txn.body);
     if (const auto* multi = std::get_if<tree::MultiTxn>(&txn.body); multi && !multi->failed())
@@ -36,24 +36,24 @@ void LockTracker::applyTxn(const tree::Txn& txn) {
     const auto owned = m_owned.extract(txn.session);
     if (!owned) return;
     for (const std::string& znode : owned.mapped())
-        leave(znode, m_clients.expiredAt(txn.session) <= m_now);
+        dequeue(znode, m_clients.expiredAt(txn.session) <= m_now);
 }
 
-void LockTracker::join(const tree::CreateTxn& create, const tree::Txn& txn) {
+void LockTracker::enqueue(const tree::CreateTxn& create, const tree::Txn& txn) {
     if (create.kind != tree::ZnodeKind::Ephemeral) return;
     const auto contender = recipe::parseContender(tree::baseName(create.path));
     if (!contender) return;
-    Tenure tenure{std::string(tree::parentPath(create.path)), txn.session, txn.zxid, create.data, {}};
-    tenure.isLock = contender->kind != recipe::Contender::Kind::Unknown;
+    LockHold lockHold{std::string(tree::parentPath(create.path)), txn.session, txn.zxid, create.data, {}};
+    lockHold.isLock = contender->kind != recipe::Contender::Kind::Unknown;
     m_owned[txn.session].insert(create.path);
-    Queue& queue = m_queues[{tenure.path, static_cast<int>(contender->family)}];
-    const auto [entry, isNew] = queue.emplace(EntryKey{contender->number, create.path}, tenure);
+    Queue& queue = m_queues[{lockHold.path, static_cast<int>(contender->family)}];
+    const auto [entry, isNew] = queue.emplace(EntryKey{contender->number, create.path}, lockHold);
     if (!isNew || entry != queue.begin()) return;
-    if (queue.size() > 1) end(std::next(entry)->second, false);  // a number has overflowed, or was given by hand
-    begin(std::move(tenure));
+    if (queue.size() > 1) endHold(std::next(entry)->second, false);  // a number has overflowed, or was given by hand
+    beginHold(std::move(lockHold));
 }
 
-void LockTracker::leave(const std::string& znode, bool isLost) {
+void LockTracker::dequeue(const std::string& znode, bool isLost) {
     const auto contender = recipe::parseContender(tree::baseName(znode));
     if (!contender) return;
     const auto queue = m_queues.find({std::string(tree::parentPath(znode)), static_cast<int>(contender->family)});
@@ -62,10 +62,10 @@ void LockTracker::leave(const std::string& znode, bool isLost) {
     const auto entry = entries.find({contender->number, znode});
     if (entry == entries.end()) return;
     const bool held = entry == entries.begin();
-    if (held) end(entry->second, isLost);
+    if (held) endHold(entry->second, isLost);
     if (held && isLost) {
         std::erase_if(m_lost,
-                      [this](const auto& each) { return m_now - each.second.until > ExpiryTracker::AwaitedFor; });
+                      [this](const auto& each) { return m_now - each.second.until > ExpiryTracker::ReconnectTimeout; });
         m_lost.insert_or_assign(znode, entry->second).first->second.until = m_now;
     }
     if (const auto owned = m_owned.find(entry->second.session); owned != m_owned.end()) owned->second.erase(znode);
@@ -73,33 +73,35 @@ void LockTracker::leave(const std::string& znode, bool isLost) {
     if (entries.empty()) {
         m_queues.erase(queue);
     } else if (held) {
-        begin(entries.begin()->second);
+        beginHold(entries.begin()->second);
     }
 }
 
-void LockTracker::giveBack(const std::string& znode) {
+void LockTracker::markReleased(const std::string& znode) {
     const auto lost = m_lost.extract(znode);
     if (!lost) return;
-    for (Tenure& each : m_tenures)
-        if (each.isLost && each.token == lost.mapped().token && each.path == lost.mapped().path) each.givenBack = m_now;
+    for (LockHold& each : m_lockHolds)
+        if (each.isLost && each.token == lost.mapped().token && each.path == lost.mapped().path)
+            each.releasedAt = m_now;
 }
 
-void LockTracker::begin(Tenure tenure) {
-    tenure.from = m_now;
-    tenure.seq = m_seq;
-    m_tenures.push_back(std::move(tenure));
-    if (m_tenures.size() % MaxLockHolds == 0) dropBefore(m_tenures[m_tenures.size() / 2 - 1].seq + 1);
+void LockTracker::beginHold(LockHold lockHold) {
+    lockHold.from = m_now;
+    lockHold.seq = m_seq;
+    m_lockHolds.push_back(std::move(lockHold));
+    if (m_lockHolds.size() % MaxLockHolds == 0) dropBefore(m_lockHolds[m_lockHolds.size() / 2 - 1].seq + 1);
 }
 
 void LockTracker::dropBefore(std::uint64_t seq) {
-    std::erase_if(m_tenures, [&](const Tenure& each) {
-        return each.seq < seq && (each.isLost ? m_now - each.until > ExpiryTracker::AwaitedFor : !each.until.isNever());
+    std::erase_if(m_lockHolds, [&](const LockHold& each) {
+        return each.seq < seq &&
+               (each.isLost ? m_now - each.until > ExpiryTracker::ReconnectTimeout : !each.until.isNever());
     });
 }
 
-void LockTracker::end(const Tenure& tenure, bool isLost) {
-    const auto open = std::find_if(m_tenures.rbegin(), m_tenures.rend(), [&tenure](const Tenure& each) {
-        return each.token == tenure.token && each.until.isNever() && each.path == tenure.path;
+void LockTracker::endHold(const LockHold& lockHold, bool isLost) {
+    const auto open = std::find_if(m_lockHolds.rbegin(), m_lockHolds.rend(), [&lockHold](const LockHold& each) {
+        return each.token == lockHold.token && each.until.isNever() && each.path == lockHold.path;
     });
     open->until = m_now;
     open->isLost = isLost;

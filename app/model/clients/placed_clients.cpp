@@ -10,12 +10,13 @@ namespace qs::app {
 
 namespace {
 
-bool isThere(const OwnClient& client, VirtualTime t) {
+bool isActiveAt(const BuiltInClient& client, VirtualTime t) {
     return client.from <= t && t < client.to;
 }
 
 /// The time at which the client lost its session, if it was answered nothing since.
-std::optional<VirtualTime> lostAt(const OwnClient& client, const std::optional<RequestOutcome>& last, VirtualTime now) {
+std::optional<VirtualTime> lostAt(const BuiltInClient& client, const std::optional<RequestOutcome>& last,
+                                  VirtualTime now) {
     const auto later = std::ranges::upper_bound(client.lost, now, {}, &LostSession::at);
     if (later == client.lost.begin()) return {};
     const VirtualTime at = std::prev(later)->at;
@@ -24,11 +25,11 @@ std::optional<VirtualTime> lostAt(const OwnClient& client, const std::optional<R
 }
 
 /// The node at which a client without a connection is shown; none: it has asked nothing yet, or the node is not known.
-NodeId lastNode(const std::string& name, const OwnClient& client, const ClusterState& state,
+NodeId lastNode(const std::string& name, const BuiltInClient& client, const ClusterState& state,
                 const RequestTracker& requests) {
     const auto last = requests.history().last(name, state.now());
     if (!last) return {};
-    const NodeId node = last->node ? last->node : client.first;
+    const NodeId node = last->node ? last->node : client.firstNode;
     return state.nodes().contains(node) ? node : NodeId{};
 }
 
@@ -61,8 +62,8 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
         }
     }
     for (const auto& [name, client] : requests.clients()) {
-        if (!isThere(client, state.now()) || names.contains(name)) continue;
-        const NodeId node = client.home ? client.home : lastNode(name, client, state, requests);
+        if (!isActiveAt(client, state.now()) || names.contains(name)) continue;
+        const NodeId node = client.pinnedNode ? client.pinnedNode : lastNode(name, client, state, requests);
         if (node) out.push_back({node, name, {}});
     }
     const auto& processes = state.recipes().clients();
@@ -70,30 +71,30 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
         const auto process = client.external ? processes.end() : processes.find(client.name);
         client.isFrozen = process != processes.end() && process->second.state == trace::ClientProcessState::Frozen;
         client.link = linkOf(state, requests.nameAt(client.name, state.seq()), client.node);
-        const auto own = requests.clients().find(client.name);
-        client.stays = !client.external && own != requests.clients().end() && own->second.home;
+        const auto isBuiltIn = requests.clients().find(client.name);
+        client.isPinned = !client.external && isBuiltIn != requests.clients().end() && isBuiltIn->second.pinnedNode;
         if (!client.name.empty()) client.last = requests.history().last(client.name, state.now());
-        if (!client.external && own != requests.clients().end())
-            client.lostAt = lostAt(own->second, client.last, state.now());
+        if (!client.external && isBuiltIn != requests.clients().end())
+            client.lostAt = lostAt(isBuiltIn->second, client.last, state.now());
     }
     std::ranges::sort(out, {}, [](const PlacedClient& c) { return std::tie(c.node, c.name, c.connection); });
     return out;
 }
 
 NodeId nodeOf(const std::string& client, const ClusterState& state, const RequestTracker& requests) {
-    const ClientView* newest = nullptr;
+    const ClientConnectionState* newest = nullptr;
     for (const auto& [connection, view] : state.clients()) {
-        const bool its = view.session && !view.external && requests.clientOf(view.session) == client;
-        if (its && (!newest || newest->since <= view.since)) newest = &view;
+        const bool isSameClient = view.session && !view.external && requests.clientOf(view.session) == client;
+        if (isSameClient && (!newest || newest->since <= view.since)) newest = &view;
     }
     return newest ? newest->node : NodeId{};
 }
 
-std::string clientOfNode(NodeId node, const RequestTracker& requests) {
+std::string pinnedClientOf(NodeId node, const RequestTracker& requests) {
     std::string out;
     VirtualTime from;
     for (const auto& [name, client] : requests.clients()) {
-        if (client.home != node || !client.to.isNever() || client.from < from) continue;
+        if (client.pinnedNode != node || !client.to.isNever() || client.from < from) continue;
         out = name;
         from = client.from;
     }

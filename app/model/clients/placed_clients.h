@@ -20,7 +20,7 @@ struct PlacedClient {
     std::string name;         ///< as in RequestHistory; empty: not known
     ConnectionId connection;  ///< none: the client has no connection with a session
     VirtualTime since = {};   ///< time at which the connection got its session
-    bool stays = false;       ///< the client connects to this node alone
+    bool isPinned = false;    ///< the client connects to this node alone
     bool external = false;
     bool isFrozen = false;                    ///< the process of the client stands still
     ClientLink link = ClientLink::Good;       ///< the fault between the client and `node`
@@ -30,7 +30,7 @@ struct PlacedClient {
 };
 
 /// A client on which the user acts.
-struct ChosenClient {
+struct SelectedClient {
     std::string name;
     ConnectionId
         externalConnection;  ///< its connection, if it is a program outside; none: it is a client of this program
@@ -43,6 +43,6 @@ std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTrac
 NodeId nodeOf(const std::string& client, const ClusterState& state, const RequestTracker& requests);
 
 /// A client that stays at the node and has not ended; empty: there is none. Of several, the one that began last.
-std::string clientOfNode(NodeId node, const RequestTracker& requests);
+std::string pinnedClientOf(NodeId node, const RequestTracker& requests);
 
 }  // namespace qs::app

@@ -10,18 +10,18 @@ namespace qs::app {
 namespace {
 
 /// The request with only as much of its data and parts as a briefCommand() can show. It is copied for each frame.
-RequestOutcome brief(RequestOutcome outcome) {
+RequestOutcome truncated(RequestOutcome outcome) {
     constexpr std::size_t MaxBytes = 4 * MaxCommandLength;  // a character has at most four
     constexpr std::size_t MaxParts = MaxCommandLength / 4;  // the text of a part has more characters than that
-    const auto cut = [](auto& all, std::size_t maxSize) {
+    const auto truncate = [](auto& all, std::size_t maxSize) {
         if (all.size() <= maxSize) return;
         all.resize(maxSize);
         all.shrink_to_fit();
     };
-    cut(outcome.request.data, MaxBytes);
-    cut(outcome.request.parts, MaxParts);
+    truncate(outcome.request.data, MaxBytes);
+    truncate(outcome.request.parts, MaxParts);
     for (command::MultiOperation& part : outcome.request.parts)
-        cut(part.data, MaxBytes);
+        truncate(part.data, MaxBytes);
     return outcome;
 }
 
@@ -29,7 +29,7 @@ RequestOutcome brief(RequestOutcome outcome) {
 
 void RequestHistory::begin(std::uint64_t number, RequestOutcome request) {
     std::deque<Entry>& entries = m_entries[request.client];
-    entries.push_back({number, brief(std::move(request))});
+    entries.push_back({number, truncated(std::move(request))});
     if (entries.size() > MaxRequests) entries.pop_front();
 }
 
@@ -38,7 +38,7 @@ void RequestHistory::update(std::uint64_t number, const RequestOutcome& request)
     if (client == m_entries.end()) return;
     std::deque<Entry>& entries = client->second;
     const auto entry = std::ranges::lower_bound(entries, number, {}, &Entry::number);
-    if (entry != entries.end() && entry->number == number) entry->request = brief(request);
+    if (entry != entries.end() && entry->number == number) entry->request = truncated(request);
 }
 
 void RequestHistory::rename(const std::string& client, const std::string& name) {

@@ -15,10 +15,10 @@ namespace qs::app {
 struct RequestOutcome {
     std::string client;
     command::ClientRequest request;  ///< of an outside client, verb and path alone are known
-    bool known = true;               ///< false: the connection was lost, so whether the request took effect is unknown
+    bool isOutcomeKnown = true;      ///< false: the connection was lost, so whether the request took effect is unknown
     tree::ErrorCode error = tree::ErrorCode::Ok;  ///< for a multi: error of the part that made it fail
     /// The client withdrew the request before it was sent, for this reason. None: the request was sent.
-    std::optional<trace::AbandonReason> withdrawn = {};
+    std::optional<trace::AbandonReason> canceled = {};
     std::optional<ReadResult> read = {};  ///< for a get without error
     NodeId node = {};                     ///< node that received the request, or did not serve the client
     VirtualTime requestedAt = {};

@@ -17,7 +17,7 @@ constexpr std::size_t MaxWaiting = 10'000;
 /// Error of a request that was withdrawn. No server sends it.
 constexpr tree::ErrorCode OperationTimeout{-7};
 /// Number of newest transactions among which errorOfMulti() looks for the multi.
-constexpr std::uint32_t SearchBack = 4096;
+constexpr std::uint32_t MaxSearchDepth = 4096;
 
 /// The opcodes that each verb can send. Check has none, because it occurs only as part of a multi.
 constexpr std::pair<Opcode, ClientVerb> VerbsByOpcode[] = {
@@ -63,7 +63,7 @@ bool isTracked(ClientVerb verb) {
 /// error is read from that transaction, because the answer to a refused multi carries none.
 tree::ErrorCode errorOfMulti(SessionId session, std::int32_t xid, const trace::Tables& tables) {
     const auto count = static_cast<std::uint32_t>(tables.txnCount());
-    for (std::uint32_t back = 1; back < count && back <= SearchBack; ++back) {
+    for (std::uint32_t back = 1; back < count && back <= MaxSearchDepth; ++back) {
         const tree::TxnPtr& txn = tables.txn({count - back});
         if (txn->session != session || txn->cxid != xid) continue;
         const auto* multi = std::get_if<tree::MultiTxn>(&txn->body);
@@ -86,24 +86,24 @@ std::optional<ClientVerb> verbOf(std::int32_t opcode) {
 }
 
 const std::string& RequestTracker::clientOf(SessionId session) const {
-    static const std::string nobody;
+    static const std::string noName;
     if (const auto named = m_names.find(session); named != m_names.end()) return named->second;
     const auto guessed = m_guesses.find(session);
-    return guessed == m_guesses.end() ? nobody : guessed->second;
+    return guessed == m_guesses.end() ? noName : guessed->second;
 }
 
 const std::string& RequestTracker::externalName(SessionId session) const {
-    static const std::string nobody;
+    static const std::string noName;
     const auto it = m_externalNames.find(session);
-    return it == m_externalNames.end() ? nobody : it->second;
+    return it == m_externalNames.end() ? noName : it->second;
 }
 
 const std::string& RequestTracker::nameOf(SessionId session) const {
-    const std::string& own = clientOf(session);
-    return own.empty() ? externalName(session) : own;
+    const std::string& isBuiltIn = clientOf(session);
+    return isBuiltIn.empty() ? externalName(session) : isBuiltIn;
 }
 
-std::string RequestTracker::presentName(std::string client, std::uint64_t seq) const {
+std::string RequestTracker::currentName(std::string client, std::uint64_t seq) const {
     for (const Renaming& each : m_renamings)
         if (each.hasSession && each.seq > seq && each.from == client) client = each.to;
     return client;
@@ -124,26 +124,26 @@ void RequestTracker::apply(const trace::Record& record) {
     const trace::Tables& tables = *m_tables;
     m_responses.clear();
     for (const RequestKey& key : m_index->aborted())
-        if (auto open = m_open.extract(key)) lose(open.mapped(), record.at);
+        if (auto open = m_inFlight.extract(key)) finishWithConnectionLoss(open.mapped(), record.at);
     if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
         onCommand(record, tables.text(issued->text));
     } else if (const auto* connected = trace::as<trace::ClientConnected>(record)) {
         m_connectionNames.erase(connected->connection);
-    } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
-        m_connectionNames.erase(gone->connection);
+    } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(record)) {
+        m_connectionNames.erase(disconnected->connection);
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         onOpened(record, *opened);
     } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
         onExpired(expired->session, record.at);
     } else if (const auto* named = trace::as<trace::SessionNamed>(record)) {
-        nameOwn(named->session, tables.text(named->client));
+        nameBuiltIn(named->session, tables.text(named->client));
         m_guesses.erase(named->session);
     } else if (const auto* call = trace::as<trace::ClientCall>(record)) {
         onCall(record, *call, tables.text(call->path));
     } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
         onReturn(record, *response);
-    } else if (const auto* gaveUp = trace::as<trace::RequestAbandoned>(record)) {
-        onGivenUp(record, *gaveUp);
+    } else if (const auto* abandoned = trace::as<trace::RequestAbandoned>(record)) {
+        onAbandoned(record, *abandoned);
     } else if (const auto* committed = trace::as<trace::Committed>(record)) {
         if (committed->zxid > tables.zxid(m_committed)) m_committed = committed->txn;
     }
@@ -162,7 +162,7 @@ std::pair<bool, std::uint64_t> RequestTracker::rankOf(const std::string& client)
     return {m_hadSession.contains(client), m_clients.at(client).command};
 }
 
-void RequestTracker::nameOwn(SessionId session, const std::string& client) {
+void RequestTracker::nameBuiltIn(SessionId session, const std::string& client) {
     m_names[session] = client;
     m_hadSession.insert(client);
 }
@@ -185,7 +185,7 @@ void RequestTracker::onOpened(const trace::Record& record, const trace::SessionO
     std::optional<std::pair<bool, std::uint64_t>> first;
     const std::set<std::string_view> connected = connectedClients();
     for (const auto& [name, client] : m_clients) {
-        const bool elsewhere = client.home && client.home != record.node;
+        const bool elsewhere = client.pinnedNode && client.pinnedNode != record.node;
         if (elsewhere || !client.to.isNever() || connected.contains(name)) continue;
         if (first && *first < rankOf(name)) continue;
         first = rankOf(name);
@@ -207,13 +207,13 @@ void RequestTracker::onCommand(const trace::Record& record, const std::string& t
     if (const auto* named = std::get_if<command::NameClient>(&*parsed)) onNamed(record, *named);
     if (const auto* start = std::get_if<command::ClientStart>(&*parsed)) {
         const auto& set = start->nodes.set;
-        const bool stays = !start->nodes.isGroup() && set.size() == 1 && set.front().node;
-        const OwnClient fresh{start->chroot, stays ? set.front().node : NodeId{}, firstOf(start->nodes), record.at,
-                              record.seq};
-        m_clients.try_emplace(start->name, fresh);
+        const bool isPinned = !start->nodes.isGroup() && set.size() == 1 && set.front().node;
+        const BuiltInClient newClient{start->chroot, isPinned ? set.front().node : NodeId{}, firstOf(start->nodes),
+                                      record.at, record.seq};
+        m_clients.try_emplace(start->name, newClient);
     } else if (const auto* request = std::get_if<command::ClientRequest>(&*parsed)) {
-        OwnClient& client = m_clients[request->client];
-        client.leaves = client.leaves || request->verb == ClientVerb::Close;
+        BuiltInClient& client = m_clients[request->client];
+        client.isClosing = client.isClosing || request->verb == ClientVerb::Close;
         TrackedRequest tracked;
         tracked.number = ++client.requestCount;
         tracked.request.client = request->client;
@@ -249,26 +249,29 @@ void RequestTracker::nameExternal(SessionId session, const std::string& name) {
     const auto [holder, isFree] = m_named.try_emplace(name, session);
     if (!isFree) {
         const SessionId before = std::exchange(holder->second, session);
-        renameExternal(before, name + EarlierMark + std::to_string(++m_earlier[name]));
+        renameExternal(before, name + SuffixSeparator + std::to_string(++m_nameReuseCounts[name]));
     }
     renameExternal(session, name);
 }
 
 void RequestTracker::renameExternal(SessionId session, const std::string& name) {
     std::string& known = m_externalNames[session];
-    for (auto& [call, tracked] : m_open)
+    for (auto& [call, tracked] : m_inFlight)
         if (tracked.external && tracked.request.client == known) tracked.request.client = name;
     m_history.rename(known, name);
     known = name;
 }
 
-bool RequestTracker::fits(const TrackedRequest& tracked, const trace::ClientCall& call, const std::string& path) const {
+bool RequestTracker::matches(const TrackedRequest& tracked, const trace::ClientCall& call,
+                             const std::string& path) const {
     const command::ClientRequest& request = tracked.request.request;
     if (verbOf(call.opcode) != request.verb) return false;
     const auto client = m_clients.find(request.client);
-    const std::string& above = client == m_clients.end() ? std::string() : client->second.chroot;
-    const std::string& below = request.path;
-    return path == (above.empty() || below.empty() ? below : below == "/" ? above : above + below);
+    const std::string& prefix = client == m_clients.end() ? std::string() : client->second.chroot;
+    const std::string& relativePath = request.path;
+    return path == (prefix.empty() || relativePath.empty() ? relativePath
+                    : relativePath == "/"                  ? prefix
+                                                           : prefix + relativePath);
 }
 
 /// The clients that can have made the call, in the order of rankOf().
@@ -276,10 +279,10 @@ std::vector<std::string> RequestTracker::possibleCallers(const trace::Record& re
                                                          const std::string& path) const {
     std::vector<std::string> out;
     for (const auto& [name, waiting] : m_waiting) {
-        const OwnClient& client = m_clients.at(name);
-        const auto fit = [&](const TrackedRequest& tracked) { return fits(tracked, call, path); };
-        const bool elsewhere = client.home && client.home != record.node;
-        if (!elsewhere && std::any_of(waiting.begin(), waiting.end(), fit)) out.push_back(name);
+        const BuiltInClient& client = m_clients.at(name);
+        const auto isMatch = [&](const TrackedRequest& tracked) { return matches(tracked, call, path); };
+        const bool elsewhere = client.pinnedNode && client.pinnedNode != record.node;
+        if (!elsewhere && std::any_of(waiting.begin(), waiting.end(), isMatch)) out.push_back(name);
     }
     std::ranges::sort(out, {}, [this](const std::string& name) { return rankOf(name); });
     return out;
@@ -306,7 +309,7 @@ std::optional<std::string> RequestTracker::callerOf(const trace::Record& record,
                !m_names.contains(other.session);
     });
     const std::size_t rank = std::min(static_cast<std::size_t>(earlier), callers.size() - 1);
-    nameOwn(call.session, callers[rank]);
+    nameBuiltIn(call.session, callers[rank]);
     std::erase_if(m_guesses, [&](const auto& guess) { return guess.second == callers[rank]; });
     return callers[rank];
 }
@@ -317,16 +320,16 @@ void RequestTracker::onCall(const trace::Record& record, const trace::ClientCall
     const auto caller = callerOf(record, call, path);
     if (!caller || !m_clients.contains(*caller)) return;  // a client that shares a lock asks without a command
     std::deque<TrackedRequest>& waiting = m_waiting[*caller];
-    const auto fit = [&](const TrackedRequest& tracked) { return fits(tracked, call, path); };
-    const auto found = std::find_if(waiting.begin(), waiting.end(), fit);
+    const auto isMatch = [&](const TrackedRequest& tracked) { return matches(tracked, call, path); };
+    const auto found = std::find_if(waiting.begin(), waiting.end(), isMatch);
     if (found == waiting.end()) return;  // sent by the client on its own, like setWatches after a reconnect
     // A client's requests arrive in order, so the requests that were sent before `found` were lost on the way.
     for (auto lost = waiting.begin(); lost != found; ++lost)
-        lose(*lost, record.at);
+        finishWithConnectionLoss(*lost, record.at);
     found->path = call.path;
     found->request.node = record.node;
     m_history.update(found->number, found->request);
-    m_open[{call.connection, call.xid}] = std::move(*found);
+    m_inFlight[{call.connection, call.xid}] = std::move(*found);
     waiting.erase(waiting.begin(), std::next(found));
 }
 
@@ -352,15 +355,15 @@ void RequestTracker::onExternalCall(const trace::Record& record, const trace::Cl
     tracked.request.node = record.node;
     tracked.request.requestedAt = record.at;
     m_history.begin(tracked.number, tracked.request);
-    m_open[{call.connection, call.xid}] = std::move(tracked);
+    m_inFlight[{call.connection, call.xid}] = std::move(tracked);
 }
 
 void RequestTracker::onReturn(const trace::Record& record, const trace::ClientReturn& response) {
     const trace::Tables& tables = *m_tables;
-    const auto open = m_open.find({response.connection, response.xid});
-    if (open == m_open.end()) return;
+    const auto open = m_inFlight.find({response.connection, response.xid});
+    if (open == m_inFlight.end()) return;
     TrackedRequest tracked = std::move(open->second);
-    m_open.erase(open);
+    m_inFlight.erase(open);
     const ClientVerb verb = tracked.request.request.verb;
     tracked.request.error = response.error;
     tracked.request.zxid = response.zxid;
@@ -378,24 +381,24 @@ void RequestTracker::onReturn(const trace::Record& record, const trace::ClientRe
     finish(std::move(tracked), record.at);
 }
 
-void RequestTracker::lose(TrackedRequest& tracked, VirtualTime at) {
-    tracked.request.known = false;
+void RequestTracker::finishWithConnectionLoss(TrackedRequest& tracked, VirtualTime at) {
+    tracked.request.isOutcomeKnown = false;
     finish(std::move(tracked), at);
 }
 
 /// A client says itself that it gave up a request. The trace of the server may have told of the lost connection before.
-void RequestTracker::onGivenUp(const trace::Record& record, const trace::RequestAbandoned& gaveUp) {
-    const auto known = m_waiting.find(m_tables->text(gaveUp.client));
+void RequestTracker::onAbandoned(const trace::Record& record, const trace::RequestAbandoned& abandoned) {
+    const auto known = m_waiting.find(m_tables->text(abandoned.client));
     if (known == m_waiting.end()) return;
     std::deque<TrackedRequest>& waiting = known->second;
-    const auto tracked = std::ranges::find(waiting, gaveUp.request, &TrackedRequest::number);
+    const auto tracked = std::ranges::find(waiting, abandoned.request, &TrackedRequest::number);
     if (tracked == waiting.end()) return;
     tracked->request.node = record.node;
-    if (gaveUp.outcome == trace::AbandonReason::Unknown) {
-        tracked->request.known = false;
+    if (abandoned.outcome == trace::AbandonReason::Unknown) {
+        tracked->request.isOutcomeKnown = false;
     } else {
         tracked->request.error = OperationTimeout;
-        tracked->request.withdrawn = gaveUp.outcome;
+        tracked->request.canceled = abandoned.outcome;
     }
     finish(std::move(*tracked), record.at);
     waiting.erase(tracked);

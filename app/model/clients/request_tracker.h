@@ -25,15 +25,15 @@ struct LostSession {
 };
 
 /// A client of this program, from its start to the end of its session.
-struct OwnClient {
+struct BuiltInClient {
     std::string chroot;  ///< prefix of its paths; may be empty
-    NodeId home;         ///< the only node that it connects to; none: it goes to any of several
-    NodeId first;        ///< the node that it tries first; none: not known
+    NodeId pinnedNode;   ///< the only node that it connects to; none: it goes to any of several
+    NodeId firstNode;    ///< the node that it tries first; none: not known
     VirtualTime from;
     std::uint64_t command = 0;              ///< seq of the command that started it
     VirtualTime to = VirtualTime::never();  ///< never(): it has not closed its session
     std::uint64_t requestCount = 0;         ///< number of its requests so far
-    bool leaves = false;                    ///< it was told to close its session, and takes no further request
+    bool isClosing = false;                 ///< it was told to close its session, and takes no further request
     std::vector<LostSession> lost = {};     ///< its expired sessions, in order; it opens a new one after each
 };
 
@@ -62,7 +62,7 @@ public:
     /// Whether a command in the trace has started this client.
     bool hasStarted(const std::string& client) const { return m_clients.contains(client); }
     /// All clients that commands have started, by name.
-    const std::map<std::string, OwnClient>& clients() const { return m_clients; }
+    const std::map<std::string, BuiltInClient>& clients() const { return m_clients; }
     const RequestHistory& history() const { return m_history; }
     /// Name of the session's client; empty: an outside client, or not known yet. Until the client asks something, the
     /// name is that of a client that can have opened the session.
@@ -72,11 +72,11 @@ public:
     /// The name by which commands know the session's client, be it one of this program or not; empty: it has none.
     const std::string& nameOf(SessionId session) const;
     /// The present name of the client that had this name at the record `seq`. The window shows no other name.
-    std::string presentName(std::string client, std::uint64_t seq) const;
+    std::string currentName(std::string client, std::uint64_t seq) const;
     /// The reverse: the name under which the records up to `seq` have the faults of the client.
     std::string nameAt(std::string client, std::uint64_t seq) const;
     /// Number of times that a client was given another name.
-    std::size_t renamings() const { return m_renamings.size(); }
+    std::size_t renameCount() const { return m_renamings.size(); }
     /// Returns the renaming that the record `seq` commanded, or null.
     const Renaming* renamingAt(std::uint64_t seq) const;
 
@@ -93,7 +93,7 @@ private:
     void renameExternal(SessionId session, const std::string& name);
     void onOpened(const trace::Record& record, const trace::SessionOpened& opened);
     void onExpired(SessionId session, VirtualTime at);
-    void nameOwn(SessionId session, const std::string& client);
+    void nameBuiltIn(SessionId session, const std::string& client);
     /// Names of the clients of this program that have a connection; they point into this ledger.
     std::set<std::string_view> connectedClients() const;
     /// Place of a client among those that can have opened a session: one that never had a session comes before one that
@@ -103,14 +103,14 @@ private:
     void onCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path);
     void onExternalCall(const trace::Record& record, const trace::ClientCall& call, const std::string& path);
     void onReturn(const trace::Record& record, const trace::ClientReturn& response);
-    void onGivenUp(const trace::Record& record, const trace::RequestAbandoned& gaveUp);
-    void lose(TrackedRequest& tracked, VirtualTime at);
+    void onAbandoned(const trace::Record& record, const trace::RequestAbandoned& abandoned);
+    void finishWithConnectionLoss(TrackedRequest& tracked, VirtualTime at);
     void finish(TrackedRequest tracked, VirtualTime at);
     std::optional<std::string> callerOf(const trace::Record& record, const trace::ClientCall& call,
                                         const std::string& path);
     std::vector<std::string> possibleCallers(const trace::Record& record, const trace::ClientCall& call,
                                              const std::string& path) const;
-    bool fits(const TrackedRequest& tracked, const trace::ClientCall& call, const std::string& path) const;
+    bool matches(const TrackedRequest& tracked, const trace::ClientCall& call, const std::string& path) const;
 
     const ClientIndex* m_index = nullptr;
     const trace::Tables* m_tables = nullptr;
@@ -121,12 +121,12 @@ private:
     std::map<SessionId, std::string> m_guesses;             ///< names of sessions without a call
     std::set<std::string> m_hadSession;                     ///< all names that have been in m_names
     std::map<SessionId, std::string> m_externalNames;
-    std::map<std::string, int> m_earlier;      ///< number of sessions that had the name before
+    std::map<std::string, int> m_nameReuseCounts;  ///< number of sessions that had the name before
     std::map<std::string, SessionId> m_named;  ///< sessions that have not ended, by the names that commands gave them
-    std::map<std::string, OwnClient> m_clients;
+    std::map<std::string, BuiltInClient> m_clients;
     std::map<std::string, std::deque<TrackedRequest>>
-        m_waiting;                                ///< requests that no server has received yet, by client's name
-    std::map<RequestKey, TrackedRequest> m_open;  ///< requests received by a server and not answered
+        m_waiting;                                    ///< requests that no server has received yet, by client's name
+    std::map<RequestKey, TrackedRequest> m_inFlight;  ///< requests received by a server and not answered
     RequestHistory m_history;
     std::uint64_t m_externalRequestCount = 0;  ///< number of requests of outside clients so far
     check::DurableVersions m_disks;            ///< those of an AP store; empty for other protocols

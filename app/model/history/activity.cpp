@@ -23,7 +23,7 @@ void Bucket::merge(const Bucket& later) {
     committed += later.committed;
     elections += later.elections;
     writes.merge(later.writes);
-    open = std::max(open, later.open);
+    outstanding = std::max(outstanding, later.outstanding);
     for (std::size_t i = 0; i < nodes.size(); ++i) {
         nodes[i].lag = std::max(nodes[i].lag, later.nodes[i].lag);
         nodes[i].inFlight = std::max(nodes[i].inFlight, later.nodes[i].inFlight);
@@ -46,8 +46,8 @@ Activity::Activity(const Membership& membership, const trace::Tables& tables, co
 }
 
 void Activity::apply(const trace::Record& r) {
-    if (trace::as<trace::EpochEstablished>(r)) ++grown(r.at).elections;
-    if (trace::as<trace::Committed>(r)) ++grown(r.at).committed;
+    if (trace::as<trace::EpochEstablished>(r)) ++ensureBucket(r.at).elections;
+    if (trace::as<trace::Committed>(r)) ++ensureBucket(r.at).committed;
     applyToBands(r);
     applyToQueues(r);
     applyToLags(r);
@@ -55,7 +55,7 @@ void Activity::apply(const trace::Record& r) {
     if (!response) return;
     const auto request = m_clients.pending().find({response->connection, response->xid});
     if (request != m_clients.pending().end() && request->second.isWrite)
-        grown(r.at).writes.add((r.at - request->second.receivedAt).us);
+        ensureBucket(r.at).writes.add((r.at - request->second.receivedAt).us);
 }
 
 void Activity::applyToBands(const trace::Record& r) {
@@ -76,7 +76,7 @@ void Activity::applyToBands(const trace::Record& r) {
 }
 
 void Activity::advance(VirtualTime time) {
-    grown(time);
+    ensureBucket(time);
 }
 
 // --- Buckets -------------------------------------------------------------------------------------------------------
@@ -87,20 +87,20 @@ VirtualTime Activity::end() const {
 
 /// The bucket that holds the moment `at`. Missing buckets up to it are added with the present values. Requires: `at` is
 /// not before the last bucket.
-Bucket& Activity::grown(VirtualTime at) {
+Bucket& Activity::ensureBucket(VirtualTime at) {
     while (m_recent.empty() || m_recent.back().end() <= at) {
         Bucket next;
         next.begin = end();
         next.width = BucketWidth;
-        next.open = m_open;
+        next.outstanding = m_outstanding;
         next.nodes = m_levels;
         m_recent.push_back(std::move(next));
-        if (m_recent.size() > MaxRecent) retire();
+        if (m_recent.size() > MaxRecent) archiveOldestBucket();
     }
     return m_recent.back();
 }
 
-void Activity::retire() {
+void Activity::archiveOldestBucket() {
     if (!m_old.empty() && m_old.back().width < m_oldWidth) {
         m_old.back().merge(m_recent.front());
     } else {
@@ -121,13 +121,13 @@ void Activity::retire() {
     m_oldWidth = m_oldWidth + m_oldWidth;
 }
 
-std::vector<Bucket> Activity::between(VirtualTime from, VirtualTime to, VirtualTime narrowest, int maxCount) const {
+std::vector<Bucket> Activity::between(VirtualTime from, VirtualTime to, VirtualTime minWidth, int maxCount) const {
     QS_CHECK(maxCount > 0);
     VirtualTime step = BucketWidth;
-    while (step < narrowest || (to - from).us / step.us >= maxCount)
+    while (step < minWidth || (to - from).us / step.us >= maxCount)
         step = step + step;
     std::vector<Bucket> out;
-    const auto take = [&](const Bucket& bucket) {
+    const auto append = [&](const Bucket& bucket) {
         if (bucket.end() <= from || bucket.begin >= to) return;
         if (!out.empty() && out.back().begin.us / step.us == bucket.begin.us / step.us) {
             out.back().merge(bucket);
@@ -137,8 +137,8 @@ std::vector<Bucket> Activity::between(VirtualTime from, VirtualTime to, VirtualT
     };
     // The first bucket is returned whole, even if the span begins within it.
     from = VirtualTime{std::max<std::int64_t>(from.us, 0) / step.us * step.us};
-    std::for_each(m_old.begin(), m_old.end(), take);
-    std::for_each(m_recent.begin(), m_recent.end(), take);
+    std::for_each(m_old.begin(), m_old.end(), append);
+    std::for_each(m_recent.begin(), m_recent.end(), append);
     return out;
 }
 
@@ -154,70 +154,70 @@ std::int64_t Activity::electionsBefore(VirtualTime time) const {
 
 void Activity::applyToQueues(const trace::Record& r) {
     const auto ended = [&](std::uint64_t sent) {
-        const auto it = m_before.flights().find(sent);
-        if (it == m_before.flights().end() || trace::isHeartbeat(it->second.message.kind)) return;
-        countOnTheWay(r.at, it->second.message.to, -1);
+        const auto it = m_before.inFlightMessages().find(sent);
+        if (it == m_before.inFlightMessages().end() || trace::isHeartbeat(it->second.message.kind)) return;
+        adjustInFlight(r.at, it->second.message.to, -1);
     };
     if (const auto* sent = trace::as<trace::MessageSent>(r)) {
-        if (!trace::isHeartbeat(sent->kind)) countOnTheWay(r.at, sent->to, 1);
+        if (!trace::isHeartbeat(sent->kind)) adjustInFlight(r.at, sent->to, 1);
     } else if (const auto* received = trace::as<trace::MessageReceived>(r)) {
         ended(received->sent);
     } else if (const auto* dropped = trace::as<trace::MessageDropped>(r)) {
         ended(dropped->sent);
     } else if (trace::as<trace::Proposed>(r)) {
-        setOpen(r.at, r.node, m_openOf[r.node] + 1);
+        setOutstanding(r.at, r.node, m_outstandingByLeader[r.node] + 1);
     } else if (trace::as<trace::Committed>(r)) {
-        setOpen(r.at, r.node, std::max(m_openOf[r.node] - 1, 0));
+        setOutstanding(r.at, r.node, std::max(m_outstandingByLeader[r.node] - 1, 0));
     } else if (const auto* role = trace::as<trace::RoleChanged>(r)) {
-        if (role->role != trace::Role::Leading) setOpen(r.at, r.node, 0);
+        if (role->role != trace::Role::Leading) setOutstanding(r.at, r.node, 0);
     } else if (trace::as<trace::NodeKilled>(r)) {
-        setOpen(r.at, r.node, 0);
+        setOutstanding(r.at, r.node, 0);
     }
 }
 
-void Activity::countOnTheWay(VirtualTime at, NodeId to, int change) {
+void Activity::adjustInFlight(VirtualTime at, NodeId to, int delta) {
     const auto it = m_indexOf.find(to);
     if (it == m_indexOf.end()) return;
-    Bucket& bucket = grown(at);
+    Bucket& bucket = ensureBucket(at);
     std::int32_t& level = m_levels[it->second].inFlight;
-    level += change;
+    level += delta;
     std::int32_t& highest = bucket.nodes[it->second].inFlight;
     highest = std::max(highest, level);
 }
 
 /// Sets the number of undecided proposals of `leader`; 0 for a former leader, because the next leader decides its
 /// proposals.
-void Activity::setOpen(VirtualTime at, NodeId leader, int open) {
-    Bucket& bucket = grown(at);
-    m_openOf[leader] = open;
-    m_open = 0;
-    for (const auto& [node, count] : m_openOf)
-        m_open += count;
-    bucket.open = std::max(bucket.open, m_open);
+void Activity::setOutstanding(VirtualTime at, NodeId leader, int open) {
+    Bucket& bucket = ensureBucket(at);
+    m_outstandingByLeader[leader] = open;
+    m_outstanding = 0;
+    for (const auto& [node, count] : m_outstandingByLeader)
+        m_outstanding += count;
+    bucket.outstanding = std::max(bucket.outstanding, m_outstanding);
 }
 
 // --- Lag -----------------------------------------------------------------------------------------------------------
 
 void Activity::applyToLags(const trace::Record& r) {
     const auto decided = [&](trace::TxnRef txn) {
-        const HistoryPosition position = m_positions.of(txn, m_decided, m_tables);
+        const HistoryPosition position = m_positions.positionOf(txn, m_decided, m_tables);
         if (position.count > m_decided.count) m_decided = position;
         setLags(r.at);
     };
-    const auto stands = [&](trace::TxnRef txn) {
+    const auto setApplied = [&](trace::TxnRef txn) {
         const auto it = m_indexOf.find(r.node);
         if (it == m_indexOf.end()) return;
-        m_applied[it->second] = m_positions.of(txn, m_applied[it->second], m_tables);
+        m_applied[it->second] = m_positions.positionOf(txn, m_applied[it->second], m_tables);
         setLags(r.at);
     };
     if (const auto* committed = trace::as<trace::Committed>(r)) decided(committed->txn);
     if (const auto* established = trace::as<trace::EpochEstablished>(r)) decided(established->txn);
-    if (const auto* applied = trace::as<trace::Applied>(r)) stands(applied->txn);
-    if (const auto* reset = trace::as<trace::TreeReset>(r)) stands(reset->txn);
+    if (const auto* applied = trace::as<trace::Applied>(r)) setApplied(applied->txn);
+    if (const auto* reset = trace::as<trace::TreeReset>(r)) setApplied(reset->txn);
 }
 
 void Activity::setLags(VirtualTime at) {
-    Bucket& bucket = grown(at);
+    Bucket& bucket = ensureBucket(at);
     for (std::size_t i = 0; i < m_nodes.size(); ++i) {
         // A replica may have applied transactions of its log that no leader has committed yet.
         const std::int64_t missing = m_decided.count - m_applied[i].count;

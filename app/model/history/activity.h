@@ -33,7 +33,7 @@ struct Bucket {
     std::int64_t committed = 0;       ///< number of Committed records
     std::int32_t elections = 0;       ///< number of epochs established
     LatencyHistogram writes;          ///< latency of writes, from the call at a replica to its answer
-    std::int32_t open = 0;            ///< number of proposals that are not committed yet
+    std::int32_t outstanding = 0;     ///< number of proposals that are not committed yet
     std::vector<NodeActivity> nodes;  ///< values of each node, in the order of Activity::nodes()
 
     VirtualTime end() const { return begin + width; }
@@ -61,7 +61,7 @@ public:
     /// The buckets that overlap the span, merged until each but the last is at least `narrowest` wide and there are no
     /// more than `most` + 1. They begin at whole multiples of their width, so that a moving span does not make them
     /// flicker. Requires: most > 0.
-    std::vector<Bucket> between(VirtualTime from, VirtualTime to, VirtualTime narrowest, int maxCount) const;
+    std::vector<Bucket> between(VirtualTime from, VirtualTime to, VirtualTime minWidth, int maxCount) const;
     /// Number of epochs established before `moment`, with the precision of a bucket.
     std::int64_t electionsBefore(VirtualTime time) const;
 
@@ -69,13 +69,13 @@ public:
     static constexpr std::size_t MaxOld = 1200;
 
 private:
-    Bucket& grown(VirtualTime at);
-    void retire();
+    Bucket& ensureBucket(VirtualTime at);
+    void archiveOldestBucket();
     void applyToBands(const trace::Record& r);
     void applyToQueues(const trace::Record& r);
     void applyToLags(const trace::Record& r);
-    void countOnTheWay(VirtualTime at, NodeId to, int change);
-    void setOpen(VirtualTime at, NodeId leader, int open);
+    void adjustInFlight(VirtualTime at, NodeId to, int delta);
+    void setOutstanding(VirtualTime at, NodeId leader, int open);
     void setLags(VirtualTime at);
 
     const trace::Tables& m_tables;
@@ -87,11 +87,11 @@ private:
     BandList<FaultKind> m_faults;
     BandList<Service> m_outages;
     HistoryPositions m_positions;
-    std::vector<HistoryPosition> m_applied;  ///< last transaction applied by each node, in the order of m_nodes
-    HistoryPosition m_decided;               ///< last transaction that a leader has committed
-    std::map<NodeId, int> m_openOf;          ///< number of undecided proposals, by leader
-    std::vector<NodeActivity> m_levels;      ///< present values of each node, in the order of m_nodes
-    std::int32_t m_open = 0;
+    std::vector<HistoryPosition> m_applied;       ///< last transaction applied by each node, in the order of m_nodes
+    HistoryPosition m_decided;                    ///< last transaction that a leader has committed
+    std::map<NodeId, int> m_outstandingByLeader;  ///< number of undecided proposals, by leader
+    std::vector<NodeActivity> m_levels;           ///< present values of each node, in the order of m_nodes
+    std::int32_t m_outstanding = 0;
 
     std::vector<Bucket> m_old;  ///< buckets before m_recent, each m_oldWidth wide; the last one may be narrower
     std::deque<Bucket> m_recent;

@@ -50,34 +50,34 @@ public:
     /// The bands that overlap the span from `from` to `to`, ordered by `begin`.
     std::vector<Band<Kind>> between(VirtualTime from, VirtualTime to) const {
         std::vector<Band<Kind>> out;
-        const auto take = [&](const Band<Kind>& band) {
+        const auto append = [&](const Band<Kind>& band) {
             if (band.begin < to && band.end > from) out.push_back(band);
         };
-        std::for_each(m_closed.begin(), m_closed.end(), take);
+        std::for_each(m_closed.begin(), m_closed.end(), append);
         for (const auto& [key, band] : m_open)
-            take(band);
+            append(band);
         std::stable_sort(out.begin(), out.end(), [](const auto& a, const auto& b) { return a.begin < b.begin; });
         return out;
     }
 
     static constexpr std::size_t MaxClosed = 2048;
     /// Bands that ended less than this ago are not merged with earlier ones.
-    static constexpr VirtualTime Recent = VirtualTime::ofMs(120'000);
+    static constexpr VirtualTime RecentWindow = VirtualTime::ofMs(120'000);
 
 private:
     void compact(VirtualTime now) {
         while (m_closed.size() > MaxClosed / 2 && m_gap.us < now.us) {
-            mergeWhereClose(now);
+            mergeNearby(now);
             m_gap = VirtualTime{m_gap.us * 2};
         }
     }
-    void mergeWhereClose(VirtualTime now) {
+    void mergeNearby(VirtualTime now) {
         std::vector<Band<Kind>> kept;
         std::map<Key, std::size_t> last;
         for (const Band<Kind>& band : m_closed) {
             const auto it = last.find(band.key);
             const bool close =
-                it != last.end() && band.end + Recent < now && band.begin - kept[it->second].end <= m_gap;
+                it != last.end() && band.end + RecentWindow < now && band.begin - kept[it->second].end <= m_gap;
             if (close) {
                 kept[it->second].end = band.end;
                 continue;

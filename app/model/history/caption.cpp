@@ -14,50 +14,50 @@ using trace::Role;
 
 namespace {
 
-GiveUp afterTimer(trace::TimerKind timer, Role was) {
+StepDownReason reasonForTimeout(trace::TimerKind timer, Role previousRole) {
     switch (timer) {
         case trace::TimerKind::LeaderTimeout:
-            return GiveUp::LeaderSilent;
+            return StepDownReason::LeaderTimeout;
         case trace::TimerKind::Init:
-            return was == Role::Leading ? GiveUp::NoFollowers : GiveUp::NotSynchronised;
+            return previousRole == Role::Leading ? StepDownReason::NoFollowers : StepDownReason::SyncTimeout;
         case trace::TimerKind::LeaderTick:
-            return GiveUp::NoQuorumHeard;
+            return StepDownReason::QuorumLost;
         default:
-            return GiveUp::Unknown;
+            return StepDownReason::Unknown;
     }
 }
 
 }  // namespace
 
-GiveUp giveUpOf(const trace::Record& r, const NodeView& before, const RecordStore& records) {
+StepDownReason stepDownReason(const trace::Record& r, const NodeState& before, const RecordStore& records) {
     const trace::Record* cause = records.contains(r.cause) ? &records.at(r.cause) : nullptr;
-    const auto endedWithLeader = [&](const trace::Record& earlier) {
+    const auto closesLeaderConnection = [&](const trace::Record& earlier) {
         const auto* closed = trace::as<trace::ConnectionClosed>(earlier);
         return closed && earlier.node == r.node && closed->channel == trace::Channel::Quorum &&
                closed->peer == before.zab.leader;
     };
-    if (cause && endedWithLeader(*cause)) return GiveUp::ConnectionLost;
+    if (cause && closesLeaderConnection(*cause)) return StepDownReason::ConnectionLost;
     // A refused connection leaves no record. The cause of `r` is then the record that led to the attempt, one round
     // trip earlier.
-    const bool atOnce = cause && cause->at == r.at;
-    const auto* fired = atOnce ? trace::as<trace::TimerFired>(*cause) : nullptr;
-    if (fired) return afterTimer(fired->timer, before.zab.role);
+    const bool isImmediate = cause && cause->at == r.at;
+    const auto* fired = isImmediate ? trace::as<trace::TimerFired>(*cause) : nullptr;
+    if (fired) return reasonForTimeout(fired->timer, before.zab.role);
     if (before.zab.role == Role::Leading) {
         // A leader steps down before it uses the last counter: the zxid after that would run over into the next epoch.
-        const bool used = before.logged.counter() + 1 == std::numeric_limits<std::uint32_t>::max();
-        return used ? GiveUp::CounterUsedUp : GiveUp::Unknown;
+        const bool isExhausted = before.logged.counter() + 1 == std::numeric_limits<std::uint32_t>::max();
+        return isExhausted ? StepDownReason::ZxidRollover : StepDownReason::Unknown;
     }
-    if (atOnce && !trace::as<trace::CommandIssued>(*cause)) return GiveUp::Unknown;
+    if (isImmediate && !trace::as<trace::CommandIssued>(*cause)) return StepDownReason::Unknown;
     // A command that breaks connections is the cause of their ConnectionClosed records and of `r`, shortly after them.
     for (std::uint64_t seq = r.seq - 1; records.contains(seq); --seq) {
         const trace::Record& earlier = records.at(seq);
         if (earlier.at != r.at || earlier.cause != r.cause) break;
-        if (endedWithLeader(earlier)) return GiveUp::ConnectionLost;
+        if (closesLeaderConnection(earlier)) return StepDownReason::ConnectionLost;
     }
-    return atOnce || before.serving ? GiveUp::Unknown : GiveUp::NoConnection;
+    return isImmediate || before.serving ? StepDownReason::Unknown : StepDownReason::ConnectionRefused;
 }
 
-NodeSet linkedWith(NodeId node, const ClusterState& state, const std::set<Link>& cuts) {
+NodeSet reachableVoters(NodeId node, const ClusterState& state, const std::set<Link>& cuts) {
     NodeSet out;
     for (const NodeId id : state.runningVoters().nodes())
         if (id == node || (!cuts.contains({node, id}) && !cuts.contains({id, node}))) out.insert(id);
@@ -69,35 +69,35 @@ namespace {
 /// `rival`: becomes the proposer whose client wants another value than the chosen one, if there is one.
 PaxosStepInfo paxosStepInfo(const trace::Record& r, const ClusterState& before, NodeId& rival) {
     const PaxosState& paxos = before.paxos();
-    const PaxosNodeView& node = paxos.node(r.node);
+    const PaxosNodeState& node = paxos.node(r.node);
     PaxosStepInfo out;
     out.hasLostVotes = paxos.hasLostVotes();
     out.hasLearned = node.learned.index != 0;
-    const auto missing = [&](Ballot ballot, NodeSet BallotView::*role) {
+    const auto missing = [&](Ballot ballot, NodeSet BallotState::*role) {
         const auto known = paxos.ballots().find(ballot);
         NodeSet nodes = known == paxos.ballots().end() ? NodeSet() : known->second.*role;
         nodes.insert(r.node);
         for (const NodeId each : nodes.nodes())
-            if (role == &BallotView::promised && paxos.node(each).isFaulty) nodes.erase(each);
-        return paxos.missingTo(nodes);
+            if (role == &BallotState::promised && paxos.node(each).isFaulty) nodes.erase(each);
+        return paxos.neededForQuorum(nodes);
     };
     if (const auto* promised = trace::as<trace::BallotPromised>(r)) {
         out.value = node.accepted;
         out.ballot = node.acceptedIn;
         out.isFaulty = node.isFaulty;
-        out.missing = missing(promised->ballot, &BallotView::promised);
+        out.acceptorsNeeded = missing(promised->ballot, &BallotState::promised);
     } else if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) {
-        out.missing = missing(accepted->ballot, &BallotView::accepted);
+        out.acceptorsNeeded = missing(accepted->ballot, &BallotState::accepted);
     } else if (const auto* proposed = trace::as<trace::ValueProposed>(r)) {
-        out.value = node.wants;
+        out.value = node.requestedValue;
         out.isReportedByQuorum = paxos.isReportedByQuorum(r.node, proposed->from);
     } else if (trace::as<trace::BallotAbandoned>(r)) {
-        out.value = node.wants;
-        out.inVain = paxos.inVain() + 1;
+        out.value = node.requestedValue;
+        out.failedBallots = paxos.failedBallots() + 1;
     } else if (const auto* chosen = trace::as<trace::ValueChosen>(r)) {
-        if (!paxos.chosen().empty()) out.earlier = paxos.chosen().back().value;
+        if (!paxos.chosen().empty()) out.previouslyChosen = paxos.chosen().back().value;
         for (const NodeId proposer : paxos.rules().proposers.nodes()) {
-            const trace::TextRef wants = paxos.node(proposer).wants;
+            const trace::TextRef wants = paxos.node(proposer).requestedValue;
             if (wants.index == 0 || wants == chosen->value || !before.node(proposer).alive) continue;
             out.value = wants;
             rival = proposer;
@@ -116,12 +116,12 @@ using UncaptionedEvents =
                   trace::Notice, trace::DiskRead, trace::SnapshotStarted, trace::PacketRejected, trace::Authenticated,
                   trace::WatchRestored>;
 
-class Finder {
+class CaptionBuilder {
 public:
-    Finder(const trace::Record& r, const CaptionContext& context)
+    CaptionBuilder(const trace::Record& r, const CaptionContext& context)
         : m_r(r), m_before(context.before), m_context(context) {}
 
-    std::optional<Caption> find() const {
+    std::optional<Caption> build() const {
         return std::visit(
             overload{
                 [&](const trace::RoleChanged& e) { return role(e); },
@@ -134,62 +134,64 @@ public:
                 [&](const trace::SessionExpired& e) {
                     return expired(CaptionKind::SessionExpired, e.session, m_r.cause);
                 },
-                [&](const trace::WatchFired& e) { return ofClient(CaptionKind::WatchFired, e.session); },
-                [&](const trace::NodeStarted& e) { return e.incarnation > 1 ? plain(CaptionKind::Restarted) : none(); },
-                [&](const trace::NodeKilled&) { return ended(CaptionKind::Killed); },
-                [&](const trace::NodeFrozen&) { return ended(CaptionKind::Frozen); },
-                [&](const trace::NodeThawed&) { return plain(CaptionKind::Thawed); },
+                [&](const trace::WatchFired& e) { return forSession(CaptionKind::WatchFired, e.session); },
+                [&](const trace::NodeStarted& e) { return e.incarnation > 1 ? make(CaptionKind::Restarted) : none(); },
+                [&](const trace::NodeKilled&) { return stopped(CaptionKind::Killed); },
+                [&](const trace::NodeFrozen&) { return stopped(CaptionKind::Frozen); },
+                [&](const trace::NodeThawed&) { return make(CaptionKind::Thawed); },
                 [&](const trace::LinkChanged& e) { return link(e); },
                 [&](const trace::HoldChanged& e) {
                     return onLink(e.on ? CaptionKind::Held : CaptionKind::HoldEnded, {e.from, e.to});
                 },
                 [&](const trace::LinkDelayed& e) {
-                    return onLink(e.by.us != 0 ? CaptionKind::Slowed : CaptionKind::Mended, {e.from, e.to});
+                    return onLink(e.by.us != 0 ? CaptionKind::Slowed : CaptionKind::FaultCleared, {e.from, e.to});
                 },
                 [&](const trace::LinkClogged& e) {
-                    return onLink(e.until > m_r.at ? CaptionKind::Slowed : CaptionKind::Mended, {e.from, e.to});
+                    return onLink(e.until > m_r.at ? CaptionKind::Slowed : CaptionKind::FaultCleared, {e.from, e.to});
                 },
                 [&](const trace::NodeSlowed& e) {
-                    return plain(e.cost.us != 0 ? CaptionKind::Slowed : CaptionKind::Mended);
+                    return make(e.cost.us != 0 ? CaptionKind::Slowed : CaptionKind::FaultCleared);
                 },
                 [&](const trace::ClockChanged& e) {
-                    const bool right = e.offset.us == 0 && e.perMille == 1000;
-                    return plain(right ? CaptionKind::Mended : CaptionKind::Slowed);
+                    const bool isAccurate = e.offset.us == 0 && e.perMille == 1000;
+                    return make(isAccurate ? CaptionKind::FaultCleared : CaptionKind::Slowed);
                 },
                 [&](const trace::DiskChanged& e) {
-                    return plain(e.state == trace::DiskState::Ok ? CaptionKind::Mended : CaptionKind::DiskFault);
+                    return make(e.state == trace::DiskState::Ok ? CaptionKind::FaultCleared : CaptionKind::DiskFault);
                 },
-                [&](const trace::DiskFailed&) { return ended(CaptionKind::DiskEnded); },
-                [&](const trace::DiskLost&) { return plain(CaptionKind::DiskChangedHands); },
-                [&](const trace::DiskDamaged&) { return plain(CaptionKind::DiskChangedHands); },
-                [&](const trace::ReadOnlyChanged& e) { return e.on ? plain(CaptionKind::ReadOnly) : none(); },
-                [&](const trace::MessageReceived& e) { return refused(e); },
+                [&](const trace::DiskFailed&) { return stopped(CaptionKind::DiskCrash); },
+                [&](const trace::DiskLost&) { return make(CaptionKind::DiskAltered); },
+                [&](const trace::DiskDamaged&) { return make(CaptionKind::DiskAltered); },
+                [&](const trace::ReadOnlyChanged& e) { return e.on ? make(CaptionKind::ReadOnly) : none(); },
+                [&](const trace::MessageReceived& e) { return rejected(e); },
                 [&](const trace::MessageDropped& e) {
                     return e.reason == trace::DropReason::Lost ? message(CaptionKind::MessageLost, e.sent) : none();
                 },
                 [&](const trace::ServingStarted&) { return serving(); },
-                [&](const trace::ClientConnected&) { return placed(); },
+                [&](const trace::ClientConnected&) { return clientAdded(); },
                 [&](const trace::ClientDisconnected& e) { return disconnected(e); },
                 [&](const trace::ClientReturn& e) { return readServed(e); },
-                [&](const trace::RequestAbandoned&) { return givenUp(); },
+                [&](const trace::RequestAbandoned&) { return abandoned(); },
                 [&](const trace::ValueSubmitted&) {
                     return m_before.paxos().node(m_r.node).isBusy ? paxosStep() : none();  // else a ballot begins
                 },
                 [&](const trace::VotesRead& e) { return e.isFaulty ? paxosStep() : none(); },
                 [&](const trace::InFamily<trace::PaxosEvents> auto&) { return paxosStep(); },
-                [&](const trace::ClientLearned&) { return plain(CaptionKind::RecipeStep); },
+                [&](const trace::ClientLearned&) { return make(CaptionKind::RecipeStep); },
                 [&](const trace::ClientLockChanged& e) {
-                    return e.token != Zxid{} ? plain(CaptionKind::RecipeStep) : none();
+                    return e.token != Zxid{} ? make(CaptionKind::RecipeStep) : none();
                 },
-                [&](const trace::ResourceWritten& e) { return isLate(e) ? plain(CaptionKind::RecipeStep) : none(); },
-                [&](const trace::ClientChanged&) { return plain(CaptionKind::RecipeStep); },
+                [&](const trace::ResourceWritten& e) { return isLate(e) ? make(CaptionKind::RecipeStep) : none(); },
+                [&](const trace::ClientChanged&) { return make(CaptionKind::RecipeStep); },
                 [&](const trace::ClientLinkChanged&) {
-                    return isOfRenaming(m_r, m_context.records) ? none() : plain(CaptionKind::RecipeStep);
+                    return isCausedByRename(m_r, m_context.records) ? none() : make(CaptionKind::RecipeStep);
                 },
                 [](const trace::InFamily<trace::StoreEvents> auto&) { return none(); },
                 [](const trace::InFamily<UncaptionedEvents> auto&) { return none(); },
-                [&](const trace::TimersHeld& e) { return plain(e.on ? CaptionKind::Slowed : CaptionKind::Mended); },
-                [&](const trace::MessageDuplicated& e) { return message(CaptionKind::MessageRepeated, e.sent); },
+                [&](const trace::TimersHeld& e) {
+                    return make(e.on ? CaptionKind::Slowed : CaptionKind::FaultCleared);
+                },
+                [&](const trace::MessageDuplicated& e) { return message(CaptionKind::MessageDuplicated, e.sent); },
             },
             m_r.event);
     }
@@ -197,7 +199,7 @@ public:
 private:
     static std::optional<Caption> none() { return std::nullopt; }
 
-    std::optional<Caption> plain(CaptionKind kind) const {
+    std::optional<Caption> make(CaptionKind kind) const {
         Caption out;
         out.kind = kind;
         out.record = m_r;
@@ -216,55 +218,55 @@ private:
         return e.token < e.highest || (client != m_before.recipes().clients().end() && client->second.hasExpired);
     }
 
-    std::optional<Caption> ofClient(CaptionKind kind, SessionId session) const {
-        std::optional<Caption> out = plain(kind);
+    std::optional<Caption> forSession(CaptionKind kind, SessionId session) const {
+        std::optional<Caption> out = make(kind);
         out->clients = {session};
         return out;
     }
 
     /// `cause`: seq of the record that caused the expiry.
     std::optional<Caption> expired(CaptionKind kind, SessionId session, std::uint64_t cause) const {
-        std::optional<Caption> out = ofClient(kind, session);
+        std::optional<Caption> out = forSession(kind, session);
         out->expired = true;
-        const bool ordered =
+        const bool isForced =
             m_context.records.contains(cause) && trace::as<trace::CommandIssued>(m_context.records.at(cause));
-        if (ordered) out->silence = Silence::Ordered;
+        if (isForced) out->expiryCause = ExpiryCause::Forced;
         const SessionState* sessionState = m_context.clients.session(session);
         if (!sessionState) return out;
-        out->about = sessionState->node;
-        if (ordered) return out;
-        const NodeView& node = m_before.node(sessionState->node);
+        out->otherNode = sessionState->node;
+        if (isForced) return out;
+        const NodeState& node = m_before.node(sessionState->node);
         const auto cut = [&](NodeId from, NodeId to) { return m_before.cuts().contains({from, to}); };
         if (!node.alive) {
-            out->silence = Silence::NodeDown;
+            out->expiryCause = ExpiryCause::NodeDown;
         } else if (node.frozen) {
-            out->silence = Silence::NodeFrozen;
+            out->expiryCause = ExpiryCause::NodeFrozen;
         } else if (cut(m_r.node, sessionState->node) || cut(sessionState->node, m_r.node)) {
-            out->silence = Silence::NodeCut;
+            out->expiryCause = ExpiryCause::NodePartitioned;
         }
         return out;
     }
 
     std::optional<Caption> paxosStep() const {
-        std::optional<Caption> out = plain(CaptionKind::PaxosStep);
-        out->paxos = paxosStepInfo(m_r, m_before, out->about);
+        std::optional<Caption> out = make(CaptionKind::PaxosStep);
+        out->paxos = paxosStepInfo(m_r, m_before, out->otherNode);
         return out;
     }
 
     /// A caption if an acceptor of Paxos refuses the value in the message, because it has promised a higher ballot.
-    std::optional<Caption> refused(const trace::MessageReceived& e) const {
+    std::optional<Caption> rejected(const trace::MessageReceived& e) const {
         if (e.kind != trace::MessageKind::Accept || !m_context.records.contains(e.sent)) return none();
         const auto& sent = std::get<trace::MessageSent>(m_context.records.at(e.sent).event);
-        const bool isLate = sent.ballot()->ballot < m_before.paxos().node(m_r.node).bound();
+        const bool isLate = sent.ballot()->ballot < m_before.paxos().node(m_r.node).minBallot();
         return isLate ? paxosStep() : none();
     }
 
     /// The caption for a node that stops running.
-    std::optional<Caption> ended(CaptionKind kind) const {
-        std::optional<Caption> out = plain(kind);
-        out->was = m_before.node(m_r.node).zab.role;
-        out->open = m_before.zab().undecidedOf(m_r.node);
-        out->unanswered = m_context.clients.pendingWritesAt(m_r.node);
+    std::optional<Caption> stopped(CaptionKind kind) const {
+        std::optional<Caption> out = make(kind);
+        out->previousRole = m_before.node(m_r.node).zab.role;
+        out->uncommitted = m_before.zab().undecidedCount(m_r.node);
+        out->pendingWrites = m_context.clients.pendingWritesAt(m_r.node);
         return out;
     }
 
@@ -272,10 +274,10 @@ private:
         if (!e.resumed) return none();
         const SessionState* sessionState = m_context.clients.session(e.session);
         const bool stayed = sessionState && sessionState->node == m_r.node;
-        if (stayed && sessionState->unanswered == 0) return none();
-        std::optional<Caption> out = ofClient(CaptionKind::SessionMoved, e.session);
-        if (sessionState) out->about = sessionState->node;
-        if (sessionState) out->unanswered = sessionState->unanswered;
+        if (stayed && sessionState->pendingWrites == 0) return none();
+        std::optional<Caption> out = forSession(CaptionKind::SessionMoved, e.session);
+        if (sessionState) out->otherNode = sessionState->node;
+        if (sessionState) out->pendingWrites = sessionState->pendingWrites;
         return out;
     }
 
@@ -288,7 +290,7 @@ private:
 
     /// A caption if the user has put a client at the node. A request that it was given at once has captions of its own,
     /// and a client that was sent away comes back again and again.
-    std::optional<Caption> placed() const {
+    std::optional<Caption> clientAdded() const {
         const trace::Tables& tables = m_context.records.tables();
         const trace::CommandIssued* userCommand = this->userCommand();
         const auto command = userCommand ? command::parse(tables.text(userCommand->text)) : command::Command();
@@ -300,7 +302,7 @@ private:
             const bool hasRequest = issued && tables.text(issued->text).starts_with("client " + start->name + ": ");
             if (hasRequest || (earlier.cause == m_r.cause && trace::as<trace::ClientConnected>(earlier))) return none();
         }
-        std::optional<Caption> out = plain(CaptionKind::ClientPlaced);
+        std::optional<Caption> out = make(CaptionKind::ClientAdded);
         out->text = userCommand->text;
         return out;
     }
@@ -312,11 +314,12 @@ private:
         if (m_before.isLeaderless()) return none();  // the picture has no data of an AP store, and would say so
         const auto client = m_before.clients().find(e.connection);
         if (client == m_before.clients().end() || client->second.external) return none();
-        constexpr std::uint64_t SearchBack = 256;
-        for (std::uint64_t seq = m_r.seq - 1; m_context.records.contains(seq) && seq + SearchBack > m_r.seq; --seq) {
+        constexpr std::uint64_t MaxSearchDepth = 256;
+        for (std::uint64_t seq = m_r.seq - 1; m_context.records.contains(seq) && seq + MaxSearchDepth > m_r.seq;
+             --seq) {
             const auto* call = trace::as<trace::ClientCall>(m_context.records.at(seq));
             if (!call || call->connection != e.connection || call->xid != e.xid) continue;
-            std::optional<Caption> out = plain(CaptionKind::ReadServed);
+            std::optional<Caption> out = make(CaptionKind::ReadServed);
             out->text = call->path;
             const auto* znode = m_before.node(m_r.node).tree.find(m_context.records.tables().text(call->path));
             if (znode) out->data = znode->data;
@@ -325,24 +328,24 @@ private:
         return none();
     }
 
-    std::optional<Caption> givenUp() const {
-        std::optional<Caption> out = plain(CaptionKind::GivenUp);
-        out->nodes = linkedWith(m_r.node, m_before, m_before.cuts());
+    std::optional<Caption> abandoned() const {
+        std::optional<Caption> out = make(CaptionKind::RequestAbandoned);
+        out->nodes = reachableVoters(m_r.node, m_before, m_before.cuts());
         return out;
     }
 
     std::optional<Caption> disconnected(const trace::ClientDisconnected& e) const {
-        std::optional<Caption> out = plain(CaptionKind::ResponsesLost);
-        out->unanswered = m_context.clients.pendingWritesOf(e.connection);
-        if (out->unanswered > 0) return out;
+        std::optional<Caption> out = make(CaptionKind::ResponsesLost);
+        out->pendingWrites = m_context.clients.pendingWritesOf(e.connection);
+        if (out->pendingWrites > 0) return out;
         const trace::CommandIssued* userCommand = this->userCommand();
         const std::string text = userCommand ? m_context.records.tables().text(userCommand->text) : std::string();
         const bool isReset = text.starts_with("reset client ") || text.starts_with("conn ");
-        return isReset && e.session ? ofClient(CaptionKind::ClientReset, e.session) : none();
+        return isReset && e.session ? forSession(CaptionKind::ClientReset, e.session) : none();
     }
 
     std::optional<Caption> onLink(CaptionKind kind, const Link& link) const {
-        std::optional<Caption> out = plain(kind);
+        std::optional<Caption> out = make(kind);
         out->links = {link};
         return out;
     }
@@ -363,7 +366,7 @@ private:
         } else {
             cuts.erase({e.from, e.to});
         }
-        std::optional<Caption> out = plain(cut ? CaptionKind::LinksCut : CaptionKind::LinksHealed);
+        std::optional<Caption> out = make(cut ? CaptionKind::LinksCut : CaptionKind::LinksHealed);
         out->links = {{e.from, e.to}};
         // For LinksHealed, `quorum` means that no link is cut any more.
         out->quorum = cuts.empty();
@@ -371,14 +374,14 @@ private:
     }
 
     std::optional<Caption> role(const trace::RoleChanged& e) const {
-        const NodeView& node = m_before.node(m_r.node);
+        const NodeState& node = m_before.node(m_r.node);
         if (e.role == Role::Looking) {
             if (node.zab.role == Role::Looking) return none();
-            std::optional<Caption> out = plain(CaptionKind::ElectionBegun);
-            out->was = node.zab.role;
-            out->about = node.zab.leader;
-            out->why = giveUpOf(m_r, node, m_context.records);
-            out->open = m_before.zab().undecidedOf(m_r.node);
+            std::optional<Caption> out = make(CaptionKind::ElectionStarted);
+            out->previousRole = node.zab.role;
+            out->otherNode = node.zab.leader;
+            out->reason = stepDownReason(m_r, node, m_context.records);
+            out->uncommitted = m_before.zab().undecidedCount(m_r.node);
             return out;
         }
         if (e.role == Role::Leading && e.phase == Phase::Discovery && node.zab.role == Role::Looking) return elected();
@@ -386,18 +389,18 @@ private:
     }
 
     std::optional<Caption> serving() const {
-        const NodeView& node = m_before.node(m_r.node);
+        const NodeState& node = m_before.node(m_r.node);
         if (node.zab.role != Role::Following && node.zab.role != Role::Observing) return none();
-        std::optional<Caption> out = plain(CaptionKind::Joined);
-        out->was = node.zab.role;
-        out->about = node.zab.leader;
+        std::optional<Caption> out = make(CaptionKind::Joined);
+        out->previousRole = node.zab.role;
+        out->otherNode = node.zab.leader;
         return out;
     }
 
     std::optional<Caption> elected() const {
-        std::optional<Caption> out = plain(CaptionKind::LeaderElected);
-        for (const auto& [peer, heard] : m_before.node(m_r.node).zab.heard) {
-            if (heard.leader == m_r.node && m_context.membership.voters.contains(peer)) out->nodes.insert(peer);
+        std::optional<Caption> out = make(CaptionKind::LeaderElected);
+        for (const auto& [peer, peerVote] : m_before.node(m_r.node).zab.peerVote) {
+            if (peerVote.leader == m_r.node && m_context.membership.voters.contains(peer)) out->nodes.insert(peer);
         }
         out->quorum = m_context.membership.isQuorum(out->nodes);
         return out;
@@ -406,46 +409,46 @@ private:
     /// A caption if the replica changes its vote to another replica. Its first vote and votes for itself get no
     /// caption.
     std::optional<Caption> vote(const trace::VoteChanged& e) const {
-        const VoteView& vote = m_before.node(m_r.node).zab.vote;
+        const VoteState& vote = m_before.node(m_r.node).zab.vote;
         if (!e.voteFor || e.voteFor == m_r.node || !vote.leader || vote.leader == e.voteFor) return none();
-        std::optional<Caption> out = plain(CaptionKind::VotesChanged);
-        out->about = e.voteFor;
+        std::optional<Caption> out = make(CaptionKind::VotesChanged);
+        out->otherNode = e.voteFor;
         return out;
     }
 
     std::optional<Caption> established(const trace::EpochEstablished& e) const {
-        std::optional<Caption> out = plain(CaptionKind::EpochEstablished);
+        std::optional<Caption> out = make(CaptionKind::EpochEstablished);
         out->nodes = NodeSet{e.acks};
         out->quorum = m_context.membership.isQuorum(out->nodes);
-        const auto fate = m_context.undecided.fateUnder(e.epoch, e.txn, m_context.records.tables());
-        out->open = fate.kept;
+        const auto fate = m_context.undecided.outcomeInEpoch(e.epoch, e.txn, m_context.records.tables());
+        out->uncommitted = fate.kept;
         out->dropped = fate.dropped;
         return out;
     }
 
     std::optional<Caption> sync(const trace::SyncChosen& e) const {
-        std::optional<Caption> out = plain(CaptionKind::SyncChosen);
+        std::optional<Caption> out = make(CaptionKind::SyncChosen);
         out->nodes = NodeSet{};
         out->nodes.insert(e.learner);
         return out;
     }
 
     /// Whether the transaction only records that a request was refused.
-    bool isRefusal(trace::TxnRef txn) const {
+    bool isErrorTxn(trace::TxnRef txn) const {
         const tree::TxnBody& body = m_context.records.tables().txn(txn)->body;
         const auto* multi = std::get_if<tree::MultiTxn>(&body);
         return std::holds_alternative<tree::ErrorTxn>(body) || (multi && multi->failed());
     }
 
     std::optional<Caption> proposed(const trace::Proposed& e) const {
-        if (opensSession(e.txn, m_context.records.tables()) || isRefusal(e.txn)) return none();
-        const NodeSet linked = linkedWith(m_r.node, m_before, m_before.cuts());
-        const bool reaches = m_context.membership.isQuorum(linked);
-        if (reaches && isOfRecipe(e.txn)) return none();
-        std::optional<Caption> out = plain(reaches ? CaptionKind::FirstProposal : CaptionKind::Stranded);
+        if (opensSession(e.txn, m_context.records.tables()) || isErrorTxn(e.txn)) return none();
+        const NodeSet linked = reachableVoters(m_r.node, m_before, m_before.cuts());
+        const bool hasQuorum = m_context.membership.isQuorum(linked);
+        if (hasQuorum && isFromRecipe(e.txn)) return none();
+        std::optional<Caption> out = make(hasQuorum ? CaptionKind::FirstProposal : CaptionKind::ProposalWithoutQuorum);
         out->nodes = linked;
-        out->open = m_before.zab().undecidedOf(m_r.node) + 1;
-        out->own = isOwn(e.txn);
+        out->uncommitted = m_before.zab().undecidedCount(m_r.node) + 1;
+        out->isBuiltIn = isFromBuiltInClient(e.txn);
         return out;
     }
 
@@ -453,26 +456,26 @@ private:
         if (opensSession(e.txn, m_context.records.tables())) return none();
         const tree::Txn& txn = *m_context.records.tables().txn(e.txn);
         const bool closed = std::holds_alternative<tree::CloseSessionTxn>(txn.body);
-        if (!closed && isOfRecipe(e.txn)) return none();
+        if (!closed && isFromRecipe(e.txn)) return none();
         const SessionState* sessionState = m_context.clients.session(txn.session);
         std::optional<Caption> out = closed && sessionState && sessionState->expired
                                          ? expired(CaptionKind::SessionClosed, txn.session, sessionState->endedBy)
-                                         : plain(closed ? CaptionKind::SessionClosed : CaptionKind::Committed);
+                                         : make(closed ? CaptionKind::SessionClosed : CaptionKind::Committed);
         out->nodes = NodeSet{e.acks};
         out->quorum = m_context.membership.isQuorum(out->nodes);
-        out->own = isOwn(e.txn);
+        out->isBuiltIn = isFromBuiltInClient(e.txn);
         return out;
     }
 
     /// Whether a client asked for the transaction that runs a recipe. Its steps have captions of their own.
-    bool isOfRecipe(trace::TxnRef txn) const {
+    bool isFromRecipe(trace::TxnRef txn) const {
         return m_before.recipes().clientOf(m_context.records.tables().txn(txn)->session) != nullptr;
     }
 
     /// Whether a client of this program asked for the transaction.
-    bool isOwn(trace::TxnRef txn) const {
+    bool isFromBuiltInClient(trace::TxnRef txn) const {
         const SessionState* sessionState = m_context.clients.session(m_context.records.tables().txn(txn)->session);
-        return sessionState && sessionState->own;
+        return sessionState && sessionState->isBuiltIn;
     }
 
     const trace::Record& m_r;
@@ -483,7 +486,7 @@ private:
 }  // namespace
 
 std::optional<Caption> captionOf(const trace::Record& r, const CaptionContext& context) {
-    return Finder(r, context).find();
+    return CaptionBuilder(r, context).build();
 }
 
 }  // namespace qs::app

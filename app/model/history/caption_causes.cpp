@@ -10,40 +10,40 @@ namespace {
 constexpr int MaxChainLength = 4096;
 
 /// Whether the timer runs out because nothing was heard for too long.
-bool endsSilence(trace::TimerKind timer) {
+bool isLivenessTimer(trace::TimerKind timer) {
     return timer == trace::TimerKind::LeaderTimeout || timer == trace::TimerKind::LeaderTick ||
            timer == trace::TimerKind::Init || timer == trace::TimerKind::SessionTick;
 }
 
-class Causes {
+class CauseFinder {
 public:
-    Causes(const Caption& caption, const CaptionLog& log, const RecordStore& records)
+    CauseFinder(const Caption& caption, const CaptionLog& log, const RecordStore& records)
         : m_caption(caption), m_log(log), m_records(records) {}
 
     std::uint64_t find() const {
-        if (m_caption.expired) return silencedSession();
+        if (m_caption.expired) return sessionExpiryCause();
         const auto* gaveUp = trace::as<trace::RequestAbandoned>(m_caption.record);
-        if (gaveUp && gaveUp->outcome != trace::AbandonReason::Unknown) return refusedBy(gaveUp->outcome);
+        if (gaveUp && gaveUp->outcome != trace::AbandonReason::Unknown) return rejectionCause(gaveUp->outcome);
         const auto* proposed = trace::as<trace::ValueProposed>(m_caption.record);
-        if (proposed && proposed->reporter) return toldOfValue(*proposed);
+        if (proposed && proposed->reporter) return reportingPromise(*proposed);
         // Nodes may learn a value of several ballots. The sentence names the last one.
         const bool isLearned = trace::as<trace::ValueLearned>(m_caption.record) != nullptr;
         const trace::Record& first = isLearned ? m_caption.record : m_records.at(m_caption.first);
         if (m_caption.kind == CaptionKind::PaxosStep) {
-            if (const std::uint64_t told = toldBefore(first)) return told;
+            if (const std::uint64_t captioned = captionInSameStep(first)) return captioned;
         }
         std::uint64_t seq = first.cause;
         for (int steps = 0; m_records.contains(seq) && steps < MaxChainLength; ++steps) {
             const trace::Record& r = m_records.at(seq);
             if (trace::as<trace::CommandIssued>(r)) return seq;
-            if (const std::uint64_t told = toldAt(r)) return told;
+            if (const std::uint64_t captioned = captionCovering(r)) return captioned;
             if (const auto* sent = trace::as<trace::MessageSent>(r); sent && sent->ballot()) {
-                if (const std::uint64_t told = toldBefore(r)) return told;
+                if (const std::uint64_t captioned = captionInSameStep(r)) return captioned;
             }
-            if (const auto* fired = trace::as<trace::TimerFired>(r); fired && endsSilence(fired->timer))
-                return silencedBy(r);
+            if (const auto* fired = trace::as<trace::TimerFired>(r); fired && isLivenessTimer(fired->timer))
+                return blockingFault(r);
             if (const auto* received = trace::as<trace::MessageReceived>(r)) {
-                if (const std::uint64_t healed = healedFor(r, *received)) return healed;
+                if (const std::uint64_t healed = unblockingHeal(r, *received)) return healed;
             }
             seq = r.cause;
         }
@@ -60,7 +60,7 @@ private:
     }
 
     /// Record of the earlier caption that covers `r`; 0: there is none.
-    std::uint64_t toldAt(const trace::Record& r) const {
+    std::uint64_t captionCovering(const trace::Record& r) const {
         for (auto it = firstFrom(r.seq);
              it != m_log.captions().end() && isEarlier(*it) && it->firstAt - r.at < CaptionLog::MaxCaptionDuration;
              ++it) {
@@ -72,17 +72,17 @@ private:
 
     /// Record of the earlier caption on the step of Paxos in which the node came to `r`, such as the proposal for an
     /// ACCEPT; 0: there is none. Records of one step have one cause, so none of them leads to another.
-    std::uint64_t toldBefore(const trace::Record& r) const {
+    std::uint64_t captionInSameStep(const trace::Record& r) const {
         for (std::uint64_t seq = r.seq - 1; m_records.contains(seq); --seq) {
             const trace::Record& other = m_records.at(seq);
             if (other.cause != r.cause || other.node != r.node) break;
-            if (const std::uint64_t told = toldAt(other)) return told;
+            if (const std::uint64_t captioned = captionCovering(other)) return captioned;
         }
         return 0;
     }
 
     /// The sentence on the promise that told the proposer of its value, or the message if there is no such sentence.
-    std::uint64_t toldOfValue(const trace::ValueProposed& proposed) const {
+    std::uint64_t reportingPromise(const trace::ValueProposed& proposed) const {
         std::uint64_t message = 0;
         std::uint64_t seq = m_caption.first;
         for (int steps = 0; m_records.contains(seq) && steps < MaxChainLength; ++steps, --seq) {
@@ -94,16 +94,16 @@ private:
                 message = seq;
             const auto* promised = trace::as<trace::BallotPromised>(r);
             if (!promised || promised->ballot != proposed.ballot) continue;
-            const std::uint64_t told = toldAt(r);
-            return told ? told : message;
+            const std::uint64_t captioned = captionCovering(r);
+            return captioned ? captioned : message;
         }
         return message;
     }
 
     /// The newest fault in force that can have kept messages from the node of `timer`, the record of an expired timer
     /// or of a refusal; 0: there is none.
-    std::uint64_t silencedBy(const trace::Record& timer) const {
-        NodeSet back;              // nodes that run again
+    std::uint64_t blockingFault(const trace::Record& timer) const {
+        NodeSet recovered;         // nodes that run again
         std::set<Link> connected;  // links that are whole again
         const auto hasLink = [&](const Caption& each) {
             return std::ranges::any_of(each.links, [&](const Link& link) {
@@ -115,17 +115,17 @@ private:
             switch (it->kind) {
                 case CaptionKind::Restarted:
                 case CaptionKind::Thawed:
-                    back.insert(it->node);
+                    recovered.insert(it->node);
                     break;
                 case CaptionKind::LinksHealed:
                 case CaptionKind::HoldEnded:
-                case CaptionKind::Mended:
+                case CaptionKind::FaultCleared:
                     connected.insert(it->links.begin(), it->links.end());
                     break;
                 case CaptionKind::Killed:
                 case CaptionKind::Frozen:
-                case CaptionKind::DiskEnded:
-                    if (it->node != timer.node && !back.contains(it->node)) return it->record.seq;
+                case CaptionKind::DiskCrash:
+                    if (it->node != timer.node && !recovered.contains(it->node)) return it->record.seq;
                     break;
                 case CaptionKind::LinksCut:
                 case CaptionKind::Held:
@@ -140,12 +140,12 @@ private:
     }
 
     /// The fault that kept the node from taking the request; 0: there is none in force.
-    std::uint64_t refusedBy(trace::AbandonReason outcome) const {
-        if (outcome != trace::AbandonReason::NoServer) return silencedBy(m_caption.record);
+    std::uint64_t rejectionCause(trace::AbandonReason outcome) const {
+        if (outcome != trace::AbandonReason::NoServer) return blockingFault(m_caption.record);
         return newestBefore([this](const Caption& each) {
-            const bool ends = each.kind == CaptionKind::Killed || each.kind == CaptionKind::Frozen ||
-                              each.kind == CaptionKind::DiskEnded;
-            return ends && each.node == m_caption.node;
+            const bool stopsNode = each.kind == CaptionKind::Killed || each.kind == CaptionKind::Frozen ||
+                                   each.kind == CaptionKind::DiskCrash;
+            return stopsNode && each.node == m_caption.node;
         });
     }
 
@@ -159,33 +159,33 @@ private:
 
     /// The fault that kept the caption's session from the leader, or the order to end it; 0: the client itself was
     /// silent.
-    std::uint64_t silencedSession() const {
-        if (m_caption.silence == Silence::Ordered && m_caption.kind == CaptionKind::SessionExpired)
+    std::uint64_t sessionExpiryCause() const {
+        if (m_caption.expiryCause == ExpiryCause::Forced && m_caption.kind == CaptionKind::SessionExpired)
             return m_caption.record.cause;
         const auto touches = [this](const Link& link) {
-            return link.first == m_caption.about || link.second == m_caption.about;
+            return link.first == m_caption.otherNode || link.second == m_caption.otherNode;
         };
-        const auto silences = [&](const Caption& each) {
-            switch (m_caption.silence) {
-                case Silence::Client:
+        const auto causesExpiry = [&](const Caption& each) {
+            switch (m_caption.expiryCause) {
+                case ExpiryCause::Client:
                     return false;
-                case Silence::NodeDown:
-                    return (each.kind == CaptionKind::Killed || each.kind == CaptionKind::DiskEnded) &&
-                           each.node == m_caption.about;
-                case Silence::Ordered:
-                    return each.kind == CaptionKind::SessionExpired && each.silence == Silence::Ordered;
-                case Silence::NodeFrozen:
-                    return each.kind == CaptionKind::Frozen && each.node == m_caption.about;
-                case Silence::NodeCut:
+                case ExpiryCause::NodeDown:
+                    return (each.kind == CaptionKind::Killed || each.kind == CaptionKind::DiskCrash) &&
+                           each.node == m_caption.otherNode;
+                case ExpiryCause::Forced:
+                    return each.kind == CaptionKind::SessionExpired && each.expiryCause == ExpiryCause::Forced;
+                case ExpiryCause::NodeFrozen:
+                    return each.kind == CaptionKind::Frozen && each.node == m_caption.otherNode;
+                case ExpiryCause::NodePartitioned:
                     return each.kind == CaptionKind::LinksCut && std::ranges::any_of(each.links, touches);
             }
             return false;
         };
-        return newestBefore(silences);
+        return newestBefore(causesExpiry);
     }
 
     /// The healing that let a message go on; 0: the message did not wait at a cut link.
-    std::uint64_t healedFor(const trace::Record& r, const trace::MessageReceived& received) const {
+    std::uint64_t unblockingHeal(const trace::Record& r, const trace::MessageReceived& received) const {
         if (!m_records.contains(received.sent)) return 0;
         const VirtualTime sent = m_records.at(received.sent).at;
         for (auto it = firstFrom(r.seq); it != m_log.captions().begin();) {
@@ -213,7 +213,7 @@ std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore&
     const auto* promised = trace::as<trace::BallotPromised>(event);
     const auto* proposed = trace::as<trace::ValueProposed>(event);
     const auto* abandoned = trace::as<trace::BallotAbandoned>(event);
-    const auto isOfThem = [&](const trace::Record& r) {
+    const auto isRelated = [&](const trace::Record& r) {
         const auto* sent = trace::as<trace::MessageSent>(r);
         if (!sent || !sent->ballot()) return false;
         const Ballot ballot = sent->ballot()->ballot;
@@ -231,7 +231,7 @@ std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore&
     std::uint64_t seq = followsResponse ? event.seq : upTo;
     for (int steps = 0; records.contains(seq) && steps < MaxChainLength && (followsResponse || seq >= caption.first);
          ++steps, --seq) {
-        if (!isOfThem(records.at(seq))) continue;
+        if (!isRelated(records.at(seq))) continue;
         out.push_back(seq);
         if (followsResponse) break;
     }
@@ -239,7 +239,7 @@ std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore&
 }
 
 std::uint64_t causeOf(const Caption& caption, const CaptionLog& log, const RecordStore& records) {
-    return Causes(caption, log, records).find();
+    return CauseFinder(caption, log, records).find();
 }
 
 }  // namespace qs::app

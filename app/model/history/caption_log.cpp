@@ -13,13 +13,13 @@ constexpr std::ptrdiff_t LookBack = 6;
 
 /// Two captions of one kind can be joined only if less time than this lies between them. 0: captions of the kind are
 /// never joined.
-VirtualTime closeness(CaptionKind kind) {
+VirtualTime mergeWindow(CaptionKind kind) {
     switch (kind) {
         case CaptionKind::Committed:
         case CaptionKind::SessionClosed:
-        case CaptionKind::Stranded:
-            return CaptionLog::Quiet;
-        case CaptionKind::ElectionBegun:
+        case CaptionKind::ProposalWithoutQuorum:
+            return CaptionLog::IdlePeriod;
+        case CaptionKind::ElectionStarted:
         case CaptionKind::VotesChanged:
         case CaptionKind::SyncChosen:
         case CaptionKind::Joined:
@@ -27,7 +27,7 @@ VirtualTime closeness(CaptionKind kind) {
         case CaptionKind::SessionMoved:
         case CaptionKind::ResponsesLost:
         case CaptionKind::MessageLost:
-        case CaptionKind::MessageRepeated:
+        case CaptionKind::MessageDuplicated:
         case CaptionKind::PaxosStep:
             return VirtualTime::ofMs(200);
         case CaptionKind::LinksCut:
@@ -36,7 +36,7 @@ VirtualTime closeness(CaptionKind kind) {
         case CaptionKind::Held:
         case CaptionKind::HoldEnded:
         case CaptionKind::Slowed:
-        case CaptionKind::Mended:
+        case CaptionKind::FaultCleared:
             return VirtualTime{1};
         default:
             return VirtualTime{0};
@@ -58,34 +58,36 @@ bool sameStep(const Caption& a, const Caption& b) {
     return false;
 }
 
-bool sameStory(const Caption& a, const Caption& b, const trace::Tables& tables) {
+bool canMerge(const Caption& a, const Caption& b, const trace::Tables& tables) {
     if (a.kind != b.kind || a.record.event.index() != b.record.event.index()) return false;
     switch (a.kind) {
-        case CaptionKind::ElectionBegun:
-            return a.was == b.was && a.about == b.about && a.why == b.why && a.was != trace::Role::Leading;
+        case CaptionKind::ElectionStarted:
+            return a.previousRole == b.previousRole && a.otherNode == b.otherNode && a.reason == b.reason &&
+                   a.previousRole != trace::Role::Leading;
         case CaptionKind::VotesChanged:
-            return a.about == b.about;
+            return a.otherNode == b.otherNode;
         case CaptionKind::Joined:
-            return a.about == b.about && a.was == b.was;  // followers and observers have a sentence each
+            return a.otherNode == b.otherNode &&
+                   a.previousRole == b.previousRole;  // followers and observers have a sentence each
         case CaptionKind::SyncChosen: {
-            const auto lacksNothing = [](const Caption& c) {
+            const auto isUpToDate = [](const Caption& c) {
                 const auto& e = c.event<trace::SyncChosen>();
                 return e.mode == trace::SyncMode::Diff && e.replayed == 0;
             };
-            return a.node == b.node && lacksNothing(a) && lacksNothing(b);
+            return a.node == b.node && isUpToDate(a) && isUpToDate(b);
         }
         case CaptionKind::Committed:
-            return a.node == b.node && a.quorum == b.quorum && !a.own && !b.own;
+            return a.node == b.node && a.quorum == b.quorum && !a.isBuiltIn && !b.isBuiltIn;
         case CaptionKind::SessionExpired:
-            return a.silence == b.silence;
+            return a.expiryCause == b.expiryCause;
         case CaptionKind::SessionClosed:
-            return a.expired == b.expired && a.about == b.about && a.silence == b.silence;
-        case CaptionKind::Stranded:
-            return a.node == b.node && !a.own && !b.own;
+            return a.expired == b.expired && a.otherNode == b.otherNode && a.expiryCause == b.expiryCause;
+        case CaptionKind::ProposalWithoutQuorum:
+            return a.node == b.node && !a.isBuiltIn && !b.isBuiltIn;
         case CaptionKind::ResponsesLost:
             return a.node == b.node;
         case CaptionKind::MessageLost:
-        case CaptionKind::MessageRepeated:
+        case CaptionKind::MessageDuplicated:
             return a.message == b.message;
         case CaptionKind::WatchFired:
             return tables.text(a.event<trace::WatchFired>().path) == tables.text(b.event<trace::WatchFired>().path) &&
@@ -93,7 +95,7 @@ bool sameStory(const Caption& a, const Caption& b, const trace::Tables& tables) 
         case CaptionKind::PaxosStep:
             return sameStep(a, b);
         case CaptionKind::Slowed:
-        case CaptionKind::Mended:
+        case CaptionKind::FaultCleared:
             return !a.links.empty();
         default:
             return true;
@@ -103,14 +105,14 @@ bool sameStory(const Caption& a, const Caption& b, const trace::Tables& tables) 
 /// True: what `older` says of its nodes still holds, so that a newer caption may repeat it.
 bool stillHolds(const Caption& older, const ClusterState& before) {
     return std::ranges::all_of(older.nodes.nodes(), [&](NodeId id) {
-        const NodeView& node = before.node(id);
+        const NodeState& node = before.node(id);
         switch (older.kind) {
-            case CaptionKind::ElectionBegun:
+            case CaptionKind::ElectionStarted:
                 return node.zab.role == trace::Role::Looking && node.alive;
             case CaptionKind::VotesChanged:
-                return node.zab.role == trace::Role::Looking && node.zab.vote.leader == older.about;
+                return node.zab.role == trace::Role::Looking && node.zab.vote.leader == older.otherNode;
             case CaptionKind::Joined:
-                return node.serving && node.zab.leader == older.about;
+                return node.serving && node.zab.leader == older.otherNode;
             case CaptionKind::PaxosStep: {
                 const auto* accepted = trace::as<trace::ValueAccepted>(older.record);
                 return !accepted || before.paxos().node(id).promised == accepted->ballot;
@@ -122,68 +124,72 @@ bool stillHolds(const Caption& older, const ClusterState& before) {
 }
 
 /// Makes `newer` cover the records of `older`, too.
-void take(Caption& newer, const Caption& older) {
+void absorb(Caption& newer, const Caption& older) {
     newer.first = older.first;
     newer.firstAt = older.firstAt;
     newer.count += older.count;
-    newer.unanswered += older.unanswered;
-    if (newer.clients == older.clients) newer.about = older.about;  // one client has moved on
+    newer.pendingWrites += older.pendingWrites;
+    if (newer.clients == older.clients) newer.otherNode = older.otherNode;  // one client has moved on
     newer.clients.insert(older.clients.begin(), older.clients.end());
     newer.links.insert(newer.links.begin(), older.links.begin(), older.links.end());
     // The `nodes` of Committed and SessionClosed are the voters that acked a proposal, those of Stranded the voters
     // that its leader reaches. Voters of different proposals are not united: those of the newest proposal remain.
     if (newer.kind == CaptionKind::Committed || newer.kind == CaptionKind::SessionClosed) return;
-    if (newer.kind == CaptionKind::Stranded) return;
+    if (newer.kind == CaptionKind::ProposalWithoutQuorum) return;
     newer.nodes = newer.nodes.unite(older.nodes);
 }
 
 }  // namespace
 
-bool CaptionLog::isNews(const Caption& caption) const {
-    if (caption.kind == CaptionKind::FirstProposal) return caption.own || caption.record.at - m_lastProposal > Quiet;
+bool CaptionLog::isNotable(const Caption& caption) const {
+    if (caption.kind == CaptionKind::FirstProposal)
+        return caption.isBuiltIn || caption.record.at - m_lastProposal > IdlePeriod;
     // A node that starts again looks for a leader: its start has told it.
-    if (caption.kind == CaptionKind::ElectionBegun && caption.was == trace::Role::Down && !m_captions.empty()) {
+    if (caption.kind == CaptionKind::ElectionStarted && caption.previousRole == trace::Role::Down &&
+        !m_captions.empty()) {
         const Caption& last = m_captions.back();
         if (last.kind == CaptionKind::Restarted && last.node == caption.node) return false;
     }
     // A process that ends because of its disk has its caption already, from the DiskFailed record.
-    return caption.kind != CaptionKind::Killed || m_lastDiskEnd == 0 || caption.record.cause != m_lastDiskEnd;
+    return caption.kind != CaptionKind::Killed || m_lastDiskFailure == 0 || caption.record.cause != m_lastDiskFailure;
 }
 
 void CaptionLog::apply(const trace::Record& r) {
     std::optional<Caption> found = captionOf(r, {m_before, m_membership, m_records, m_undecided, m_clients});
-    const bool tells = found && isNews(*found);
+    const bool shouldAdd = found && isNotable(*found);
     m_undecided.apply(r);
     const auto* issued = trace::as<trace::CommandIssued>(r);
-    const bool users = issued && issued->source == trace::CommandSource::User;
-    if (users || (issued && issued->source == trace::CommandSource::Scenario)) m_commands.push_back({r.seq, users});
+    const bool isFromUser = issued && issued->source == trace::CommandSource::User;
+    if (isFromUser || (issued && issued->source == trace::CommandSource::Scenario))
+        m_commands.push_back({r.seq, isFromUser});
     if (found && found->kind == CaptionKind::FirstProposal) m_lastProposal = r.at;
-    if (trace::as<trace::DiskFailed>(r)) m_lastDiskEnd = r.seq;
-    if (tells) joinAndAdd(std::move(*found));
-    if (trace::as<trace::MessageSent>(r)) followStep(r);
+    if (trace::as<trace::DiskFailed>(r)) m_lastDiskFailure = r.seq;
+    if (shouldAdd) mergeAndAppend(std::move(*found));
+    if (trace::as<trace::MessageSent>(r)) extendToMessage(r);
 }
 
 /// Lets the newest caption cover the message `sent` if it is of the caption's step: records of one step have one cause.
-void CaptionLog::followStep(const trace::Record& sent) {
+void CaptionLog::extendToMessage(const trace::Record& sent) {
     if (m_captions.empty()) return;
     Caption& newest = m_captions.back();
-    const trace::Record& told = newest.record;
-    if (sent.node != told.node || sent.cause != told.cause || sent.at - told.at > MaxStepDuration) return;
+    const trace::Record& captioned = newest.record;
+    if (sent.node != captioned.node || sent.cause != captioned.cause || sent.at - captioned.at > MaxStepDuration)
+        return;
     newest.last = sent.seq;
     newest.lastAt = sent.at;
 }
 
 /// Adds `found`. If a recent caption tells the same story and is still true, `found` replaces it and covers its
 /// records, too.
-void CaptionLog::joinAndAdd(Caption found) {
-    const VirtualTime close = closeness(found.kind);
+void CaptionLog::mergeAndAppend(Caption found) {
+    const VirtualTime maxGap = mergeWindow(found.kind);
     const VirtualTime now = found.record.at;
     const auto oldest = m_captions.end() - std::min<std::ptrdiff_t>(LookBack, std::ssize(m_captions));
-    for (auto it = m_captions.end(); close.us > 0 && it != oldest;) {
+    for (auto it = m_captions.end(); maxGap.us > 0 && it != oldest;) {
         --it;
-        const bool joins = now - it->record.at < close && now - it->firstAt < MaxCaptionDuration;
-        if (!joins || !sameStory(*it, found, m_records.tables()) || !stillHolds(*it, m_before)) continue;
-        take(found, *it);
+        const bool joins = now - it->record.at < maxGap && now - it->firstAt < MaxCaptionDuration;
+        if (!joins || !canMerge(*it, found, m_records.tables()) || !stillHolds(*it, m_before)) continue;
+        absorb(found, *it);
         m_captions.erase(it);
         break;
     }
@@ -201,54 +207,56 @@ const Caption* CaptionLog::at(std::uint64_t seq) const {
     return next == m_captions.begin() ? nullptr : &*std::prev(next);
 }
 
-const trace::Narration* CaptionLog::saidBy(std::uint64_t seq) const {
-    const auto next = std::ranges::upper_bound(m_sayings, seq, {}, &trace::Narration::after);
-    return next == m_sayings.begin() ? nullptr : &*std::prev(next);
+const trace::Narration* CaptionLog::lastNarration(std::uint64_t seq) const {
+    const auto next = std::ranges::upper_bound(m_narrations, seq, {}, &trace::Narration::after);
+    return next == m_narrations.begin() ? nullptr : &*std::prev(next);
 }
 
-const trace::Narration* CaptionLog::saying(std::uint64_t seq) const {
-    const trace::Narration* last = saidBy(seq);
+const trace::Narration* CaptionLog::narration(std::uint64_t seq) const {
+    const trace::Narration* last = lastNarration(seq);
     if (!last) return nullptr;
     const auto first = std::ranges::upper_bound(m_commands, last->after, {}, &CommandEntry::seq);
     const auto end = std::ranges::upper_bound(m_commands, seq, {}, &CommandEntry::seq);
     if (first >= end) return last;
     const Caption* caption = at(seq);
-    const bool over = std::any_of(first, end, [](const CommandEntry& entry) { return entry.users; });
+    const bool over = std::any_of(first, end, [](const CommandEntry& entry) { return entry.isFromUser; });
     return over || (caption && caption->record.seq > first->seq) ? nullptr : last;
 }
 
-bool CaptionLog::isUsersTurn(std::uint64_t seq) const {
+bool CaptionLog::isUserInControl(std::uint64_t seq) const {
     const auto next = std::ranges::upper_bound(m_commands, seq, {}, &CommandEntry::seq);
-    return next != m_commands.begin() && std::prev(next)->users;
+    return next != m_commands.begin() && std::prev(next)->isFromUser;
 }
 
 std::optional<Cursor> CaptionLog::lastStop(std::uint64_t seq) const {
     const Caption* caption = at(seq);
-    const trace::Narration* saying = saidBy(seq);
-    if (saying && (!caption || saying->after >= caption->record.seq)) return Cursor{saying->at, saying->after};
+    const trace::Narration* narration = lastNarration(seq);
+    if (narration && (!caption || narration->after >= caption->record.seq))
+        return Cursor{narration->at, narration->after};
     if (caption) return cursorFor(*caption);
     return {};
 }
 
 Cursor CaptionLog::cursorFor(const Caption& caption) const {
-    const trace::Narration* saying = saidBy(caption.last);
-    const bool isSaid = saying && saying->after >= caption.record.seq;  // its text would stand over the caption
-    return isSaid ? Cursor{caption.record.at, caption.record.seq} : Cursor{caption.lastAt, caption.last};
+    const trace::Narration* narration = lastNarration(caption.last);
+    const bool hasNarration =
+        narration && narration->after >= caption.record.seq;  // its text would stand over the caption
+    return hasNarration ? Cursor{caption.record.at, caption.record.seq} : Cursor{caption.lastAt, caption.last};
 }
 
 std::optional<Cursor> CaptionLog::before(std::uint64_t seq) const {
     const Caption* caption = at(seq);
-    const trace::Narration* saying = saidBy(seq);
-    const std::uint64_t here = std::max(caption ? caption->record.seq : 0, saying ? saying->after : 0);
+    const trace::Narration* narration = lastNarration(seq);
+    const std::uint64_t here = std::max(caption ? caption->record.seq : 0, narration ? narration->after : 0);
     return here > 0 ? lastStop(here - 1) : std::nullopt;
 }
 
 std::optional<Cursor> CaptionLog::after(std::uint64_t seq) const {
     const auto caption = std::ranges::upper_bound(m_captions, seq, {}, [](const Caption& c) { return c.record.seq; });
-    const auto saying = std::ranges::upper_bound(m_sayings, seq, {}, &trace::Narration::after);
+    const auto narration = std::ranges::upper_bound(m_narrations, seq, {}, &trace::Narration::after);
     std::uint64_t next = std::numeric_limits<std::uint64_t>::max();
     if (caption != m_captions.end()) next = caption->record.seq;
-    if (saying != m_sayings.end()) next = std::min(next, saying->after);
+    if (narration != m_narrations.end()) next = std::min(next, narration->after);
     return next == std::numeric_limits<std::uint64_t>::max() ? std::nullopt : lastStop(next);
 }
 

@@ -7,7 +7,7 @@ namespace qs::app {
 namespace {
 
 /// Records between two keyframes. A jump to the past folds fewer records than this, which takes some milliseconds.
-constexpr std::uint64_t KeyframeEvery = 4096;
+constexpr std::uint64_t KeyframeInterval = 4096;
 constexpr std::uint64_t RecordsPerCopiedMessage = 4;
 
 }  // namespace
@@ -24,30 +24,30 @@ TraceIndex::TraceIndex(const trace::EnsembleSettings& setting, QObject* parent)
       m_activity(setting.membership, tables(), m_intervals, m_clients, m_live),
       m_captions(setting.membership, m_records, m_clients, m_live) {}
 
-void TraceIndex::take(const trace::Batch& batch) {
+void TraceIndex::applyBatch(const trace::Batch& batch) {
     m_records.append(batch);
     for (const trace::Record& r : batch.records) {
         for (Projection* projection : m_projections)
             projection->apply(r);
         // A keyframe copies every message in flight. Spacing large keyframes out keeps memory linear in the records.
         const std::uint64_t spacing =
-            std::max<std::uint64_t>(KeyframeEvery, RecordsPerCopiedMessage * m_live.flights().size());
+            std::max<std::uint64_t>(KeyframeInterval, RecordsPerCopiedMessage * m_live.inFlightMessages().size());
         if (r.seq - m_keyframes.back().seq() >= spacing) m_keyframes.push_back(m_live);
     }
-    for (const trace::Narration& saying : batch.narrations)
-        m_captions.say(saying);
+    for (const trace::Narration& narration : batch.narrations)
+        m_captions.addNarration(narration);
     m_live.advance(batch.endTime);
     m_activity.advance(m_live.now());
     m_violations.insert(m_violations.end(), batch.violations.begin(), batch.violations.end());
     if (!batch.checkers.empty()) m_checks = batch.checkers;
 }
 
-void TraceIndex::show(std::uint64_t seq, VirtualTime time) {
+void TraceIndex::seek(std::uint64_t seq, VirtualTime time) {
     const ClusterState& keyframe = *std::prev(std::ranges::upper_bound(m_keyframes, seq, {}, &ClusterState::seq));
     // m_past can go on to a later moment, but not back to an earlier one: advance() has removed proposals that the
     // earlier one needs.
-    const bool goOn = m_past && m_past->seq() <= seq && m_past->now() <= time && m_past->seq() >= keyframe.seq();
-    if (!goOn) m_past = keyframe;
+    const bool canContinue = m_past && m_past->seq() <= seq && m_past->now() <= time && m_past->seq() >= keyframe.seq();
+    if (!canContinue) m_past = keyframe;
     for (std::uint64_t next = m_past->seq() + 1; next <= seq; ++next)
         m_past->apply(m_records.at(next));
     m_past->advance(time);
@@ -55,15 +55,15 @@ void TraceIndex::show(std::uint64_t seq, VirtualTime time) {
 }
 
 void TraceIndex::seekToTime(VirtualTime time) {
-    if (time >= m_live.now()) return showLive();
-    show(m_records.lastAt(time), time);
+    if (time >= m_live.now()) return goLive();
+    seek(m_records.lastAt(time), time);
 }
 
-void TraceIndex::showRecord(std::uint64_t seq) {
-    show(seq, m_records.at(seq).at);
+void TraceIndex::seekToRecord(std::uint64_t seq) {
+    seek(seq, m_records.at(seq).at);
 }
 
-void TraceIndex::showLive() {
+void TraceIndex::goLive() {
     if (!m_past) return;
     m_past.reset();
     emit cursorChanged();

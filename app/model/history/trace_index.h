@@ -22,24 +22,24 @@ public:
     explicit TraceIndex(const trace::EnsembleSettings& setting, QObject* parent = nullptr);
 
     /// Applies all further records to `projection`, each after the projections of this index have received it.
-    /// Requires: `projection` exists whenever take() is called.
+    /// Requires: `projection` exists whenever applyBatch() is called.
     void attach(Projection& projection) { m_projections.push_back(&projection); }
-    /// Takes in a batch. If the window shows a moment of the past, it stays there. To be followed by tell().
-    void take(const trace::Batch& batch);
+    /// Takes in a batch. If the window shows a moment of the past, it stays there. To be followed by notifyUpdated().
+    void applyBatch(const trace::Batch& batch);
     /// Emits updated().
-    void tell() { emit updated(); }
+    void notifyUpdated() { emit updated(); }
     /// Both, for an index that no other model goes with.
     void append(const trace::Batch& batch) {
-        take(batch);
-        tell();
+        applyBatch(batch);
+        notifyUpdated();
     }
 
     /// Shows the past: everything up to `moment`. A moment at or after the newest one shows the newest.
     void seekToTime(VirtualTime time);
     /// Shows the moment right after the record `seq`. Requires: records().contains(seq).
-    void showRecord(std::uint64_t seq);
+    void seekToRecord(std::uint64_t seq);
     /// Shows the newest moment, and follows it.
-    void showLive();
+    void goLive();
     /// True: the newest moment is shown.
     bool isLive() const { return !m_past; }
 
@@ -52,16 +52,16 @@ public:
     const ClusterState& live() const { return m_live; }
 
     VirtualTime now() const { return shown().now(); }
-    const std::map<NodeId, NodeView>& nodes() const { return shown().nodes(); }
-    const NodeView& node(NodeId id) const { return shown().node(id); }
+    const std::map<NodeId, NodeState>& nodes() const { return shown().nodes(); }
+    const NodeState& node(NodeId id) const { return shown().node(id); }
     bool linkCut(NodeId from, NodeId to) const { return shown().cuts().contains({from, to}); }
     const std::set<std::pair<NodeId, NodeId>>& cuts() const { return shown().cuts(); }
-    const std::vector<HoldView>& holds() const { return shown().holds(); }
+    const std::vector<ActiveHold>& holds() const { return shown().holds(); }
     const std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed>& delays() const { return shown().delays(); }
     const std::map<std::pair<NodeId, NodeId>, VirtualTime>& clogs() const { return shown().clogs(); }
-    const std::map<std::uint64_t, FlightView>& flights() const { return shown().flights(); }
-    const std::deque<ProposalView>& proposals() const { return shown().zab().proposals(); }
-    const std::map<ConnectionId, ClientView>& clients() const { return shown().clients(); }
+    const std::map<std::uint64_t, InFlightMessage>& inFlightMessages() const { return shown().inFlightMessages(); }
+    const std::deque<ProposalState>& proposals() const { return shown().zab().proposals(); }
+    const std::map<ConnectionId, ClientConnectionState>& clients() const { return shown().clients(); }
     NodeId leader() const { return shown().leader(); }
     /// The tree at the end of that history.
     tree::Tree treeAfter(trace::TxnRef txn) const { return m_histories.at(txn, tables()); }
@@ -82,7 +82,7 @@ signals:
 
 private:
     /// Shows `moment`, whose last record is `seq`. Folds from the nearest keyframe, or on from the picture shown.
-    void show(std::uint64_t seq, VirtualTime time);
+    void seek(std::uint64_t seq, VirtualTime time);
 
     trace::EnsembleSettings m_setting;
     RecordStore m_records;

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/model/recipes/beliefs.h"
+#include "app/model/recipes/watched_reads.h"
 #include "app/model/store/history_walk.h"
 #include "app/model/store/znode_text.h"
 
@@ -11,7 +11,7 @@ namespace qs::app {
 namespace {
 
 /// The newest values, oldest first.
-std::vector<ConfigValue> valuesOf(const std::string& path, const NodeView& node, const TraceIndex& index,
+std::vector<ConfigValue> valuesOf(const std::string& path, const NodeState& node, const TraceIndex& index,
                                   const ClientInfo& clients) {
     std::vector<ConfigValue> out;
     const auto add = [&](const tree::Txn& txn, std::int32_t version, const tree::Data& data) {
@@ -42,14 +42,15 @@ std::optional<std::size_t> valueAt(trace::TxnRef seen, const std::vector<ConfigV
 ConfigState configStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     ConfigState out;
     out.path = path;
-    const NodeView* node = newestNode(index);
+    const NodeState* node = freshestReplica(index);
     if (!node || !node->tree.find(path)) return out;
     out.values = valuesOf(path, *node, index, clients);
-    for (const Belief& belief : beliefsAbout(path, tree::WatchKind::DataWatch, index, clients)) {
-        for (const trace::TxnRef seen : belief.readings)
+    for (const WatchedRead& watchedRead : watchedReads(path, tree::WatchKind::DataWatch, index, clients)) {
+        for (const trace::TxnRef seen : watchedRead.readPoints)
             if (const auto value = valueAt(seen, out.values, index.tables())) out.values[*value].isSeen = true;
-        out.readers.push_back(
-            {belief.who, valueAt(belief.readings.front(), out.values, index.tables()), belief.isFrozen});
+        out.readers.push_back({watchedRead.clientLabel,
+                               valueAt(watchedRead.readPoints.front(), out.values, index.tables()),
+                               watchedRead.isFrozen});
     }
     return out;
 }

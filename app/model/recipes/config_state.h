@@ -15,12 +15,12 @@ struct ConfigValue {
     std::int32_t version = 0;  ///< version of the znode with that value
     Zxid zxid;
     QString text;
-    QString by;           ///< client that has set it
+    QString writer;       ///< client that has set it
     bool isSeen = false;  ///< a client has read it with a watch
 };
 
 struct ConfigReader {
-    QString who;
+    QString clientLabel;
     /// Index in ConfigState::values of the value that the client takes for true; none: an older one.
     std::optional<std::size_t> value;
     bool isFrozen = false;

@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "app/model/recipes/beliefs.h"
+#include "app/model/recipes/watched_reads.h"
 #include "app/model/state/recipe_tracker.h"
 #include "app/model/store/znode_text.h"
 #include "engine/client/recipes/contender.h"
@@ -22,7 +22,7 @@ struct LossText {
     Q_DECLARE_TR_FUNCTIONS(LossText)
 };
 
-struct Found {
+struct ContenderZnode {
     std::int64_t number = 0;
     std::string name;
     const tree::Znode* znode = nullptr;
@@ -30,35 +30,35 @@ struct Found {
     recipe::Contender::Family family{};
 };
 
-std::vector<Found> contendersIn(const tree::Tree& tree, const std::string& path) {
-    std::vector<Found> out;
+std::vector<ContenderZnode> contendersIn(const tree::Tree& tree, const std::string& path) {
+    std::vector<ContenderZnode> out;
     tree.forEachChild(path, [&](std::string_view name, const tree::Znode& znode) {
         const auto contender = recipe::parseContender(name);
         if (contender && znode.kind == tree::ZnodeKind::Ephemeral)
             out.push_back({contender->number, std::string(name), &znode, contender->kind, contender->family});
         return true;
     });
-    std::ranges::sort(out, {}, &Found::number);
+    std::ranges::sort(out, {}, &ContenderZnode::number);
     return out;
 }
 
 /// Counts the events of the last znode that went from the lock. Looks at the newest events alone, as each client has
 /// few.
-int toldOf(const std::string& path, const TraceIndex& index, const ClientIndex& clientIndex) {
+int countNotified(const std::string& path, const TraceIndex& index, const ClientIndex& clientIndex) {
     constexpr VirtualTime ShownFor = VirtualTime::ofMs(15'000);
     constexpr std::ptrdiff_t MaxEvents = 1000;
     const std::vector<WatchEvent>& fired = clientIndex.fired();
     const auto end = std::ranges::upper_bound(fired, index.now(), {}, &WatchEvent::at);
     const auto begin = end - std::min(MaxEvents, end - fired.begin());
-    const std::string* gone = nullptr;
+    const std::string* deleted = nullptr;
     int out = 0;
     for (auto event = end; event != begin;) {
         --event;
         if (index.now() - event->at > ShownFor) break;
         const std::string& each = index.tables().text(event->path);
         if (event->type != tree::WatchEventType::NodeDeleted || tree::parentPath(each) != path) continue;
-        if (!gone) gone = &each;
-        if (*gone == each) ++out;
+        if (!deleted) deleted = &each;
+        if (*deleted == each) ++out;
     }
     return out;
 }
@@ -67,8 +67,8 @@ int toldOf(const std::string& path, const TraceIndex& index, const ClientIndex& 
 void findWatch(LockState& state, std::size_t position, const std::map<std::string_view, std::size_t>& positions,
                const TraceIndex& index, const ClientIndex& clientIndex) {
     const VirtualTime now = index.now();
-    LockEntry& own = state.queue[position];
-    const ConnectionSpan* span = clientIndex.connectionOf(own.session, now);
+    LockEntry& entry = state.queue[position];
+    const ConnectionSpan* span = clientIndex.connectionOf(entry.session, now);
     if (!span) return;
     const auto newest = std::min(MaxWatches, std::ssize(span->watches));
     bool ofParent = false;
@@ -81,11 +81,11 @@ void findWatch(LockState& state, std::size_t position, const std::map<std::strin
         const auto watched = positions.find(tree::baseName(path));
         // One session can have several places, with a watch for each.
         if (watched == positions.end() || watched->second >= position) continue;
-        own.watches = std::max(own.watches.value_or(0), watched->second);
+        entry.watchedEntry = std::max(entry.watchedEntry.value_or(0), watched->second);
     }
-    if (!ofParent && own.watches != std::size_t{0}) return;
-    ++state.woken;
-    state.isHerd = state.woken > 1 && (state.isHerd || !own.reads);
+    if (!ofParent && entry.watchedEntry != std::size_t{0}) return;
+    ++state.wakeupCount;
+    state.isHerd = state.wakeupCount > 1 && (state.isHerd || !entry.isReader);
 }
 
 QString secondsText(VirtualTime at) {
@@ -94,54 +94,60 @@ QString secondsText(VirtualTime at) {
 
 /// The news that the client has of its loss, and how long it may have worked.
 QString noticeText(const LostLock& lost) {
-    using enum ExpiryNews::Kind;
-    const bool mayWork = lost.worksUntil.isNever();
-    const QString until = mayWork ? QString() : secondsText(lost.worksUntil);
-    if (lost.worksUntil <= lost.at && lost.worksUntil < lost.news.at)
+    using enum ExpiryNotice::Kind;
+    const bool mayWork = lost.activeUntil.isNever();
+    const QString until = mayWork ? QString() : secondsText(lost.activeUntil);
+    if (lost.activeUntil <= lost.at && lost.activeUntil < lost.notice.at)
         return LossText::tr("It disconnected at %1 and has probably exited.").arg(until);
     if (mayWork)
-        return lost.news.kind == None ? LossText::tr("It has not been notified and may still be working.")
-                                      : LossText::tr("It may be unaware of this and still be working.");
-    if (lost.news.at > lost.worksUntil) return LossText::tr("It may have kept working until %1.").arg(until);
-    return lost.news.kind == Told ? LossText::tr("It was notified at %1 and must stop on its own.").arg(until)
-                                  : LossText::tr("It reconnected with a new session at %1.").arg(until);
+        return lost.notice.kind == None ? LossText::tr("It has not been notified and may still be working.")
+                                        : LossText::tr("It may be unaware of this and still be working.");
+    if (lost.notice.at > lost.activeUntil) return LossText::tr("It may have kept working until %1.").arg(until);
+    return lost.notice.kind == Notified ? LossText::tr("It was notified at %1 and must stop on its own.").arg(until)
+                                        : LossText::tr("It reconnected with a new session at %1.").arg(until);
 }
 
 }  // namespace
 
-QString holderOf(const Tenure& tenure, const RequestTracker& requests) {
-    return nameForCard(tenure.session, requests);
+QString holderOf(const LockHold& lockHold, const RequestTracker& requests) {
+    return nameForCard(lockHold.session, requests);
 }
 
-QString lockDataText(const tree::Data& written, const QString& who) {
+QString lockDataText(const tree::Data& written, const QString& clientLabel) {
     const QString text = isPlainText(*written) ? contentPreview(written) : QString();
-    return text.isEmpty() || text == who ? QString() : LossText::tr("data \"%1\"", "of a znode").arg(text);
+    return text.isEmpty() || text == clientLabel ? QString() : LossText::tr("data \"%1\"", "of a znode").arg(text);
 }
 
-VirtualTime workEndOf(const Tenure& lost, const ClientInfo& clients) {
-    const VirtualTime news = clients.expiries.newsOf(lost.session, VirtualTime::never()).at;
-    return std::min({lost.givenBack, clients.expiries.endOf(lost.session), news});
+VirtualTime assumedHeldUntil(const LockHold& lost, const ClientInfo& clients) {
+    const VirtualTime notifiedAt = clients.expiries.noticeFor(lost.session, VirtualTime::never()).at;
+    return std::min({lost.releasedAt, clients.expiries.exitTime(lost.session), notifiedAt});
 }
 
 std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     const VirtualTime now = index.now();
-    const std::vector<Tenure>& tenures = clients.locks.tenures();
+    const std::vector<LockHold>& lockHolds = clients.locks.lockHolds();
     // The session of an ended program moves up in the queue, too, but nobody takes the lock for theirs.
-    const auto isKnown = [&clients](const Tenure& each) { return each.from <= clients.expiries.endOf(each.session); };
+    const auto isKnown = [&clients](const LockHold& each) {
+        return each.from <= clients.expiries.exitTime(each.session);
+    };
     std::vector<LostLock> out;
-    for (auto each = tenures.rbegin(); each != tenures.rend() && out.size() < MaxLost; ++each) {
-        if (!each->isLost || each->until > now || now - each->until > ExpiryTracker::AwaitedFor || !isKnown(*each))
+    for (auto each = lockHolds.rbegin(); each != lockHolds.rend() && out.size() < MaxLost; ++each) {
+        if (!each->isLost || each->until > now || now - each->until > ExpiryTracker::ReconnectTimeout ||
+            !isKnown(*each))
             continue;
         if ((!path.empty() && each->path != path) || index.shown().recipes().clientOf(each->session)) continue;
-        const VirtualTime workEnd = workEndOf(*each, clients);
-        LostLock lost{
-            each->path,  holderOf(*each, clients.requests),           each->token,
-            each->until, clients.expiries.newsOf(each->session, now), workEnd <= now ? workEnd : VirtualTime::never()};
+        const VirtualTime workEnd = assumedHeldUntil(*each, clients);
+        LostLock lost{each->path,
+                      holderOf(*each, clients.requests),
+                      each->token,
+                      each->until,
+                      clients.expiries.noticeFor(each->session, now),
+                      workEnd <= now ? workEnd : VirtualTime::never()};
         lost.isLock = each->isLock;
-        const auto next = std::find_if(each.base(), tenures.end(), [&](const Tenure& later) {
+        const auto next = std::find_if(each.base(), lockHolds.end(), [&](const LockHold& later) {
             return later.path == lost.path && later.from >= lost.at && later.session != each->session && isKnown(later);
         });
-        if (next != tenures.end() && next->from <= now && (next->from == lost.at || next->from < workEnd)) {
+        if (next != lockHolds.end() && next->from <= now && (next->from == lost.at || next->from < workEnd)) {
             lost.next = holderOf(*next, clients.requests);
             lost.nextFrom = next->from;
             if (next->from == lost.at) lost.nextToken = next->token;
@@ -153,43 +159,45 @@ std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index
 }
 
 QString describeLoss(const LostLock& lost) {
-    QString story = LossText::tr("The client's session expired at %1. %2").arg(secondsText(lost.at), noticeText(lost));
-    if (lost.next.isEmpty()) return story;
-    if (lost.worksUntil.isNever() || lost.worksUntil <= lost.nextFrom)
-        return LossText::tr("%1 Meanwhile, %2 acquired the lock.").arg(story, lost.next);
+    QString summary =
+        LossText::tr("The client's session expired at %1. %2").arg(secondsText(lost.at), noticeText(lost));
+    if (lost.next.isEmpty()) return summary;
+    if (lost.activeUntil.isNever() || lost.activeUntil <= lost.nextFrom)
+        return LossText::tr("%1 Meanwhile, %2 acquired the lock.").arg(summary, lost.next);
     return LossText::tr("%1 It may have kept working for %2 after %3 acquired the lock.")
-        .arg(story, secondsText(lost.worksUntil - lost.nextFrom), lost.next);
+        .arg(summary, secondsText(lost.activeUntil - lost.nextFrom), lost.next);
 }
 
 LockState lockStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     LockState out;
     out.path = path;
-    const NodeView* node = newestNode(index);
+    const NodeState* node = freshestReplica(index);
     if (!node) return out;
     const tree::Tree* tree = &node->tree;
-    const std::vector<Found> contenders = contendersIn(*tree, path);
+    const std::vector<ContenderZnode> contenders = contendersIn(*tree, path);
     out.length = contenders.size();
     std::map<std::string_view, std::size_t> positions;
     /// The clients of one library that stand in the queue so far.
-    struct Before {
-        bool isNobody = true;
+    struct Predecessors {
+        bool isEmpty = true;
         std::set<SessionId> writers = {};
     };
-    std::map<recipe::Contender::Family, Before> families;
-    for (const Found& each : contenders) {
+    std::map<recipe::Contender::Family, Predecessors> families;
+    for (const ContenderZnode& each : contenders) {
         if (out.queue.size() == LockState::MaxEntries) break;
-        const QString who = nameForCard(each.znode->owner, clients.requests);
-        LockEntry entry{each.name, each.znode->owner, each.znode->czxid, who, lockDataText(each.znode->data, who)};
-        entry.reads = each.kind == recipe::Contender::Kind::Reader;
+        const QString clientLabel = nameForCard(each.znode->owner, clients.requests);
+        LockEntry entry{each.name, each.znode->owner, each.znode->czxid, clientLabel,
+                        lockDataText(each.znode->data, clientLabel)};
+        entry.isReader = each.kind == recipe::Contender::Kind::Reader;
         // A client that holds the lock as a writer may read besides.
-        auto& [isNobody, writers] = families[each.family];
+        auto& [isEmpty, writers] = families[each.family];
         const bool isFree = writers.empty() || (writers.size() == 1 && writers.contains(entry.session));
-        entry.holds = entry.reads ? isFree : isNobody;
-        isNobody = false;
+        entry.isHolder = entry.isReader ? isFree : isEmpty;
+        isEmpty = false;
         const tree::SessionInfo* session = tree->sessions().find(entry.session);
         entry.timeoutMs = session ? session->timeoutMs : 0;
-        entry.life = lifeOf(entry.session, entry.timeoutMs, index, clients);
-        if (!entry.reads) writers.insert(entry.session);
+        entry.lifetime = sessionLifetime(entry.session, entry.timeoutMs, index, clients);
+        if (!entry.isReader) writers.insert(entry.session);
         out.isLock = out.isLock || each.kind != recipe::Contender::Kind::Unknown;
         positions.emplace(each.name, out.queue.size());
         out.queue.push_back(std::move(entry));
@@ -199,8 +207,8 @@ LockState lockStateOf(const std::string& path, const TraceIndex& index, const Cl
     for (std::size_t i = 1; i < out.queue.size(); ++i)
         findWatch(out, i, positions, index, clients.sessions);
     out.isLock =
-        out.isLock || std::ranges::any_of(out.queue, [](const auto& entry) { return entry.watches.has_value(); });
-    out.told = toldOf(path, index, clients.sessions);
+        out.isLock || std::ranges::any_of(out.queue, [](const auto& entry) { return entry.watchedEntry.has_value(); });
+    out.notifiedCount = countNotified(path, index, clients.sessions);
     out.lost = lostLocks(path, index, clients);
     out.isLock = out.isLock || std::ranges::any_of(out.lost, &LostLock::isLock);
     return out;

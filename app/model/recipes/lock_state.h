@@ -15,26 +15,26 @@ namespace qs::app {
 struct LockEntry {
     std::string znode;  ///< name of the znode
     SessionId session;
-    Zxid token;    ///< czxid of the znode, which can serve as a fencing token
-    QString who;   ///< name of the client
-    QString data;  ///< as lockDataText() has it
-    bool holds = false;
-    bool reads = false;  ///< the place shares a read/write lock with other readers
+    Zxid token;           ///< czxid of the znode, which can serve as a fencing token
+    QString clientLabel;  ///< name of the client
+    QString data;         ///< as lockDataText() has it
+    bool isHolder = false;
+    bool isReader = false;  ///< the place shares a read/write lock with other readers
     /// Index of the nearest place before this one that the client watches; none: it watches none, as far as the trace
     /// tells.
-    std::optional<std::size_t> watches = {};
+    std::optional<std::size_t> watchedEntry = {};
     std::int32_t timeoutMs = 0;  ///< timeout of the session
-    SessionLife life = {};
+    SessionLifetime lifetime = {};
 };
 
 /// A client of another program that lost the lock with its session.
 struct LostLock {
     std::string path;  ///< parent of its znode
-    QString who;
+    QString clientLabel;
     Zxid token;
     VirtualTime at;  ///< time at which its znode went
-    ExpiryNews news;
-    VirtualTime worksUntil;     ///< as workEndOf() has it; never(): there is no such sign up to the moment shown
+    ExpiryNotice notice;
+    VirtualTime activeUntil;    ///< as assumedHeldUntil() has it; never(): there is no such sign up to the moment shown
     QString next = {};          ///< the first client that held the lock while `who` may have worked; empty: none did
     Zxid nextToken = {};        ///< token of `next`; 0: the lock did not pass to it at once
     VirtualTime nextFrom = {};  ///< time at which `next` got the lock
@@ -49,7 +49,7 @@ struct LockState {
     std::vector<LockEntry> queue;  ///< places by their numbers; the first one holds the lock
     std::size_t length = 0;        ///< length of the whole queue
     /// Number of places whose clients get an event when the znode of the first one goes.
-    int woken = 0;
+    int wakeupCount = 0;
     /// Whether several places are woken, though at most one of them can take the lock.
     bool isHerd = false;
     /// Whether the znodes belong to a lock, by their names or because one client watches the znode of another.
@@ -57,7 +57,7 @@ struct LockState {
     /// Whether locks of kazoo and of Curator stand here. Neither waits for the other, so each of them has a holder.
     bool isSplit = false;
     /// Number of clients that got an event when the last znode of the queue went; 0: that is long ago.
-    int told = 0;
+    int notifiedCount = 0;
     std::vector<LostLock> lost = {};  ///< as lostLocks() has them
 };
 
@@ -74,12 +74,12 @@ QString describeLoss(const LostLock& lost);
 /// The time until which a client that lost the lock may take it for its own: it is told, comes back with a new session,
 /// gives the lock back, or ends. never(): nothing of that has happened. No library stops the code of its program, so a
 /// program that ignores the news works longer.
-VirtualTime workEndOf(const Tenure& lost, const ClientInfo& clients);
+VirtualTime assumedHeldUntil(const LockHold& lost, const ClientInfo& clients);
 
 /// The name of a tenure's client.
-QString holderOf(const Tenure& tenure, const RequestTracker& requests);
+QString holderOf(const LockHold& lockHold, const RequestTracker& requests);
 /// The text that the client `who` wrote into its znode, marked as data: `data "worker-a"`. Empty: the znode holds no
 /// text, or only that name.
-QString lockDataText(const tree::Data& written, const QString& who);
+QString lockDataText(const tree::Data& written, const QString& clientLabel);
 
 }  // namespace qs::app

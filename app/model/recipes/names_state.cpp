@@ -2,7 +2,7 @@
 
 #include <map>
 
-#include "app/model/recipes/beliefs.h"
+#include "app/model/recipes/watched_reads.h"
 #include "app/model/store/history_walk.h"
 #include "app/model/store/text.h"
 #include "engine/client/recipes/contender.h"
@@ -12,10 +12,10 @@ namespace qs::app {
 NamesState namesStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     NamesState out;
     out.path = path;
-    const NodeView* node = newestNode(index);
+    const NodeState* node = freshestReplica(index);
     if (!node) return out;
     const tree::Znode* parent = node->tree.find(path);
-    out.isThere = parent != nullptr;
+    out.parentExists = parent != nullptr;
     if (parent) out.next = parent->cversion;
     std::map<std::int64_t, std::size_t> newest;  // index in out.names of the newest name with each number
     walkBack(node->history, index.tables(), [&](const tree::Txn& txn, const tree::TxnBody& body) {
@@ -26,11 +26,11 @@ NamesState namesStateOf(const std::string& path, const TraceIndex& index, const 
         const auto numbered = recipe::parseContender(name);
         if (!numbered) return true;
         const auto [later, isNew] = newest.emplace(numbered->number, out.names.size());
-        if (!isNew) out.names[later->second].isTwice = true;
+        if (!isNew) out.names[later->second].isDuplicate = true;
         const tree::Znode* now = node->tree.find(create->path);
-        const bool isGone = !now || now->czxid != txn.zxid;
+        const bool isDeleted = !now || now->czxid != txn.zxid;
         out.names.push_back(
-            {numbered->number, spelt(name), nameForCard(txn.session, clients.requests), !isNew, isGone});
+            {numbered->number, toQString(name), nameForCard(txn.session, clients.requests), !isNew, isDeleted});
         return out.names.size() < NamesState::MaxNames;
     });
     return out;

@@ -10,21 +10,21 @@
 
 namespace qs::app {
 
-struct GivenName {
+struct AssignedName {
     std::int64_t number = 0;
     QString znode;
-    QString who;           ///< client that has got the name
-    bool isTwice = false;  ///< the number was given before, below an earlier parent of the same path
-    bool isGone = false;   ///< the znode was deleted
+    QString clientLabel;       ///< client that has got the name
+    bool isDuplicate = false;  ///< the number was given before, below an earlier parent of the same path
+    bool isDeleted = false;    ///< the znode was deleted
 };
 
 struct NamesState {
     static constexpr std::size_t MaxNames = 200;
 
     std::string path;
-    std::vector<GivenName> names;  ///< the newest MaxNames ones, newest first, those of deleted znodes included
-    std::int64_t next = 0;         ///< number of the next sequential znode, if no other child comes before it
-    bool isThere = false;          ///< the parent exists
+    std::vector<AssignedName> names;  ///< the newest MaxNames ones, newest first, those of deleted znodes included
+    std::int64_t next = 0;            ///< number of the next sequential znode, if no other child comes before it
+    bool parentExists = false;        ///< the parent exists
 };
 
 NamesState namesStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);

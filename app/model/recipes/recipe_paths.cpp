@@ -18,24 +18,24 @@ Recipe recipeOf(const tree::CreateTxn& create) {
 
 }  // namespace
 
-void RecipePaths::follow(const trace::Tables& tables) {
+void RecipePaths::scanNewTxns(const trace::Tables& tables) {
     for (; m_seen < tables.txnCount(); ++m_seen) {
         const tree::TxnBody& body = tables.txn({static_cast<std::uint32_t>(m_seen)})->body;
-        if (const auto* set = std::get_if<tree::SetDataTxn>(&body)) note(Recipe::Config, set->path);
+        if (const auto* set = std::get_if<tree::SetDataTxn>(&body)) addPath(Recipe::Config, set->path);
         const auto* create = std::get_if<tree::CreateTxn>(&body);
         if (!create) continue;
         const Recipe recipe = recipeOf(*create);
-        if (recipe != Recipe::Config) note(recipe, tree::parentPath(create->path));
+        if (recipe != Recipe::Config) addPath(recipe, tree::parentPath(create->path));
     }
 }
 
-const std::deque<std::string>& RecipePaths::of(Recipe recipe) const {
+const std::deque<std::string>& RecipePaths::pathsFor(Recipe recipe) const {
     static const std::deque<std::string> none;
     const auto paths = m_paths.find(recipe == Recipe::Election ? Recipe::Lock : recipe);
     return paths == m_paths.end() ? none : paths->second;
 }
 
-void RecipePaths::note(Recipe recipe, std::string_view path) {
+void RecipePaths::addPath(Recipe recipe, std::string_view path) {
     std::deque<std::string>& paths = m_paths[recipe];
     if (!paths.empty() && paths.front() == path) return;
     std::erase(paths, path);

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "app/model/recipes/beliefs.h"
+#include "app/model/recipes/watched_reads.h"
 #include "app/model/store/text.h"
 
 namespace qs::app {
@@ -13,10 +13,10 @@ namespace {
 constexpr std::size_t MaxServices = 200;
 
 /// The names in order.
-QStringList listedIn(const tree::Tree& tree, const std::string& path) {
+QStringList registeredNames(const tree::Tree& tree, const std::string& path) {
     QStringList out;
     tree.forEachChild(path, [&](std::string_view name, const tree::Znode& znode) {
-        if (znode.kind == tree::ZnodeKind::Ephemeral) out << spelt(name);
+        if (znode.kind == tree::ZnodeKind::Ephemeral) out << toQString(name);
         return static_cast<std::size_t>(out.size()) < MaxServices;
     });
     out.sort();
@@ -29,16 +29,18 @@ QStringList without(const QStringList& names, const QStringList& others) {
     return out;
 }
 
-ListedService serviceOf(std::string_view name, const tree::Znode& znode, const NodeView& node, const TraceIndex& index,
-                        const ClientInfo& clients) {
-    ListedService out;
-    out.name = spelt(name);
+RegisteredService serviceOf(std::string_view name, const tree::Znode& znode, const NodeState& node,
+                            const TraceIndex& index, const ClientInfo& clients) {
+    RegisteredService out;
+    out.name = toQString(name);
     out.session = znode.owner;
     const tree::SessionInfo* session = node.tree.sessions().find(znode.owner);
     out.timeoutMs = session ? session->timeoutMs : 0;
-    out.life = lifeOf(znode.owner, out.timeoutMs, index, clients);
-    if (const RecipeClient* own = index.shown().recipes().clientOf(znode.owner)) out.state = own->state;
-    if (out.life.state != SessionLife::State::Renewed) out.silentFor = VirtualTime::ofMs(out.timeoutMs) - out.life.left;
+    out.lifetime = sessionLifetime(znode.owner, out.timeoutMs, index, clients);
+    if (const RecipeClient* recipeClient = index.shown().recipes().clientOf(znode.owner))
+        out.state = recipeClient->state;
+    if (out.lifetime.state != SessionLifetime::State::Renewed)
+        out.unresponsiveFor = VirtualTime::ofMs(out.timeoutMs) - out.lifetime.remaining;
     return out;
 }
 
@@ -47,18 +49,18 @@ ListedService serviceOf(std::string_view name, const tree::Znode& znode, const N
 RegistryState registryStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     RegistryState out;
     out.path = path;
-    const NodeView* node = newestNode(index);
+    const NodeState* node = freshestReplica(index);
     if (!node) return out;
     node->tree.forEachChild(path, [&](std::string_view name, const tree::Znode& znode) {
         if (znode.kind == tree::ZnodeKind::Ephemeral)
             out.services.push_back(serviceOf(name, znode, *node, index, clients));
         return out.services.size() < MaxServices;
     });
-    const QStringList listed = listedIn(node->tree, path);
-    for (const Belief& belief : beliefsAbout(path, tree::WatchKind::ChildWatch, index, clients)) {
-        const QStringList known = listedIn(index.treeAfter(belief.readings.front()), path);
-        out.consumers.push_back({belief.who, static_cast<std::size_t>(known.size()), without(known, listed),
-                                 without(listed, known), belief.isFrozen});
+    const QStringList registered = registeredNames(node->tree, path);
+    for (const WatchedRead& watchedRead : watchedReads(path, tree::WatchKind::ChildWatch, index, clients)) {
+        const QStringList known = registeredNames(index.treeAfter(watchedRead.readPoints.front()), path);
+        out.consumers.push_back({watchedRead.clientLabel, static_cast<std::size_t>(known.size()),
+                                 without(known, registered), without(registered, known), watchedRead.isFrozen});
     }
     return out;
 }

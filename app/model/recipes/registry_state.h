@@ -10,27 +10,27 @@
 
 namespace qs::app {
 
-struct ListedService {
+struct RegisteredService {
     QString name;  ///< name of the znode
     SessionId session;
     std::int32_t timeoutMs = 0;  ///< timeout of the session
-    SessionLife life;            ///< the entry goes when the session ends
+    SessionLifetime lifetime;    ///< the entry goes when the session ends
     /// State of the process, if it is one of this program; others count as running.
     trace::ClientProcessState state = trace::ClientProcessState::Running;
-    VirtualTime silentFor;  ///< time since the newest sign of life; 0: the session is renewed
+    VirtualTime unresponsiveFor;  ///< time since the newest sign of life; 0: the session is renewed
 };
 
 struct RegistryConsumer {
-    QString who;
+    QString clientLabel;
     std::size_t known = 0;  ///< number of services that the client takes for listed
-    QStringList gone;       ///< those of them that are not listed any more
-    QStringList missed;     ///< services that are listed, and that the client does not know yet
+    QStringList stale;      ///< those of them that are not listed any more
+    QStringList missing;    ///< services that are listed, and that the client does not know yet
     bool isFrozen = false;
 };
 
 struct RegistryState {
     std::string path;
-    std::vector<ListedService> services;  ///< by their names
+    std::vector<RegisteredService> services;  ///< by their names
     std::vector<RegistryConsumer> consumers;
 };
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "app/model/state/interval_index.h"
-#include "app/model/store/slice.h"
+#include "app/model/store/time_slice.h"
 #include "app/model/text/record_text.h"
 #include "engine/trace/text/transcript.h"
 
@@ -11,12 +11,12 @@ namespace qs::app {
 
 EventLogModel::EventLogModel(const RecordStore& records, QObject* parent)
     : QAbstractTableModel(parent), m_records(records) {
-    m_more.setSingleShot(true);
-    connect(&m_more, &QTimer::timeout, this, &EventLogModel::follow);
+    m_readTimer.setSingleShot(true);
+    connect(&m_readTimer, &QTimer::timeout, this, &EventLogModel::readNewRecords);
 }
 
-bool EventLogModel::passes(const trace::Record& record) const {
-    const bool movesFault = trace::as<trace::ClientLinkChanged>(record) && isOfRenaming(record, m_records);
+bool EventLogModel::passesFilter(const trace::Record& record) const {
+    const bool movesFault = trace::as<trace::ClientLinkChanged>(record) && isCausedByRename(record, m_records);
     if (!m_showAll && (movesFault || !trace::isNotable(record))) return false;
     if (m_filter.isEmpty()) return true;
     return RecordText::line(record, m_records.tables(), m_clients).contains(m_filter, Qt::CaseInsensitive);
@@ -24,53 +24,53 @@ bool EventLogModel::passes(const trace::Record& record) const {
 
 /// Lets the row of the record `first` stand for another one, too. False: there is no such row yet, and the record
 /// begins it.
-bool EventLogModel::joins(std::uint32_t& first, const trace::Record& record) {
+bool EventLogModel::collapseInto(std::uint32_t& first, const trace::Record& record) {
     if (first == 0) {
         first = static_cast<std::uint32_t>(record.seq);
         return false;
     }
-    ++m_standsFor[first];
+    ++m_collapsedCounts[first];
     const int row = rowOf(first);
-    if (row >= 0) emit dataChanged(index(row, What), index(row, What));
+    if (row >= 0) emit dataChanged(index(row, Description), index(row, Description));
     return true;
 }
 
 /// Whether the record is told by the row of an earlier one. Such is one more link that the same command cuts or heals.
 /// Such is one more end of a client connection that got no session, for the same reason at the same node; a session
 /// that opens at the node begins a new row.
-bool EventLogModel::repeats(const trace::Record& record) {
+bool EventLogModel::collapseIfRepeated(const trace::Record& record) {
     if (trace::as<trace::SessionOpened>(record)) {
-        std::erase_if(m_vain, [&](const auto& each) { return each.first.first == record.node; });
+        std::erase_if(m_failedConnects, [&](const auto& each) { return each.first.first == record.node; });
         return false;
     }
     if (m_showAll || !m_filter.isEmpty()) return false;
     const auto* link = trace::as<trace::LinkChanged>(record);
-    if (link && record.cause != 0) return joins(m_links[{record.cause, link->state}], record);
+    if (link && record.cause != 0) return collapseInto(m_links[{record.cause, link->state}], record);
     const auto* ended = trace::as<trace::ClientDisconnected>(record);
-    return ended && !ended->session && joins(m_vain[{record.node, ended->reason.index}], record);
+    return ended && !ended->session && collapseInto(m_failedConnects[{record.node, ended->reason.index}], record);
 }
 
-void EventLogModel::follow() {
-    const Slice slice;
-    readWhile([&] { return !slice.isOver(); });
+void EventLogModel::readNewRecords() {
+    const TimeSlice slice;
+    readWhile([&] { return !slice.hasExpired(); });
 }
 
 void EventLogModel::readTo(quint64 seq) {
     readWhile([&] { return m_read < seq; });
 }
 
-template <class GoesOn>
-void EventLogModel::readWhile(GoesOn goesOn) {
-    std::vector<std::uint32_t> fresh;
-    while (m_read < m_records.size() && goesOn()) {
+template <class Predicate>
+void EventLogModel::readWhile(Predicate shouldContinue) {
+    std::vector<std::uint32_t> newRows;
+    while (m_read < m_records.size() && shouldContinue()) {
         const trace::Record& record = m_records.at(++m_read);
-        if (!repeats(record) && passes(record)) fresh.push_back(static_cast<std::uint32_t>(m_read));
+        if (!collapseIfRepeated(record) && passesFilter(record)) newRows.push_back(static_cast<std::uint32_t>(m_read));
     }
-    if (m_read < m_records.size()) m_more.start();
-    if (fresh.empty()) return;
+    if (m_read < m_records.size()) m_readTimer.start();
+    if (newRows.empty()) return;
     const int first = static_cast<int>(m_rows.size());
-    beginInsertRows({}, first, first + static_cast<int>(fresh.size()) - 1);
-    m_rows.insert(m_rows.end(), fresh.begin(), fresh.end());
+    beginInsertRows({}, first, first + static_cast<int>(newRows.size()) - 1);
+    m_rows.insert(m_rows.end(), newRows.begin(), newRows.end());
     endInsertRows();
 }
 
@@ -78,11 +78,11 @@ void EventLogModel::rebuild() {
     beginResetModel();
     m_rows.clear();
     m_read = 0;
-    m_vain.clear();
+    m_failedConnects.clear();
     m_links.clear();
-    m_standsFor.clear();
+    m_collapsedCounts.clear();
     endResetModel();
-    follow();
+    readNewRecords();
 }
 
 void EventLogModel::setShowAll(bool all) {
@@ -114,8 +114,8 @@ QVariant EventLogModel::data(const QModelIndex& index, int role) const {
     if (index.column() == Time) return QString::fromStdString(toString(r.at));
     const QString event = RecordText::describe(r, m_records.tables(), m_clients);
     const QString text = r.node ? tr("node %1: %2").arg(r.node.value).arg(event) : event;
-    const auto more = m_standsFor.find(static_cast<std::uint32_t>(r.seq));
-    return more == m_standsFor.end() ? text : tr("%1 (and %n more)", nullptr, more->second).arg(text);
+    const auto more = m_collapsedCounts.find(static_cast<std::uint32_t>(r.seq));
+    return more == m_collapsedCounts.end() ? text : tr("%1 (and %n more)", nullptr, more->second).arg(text);
 }
 
 QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int role) const {
@@ -123,7 +123,7 @@ QVariant EventLogModel::headerData(int section, Qt::Orientation orientation, int
     if (role == Qt::TextAlignmentRole && section == Time) return int(Qt::AlignRight | Qt::AlignVCenter);
     if (role != Qt::DisplayRole) return {};
     if (section == Time) return tr("Time");
-    return section == What ? tr("Event") : QVariant();
+    return section == Description ? tr("Event") : QVariant();
 }
 
 int EventLogModel::rowOf(quint64 seq) const {

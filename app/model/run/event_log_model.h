@@ -19,7 +19,7 @@ class ClientInfo;
 class EventLogModel : public QAbstractTableModel {
     Q_OBJECT
 public:
-    enum Column { Time, What, ColumnCount };
+    enum Column { Time, Description, ColumnCount };
     enum Role { SeqRole = Qt::UserRole };
 
     explicit EventLogModel(const RecordStore& records, QObject* parent = nullptr);
@@ -27,7 +27,7 @@ public:
     /// Sets the clients of the run, so that each has its name in the texts. Requires: `clients` outlives the model.
     void setClients(const ClientInfo& clients) { m_clients = &clients; }
     /// Takes in the records that were appended to the store. If there are many, a timer takes in the rest later.
-    void follow();
+    void readNewRecords();
     /// Takes in all records up to `seq` at once. Requires: no filter is set, because a filter needs the text of every
     /// record, which takes long.
     void readTo(quint64 seq);
@@ -44,11 +44,11 @@ public:
     int rowOf(quint64 seq) const;
 
 private:
-    template <class GoesOn>
-    void readWhile(GoesOn goesOn);
-    bool passes(const trace::Record& record) const;
-    bool repeats(const trace::Record& record);
-    bool joins(std::uint32_t& first, const trace::Record& record);
+    template <class Predicate>
+    void readWhile(Predicate shouldContinue);
+    bool passesFilter(const trace::Record& record) const;
+    bool collapseIfRepeated(const trace::Record& record);
+    bool collapseInto(std::uint32_t& first, const trace::Record& record);
     void rebuild();
 
     const RecordStore& m_records;
@@ -56,11 +56,11 @@ private:
     std::vector<std::uint32_t> m_rows;  ///< seqs of the listed records, ascending
     std::uint64_t m_read = 0;           ///< number of records taken in, listed or not
     /// The row of the last client connection that ended without a session, by node and reason.
-    std::map<std::pair<NodeId, std::uint32_t>, std::uint32_t> m_vain;
+    std::map<std::pair<NodeId, std::uint32_t>, std::uint32_t> m_failedConnects;
     /// The row of the first link that a command has cut or healed, by the seq of the command and the new state.
     std::map<std::pair<std::uint64_t, trace::LinkState>, std::uint32_t> m_links;
-    std::map<std::uint32_t, int> m_standsFor;  ///< number of further records that a row stands for, by its seq
-    QTimer m_more;
+    std::map<std::uint32_t, int> m_collapsedCounts;  ///< number of further records that a row stands for, by its seq
+    QTimer m_readTimer;
     bool m_showAll = false;
     QString m_filter;
 };

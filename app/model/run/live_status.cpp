@@ -7,23 +7,23 @@
 namespace qs::app {
 
 void LiveStatus::setSpeedSetting(const Speed& speedSetting) {
-    if (std::exchange(m_speedSetting, speedSetting) != speedSetting) emit timeChanged();
+    if (std::exchange(m_speedSetting, speedSetting) != speedSetting) emit playbackChanged();
 }
 
-void LiveStatus::setSpeed(const Speed& speed) {
-    if (std::exchange(m_speed, speed) != speed) emit timeChanged();
+void LiveStatus::setSpeed(const SpeedStatus& speed) {
+    if (std::exchange(m_speed, speed) != speed) emit playbackChanged();
 }
 
 void LiveStatus::setCapabilities(const Capabilities& capabilities) {
-    if (std::exchange(m_capabilities, capabilities) != capabilities) emit timeChanged();
+    if (std::exchange(m_capabilities, capabilities) != capabilities) emit playbackChanged();
 }
 
 void LiveStatus::setRecording(bool on) {
-    if (std::exchange(m_recording, on) != on) emit timeChanged();
+    if (std::exchange(m_recording, on) != on) emit playbackChanged();
 }
 
-void LiveStatus::setExternalClientWaiting(bool waits) {
-    if (std::exchange(m_isExternalClientWaiting, waits) != waits) emit timeChanged();
+void LiveStatus::setExternalClientWaiting(bool waiting) {
+    if (std::exchange(m_isExternalClientWaiting, waiting) != waiting) emit playbackChanged();
 }
 
 void LiveStatus::setDisplayTime(VirtualTime displayTime) {
@@ -42,33 +42,33 @@ void LiveStatus::setUsage(const QList<ReplicaUsage>& usage) {
     if (std::exchange(m_usage, usage) != usage) emit usageChanged();
 }
 
-void LiveStatus::setFailure(const QString& why) {
-    m_failure = why;
+void LiveStatus::setFailure(const QString& reason) {
+    m_failure = reason;
     emit failed();
 }
 
-void LiveStatus::setLooks(const Looks& looks) {
-    m_looks = looks;
-    emit looksChanged();
+void LiveStatus::setAppearance(const Appearance& appearance) {
+    m_appearance = appearance;
+    emit appearanceChanged();
 }
 
-void LiveStatus::setTrap(const QString& text) {
-    if (std::exchange(m_trap, text) != text) emit trapChanged();
+void LiveStatus::setArmedTrigger(const QString& text) {
+    if (std::exchange(m_armedTrigger, text) != text) emit armedTriggerChanged();
 }
 
 void LiveStatus::setHintedStep(const QString& command) {
     if (std::exchange(m_hintedStep, command) != command) emit hintChanged();
 }
 
-void LiveStatus::tell(const QString& line) {
+void LiveStatus::appendLine(const QString& line) {
     if (m_lines.size() == MaxLines) m_lines.pop_front();
     m_lines.push_back(line);
-    ++m_told;
-    emit told();
+    ++m_totalLineCount;
+    emit lineAppended();
 }
 
 void LiveStatus::reportResult(const QString& command, bool ok, const QString& text) {
-    tell((ok ? tr("%1    - %2") : tr("%1    - failed: %2")).arg(briefCommand(command), text));
+    appendLine((ok ? tr("%1    - %2") : tr("%1    - failed: %2")).arg(briefCommand(command), text));
     emit commandFinished(command, ok, text);
 }
 

@@ -18,16 +18,16 @@
 namespace qs::app {
 
 /// The speed at which a run goes.
-struct Speed {
-    double inForce = 1;   ///< virtual seconds per wall second; 0 while paused
-    Text why;             ///< reason for this speed, as the ensemble reports it
-    double records = 0;   ///< trace records per wall second
-    double realTime = 0;  ///< virtual seconds that really pass per wall second
-    bool operator==(const Speed&) const = default;
+struct SpeedStatus {
+    double current = 1;           ///< virtual seconds per wall second; 0 while paused
+    Text reason;                  ///< reason for this speed, as the ensemble reports it
+    double recordsPerSecond = 0;  ///< trace records per wall second
+    double measured = 0;          ///< virtual seconds that really pass per wall second
+    bool operator==(const SpeedStatus&) const = default;
 };
 
 /// The looks that the user chose.
-struct Looks {
+struct Appearance {
     Theme theme = lightTheme();
     bool reducedMotion = false;  ///< messages stand still and are counted; changes are not animated
 };
@@ -41,7 +41,7 @@ public:
     using QObject::QObject;
 
     const Speed& speedSetting() const { return m_speedSetting; }
-    const Speed& speed() const { return m_speed; }
+    const SpeedStatus& speed() const { return m_speed; }
     const Capabilities& capabilities() const { return m_capabilities; }
     bool isRecording() const { return m_recording; }
     /// True: a program outside waits for its answer, because the pace is slow.
@@ -53,42 +53,42 @@ public:
     const QList<ReplicaUsage>& usage() const { return m_usage; }
     /// Reason for which the ensemble has ended, or could not start; empty while it runs.
     const QString& failure() const { return m_failure; }
-    const Looks& looks() const { return m_looks; }
+    const Appearance& appearance() const { return m_appearance; }
     /// A fault that is arranged for a later moment, in words; empty: there is none.
-    const QString& trap() const { return m_trap; }
+    const QString& armedTrigger() const { return m_armedTrigger; }
     /// The step that a hint of a challenge proposes, as a command; empty: no hint is shown.
     const QString& hintedStep() const { return m_hintedStep; }
     /// The newest lines of the log of commands and answers, oldest first.
     const std::deque<QString>& lines() const { return m_lines; }
     /// Number of lines told so far, those included that lines() has dropped.
-    quint64 linesTold() const { return m_told; }
+    quint64 totalLineCount() const { return m_totalLineCount; }
 
     void setSpeedSetting(const Speed& speedSetting);
-    void setSpeed(const Speed& speed);
+    void setSpeed(const SpeedStatus& speed);
     void setCapabilities(const Capabilities& capabilities);
     void setRecording(bool on);
-    void setExternalClientWaiting(bool waits);
+    void setExternalClientWaiting(bool waiting);
     void setDisplayTime(VirtualTime displayTime);
     void setEndpoints(const QList<Endpoint>& endpoints);
     void setClients(const QList<ExternalClient>& clients);
     void setUsage(const QList<ReplicaUsage>& usage);
-    void setFailure(const QString& why);
-    void setLooks(const Looks& looks);
-    void setTrap(const QString& text);
+    void setFailure(const QString& reason);
+    void setAppearance(const Appearance& appearance);
+    void setArmedTrigger(const QString& text);
     void setHintedStep(const QString& command);
     /// Adds a line that is no answer to a command, such as a text of the scenario or trouble with a port.
-    void tell(const QString& line);
+    void appendLine(const QString& line);
     /// Adds a command with its answer. `ok`: the command was carried out.
     void reportResult(const QString& command, bool ok, const QString& text);
 
 signals:
-    void timeChanged();  ///< pace, speed, capabilities, recording, isExternalClientWaiting()
+    void playbackChanged();  ///< pace, speed, capabilities, recording, isExternalClientWaiting()
     void displayTimeChanged();
     void connectionsChanged();  ///< endpoints, clients
     void usageChanged();
     void failed();
-    void looksChanged();
-    void trapChanged();
+    void appearanceChanged();
+    void armedTriggerChanged();
     void hintChanged();
     /// The user wants messages to wait until they are delivered; or wants no more of that.
     void manualDeliveryRequested(bool on);
@@ -101,17 +101,17 @@ signals:
     /// The user takes the trap back.
     void disarmRequested();
     /// The user says a sentence to the audience, which becomes part of the run.
-    void narrationRequested(const QString& sentence);
-    void told();
+    void narrationRequested(const QString& text);
+    void lineAppended();
     void commandFinished(const QString& command, bool ok, const QString& text);
     /// A sentence for the user that is about no event of the run. A view may emit it, too.
-    void noticed(const QString& sentence);
+    void noticePosted(const QString& text);
     /// Views that refresh a few times a second must do so at once.
     void refreshRequested();
 
 private:
     Speed m_speedSetting;
-    Speed m_speed;
+    SpeedStatus m_speed;
     Capabilities m_capabilities = SimulatorCapabilities;
     bool m_recording = false;
     bool m_isExternalClientWaiting = false;
@@ -120,11 +120,11 @@ private:
     QList<ExternalClient> m_clients;
     QList<ReplicaUsage> m_usage;
     QString m_failure;
-    Looks m_looks;
-    QString m_trap;
+    Appearance m_appearance;
+    QString m_armedTrigger;
     QString m_hintedStep;
     std::deque<QString> m_lines;
-    quint64 m_told = 0;
+    quint64 m_totalLineCount = 0;
 };
 
 }  // namespace qs::app

@@ -18,28 +18,28 @@ struct Run {
 
     void append(const trace::Batch& batch) {
         const std::uint64_t before = index.records().size();
-        index.take(batch);
+        index.applyBatch(batch);
         clients.finishBatch();
-        log.follow();
-        state.selectClient(clients.requests.presentName(state.selectedClient(), before));
-        index.tell();  // last, so that views find the clients as they stand after the batch
+        log.readNewRecords();
+        state.selectClient(clients.requests.currentName(state.selectedClient(), before));
+        index.notifyUpdated();  // last, so that views find the clients as they stand after the batch
         m_unsaved =
             m_unsaved || std::ranges::any_of(batch.records, [this](const auto& each) { return isUnsavedChange(each); });
     }
 
     /// True: since the run began or was saved, the user gave a command, or a program outside wrote something.
-    bool hasUnsaved() const { return m_unsaved; }
+    bool hasUnsavedChanges() const { return m_unsaved; }
     void markSaved() { m_unsaved = false; }
     /// Notes a command that was given now, and not in an earlier run.
-    void noteCommand(const std::string& text) { m_unsaved = m_unsaved || text != m_excused; }
+    void markModifiedBy(const std::string& text) { m_unsaved = m_unsaved || text != m_automaticCommand; }
     /// The run plays a file, whose own commands are saved already. `upTo`: the last connection of a program outside in
     /// that file; 0: it has none.
-    void playFile(ConnectionId upTo) {
-        m_playsFile = true;
-        m_lastOfFile = upTo;
+    void markAsReplay(ConnectionId upTo) {
+        m_isReplay = true;
+        m_lastReplayedConnection = upTo;
     }
     /// The window gives this command by itself, so that it does not count as a deed of the user.
-    void excuse(const command::Command& command) { m_excused = command::format(command); }
+    void markAutomatic(const command::Command& command) { m_automaticCommand = command::format(command); }
 
     TraceIndex index;
     EventLogModel log;
@@ -52,7 +52,7 @@ private:
         if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
             const bool given =
                 issued->source == trace::CommandSource::User || issued->source == trace::CommandSource::Campaign;
-            return !m_playsFile && given && index.tables().text(issued->text) != m_excused;
+            return !m_isReplay && given && index.tables().text(issued->text) != m_automaticCommand;
         }
         const auto* proposed = trace::as<trace::Proposed>(record);
         if (!proposed) return false;
@@ -60,13 +60,13 @@ private:
         const bool ofSession = std::holds_alternative<tree::CreateSessionTxn>(txn.body) ||
                                std::holds_alternative<tree::CloseSessionTxn>(txn.body);
         const ConnectionSpan* span = ofSession ? nullptr : clients.sessions.connectionOf(txn.session, record.at);
-        return span && span->external && span->id > m_lastOfFile;
+        return span && span->external && span->id > m_lastReplayedConnection;
     }
 
     bool m_unsaved = false;
-    bool m_playsFile = false;
-    ConnectionId m_lastOfFile;
-    std::string m_excused;  ///< text of a command; empty: none is excused
+    bool m_isReplay = false;
+    ConnectionId m_lastReplayedConnection;
+    std::string m_automaticCommand;  ///< text of a command; empty: none is excused
 };
 
 }  // namespace qs::app

@@ -15,7 +15,7 @@ bool inDataTable(tree::WatchKind kind) {
 bool inChildTable(tree::WatchKind kind) {
     return kind != tree::WatchKind::DataWatch && kind != tree::WatchKind::ExistsWatch;
 }
-bool stays(tree::WatchKind kind) {
+bool isPersistent(tree::WatchKind kind) {
     return kind == tree::WatchKind::Persistent || kind == tree::WatchKind::PersistentRecursive;
 }
 
@@ -48,7 +48,7 @@ void ClientIndex::close(ConnectionSpan& span, VirtualTime at) {
         watch.childTo = std::min(watch.childTo, at);
     }
     const auto state = m_sessions.find(span.session);
-    if (state != m_sessions.end() && state->second.own) state->second.unanswered = pendingWritesOf(span.id);
+    if (state != m_sessions.end() && state->second.isBuiltIn) state->second.pendingWrites = pendingWritesOf(span.id);
     m_activeWatches.erase(span.id);
     if (m_keepsHistory) return;
     std::vector<ConnectionId>& ofSession = m_bySession[span.session];
@@ -69,10 +69,10 @@ void ClientIndex::onSession(const trace::Record& record) {
         if (span == m_connections.end()) return;
         span->second.session = opened->session;
         m_bySession[opened->session].push_back(opened->connection);
-    } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
-        const auto span = m_connections.find(gone->connection);
+    } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(record)) {
+        const auto span = m_connections.find(disconnected->connection);
         if (span == m_connections.end()) return;
-        span->second.isLeft = m_tables.translatableText(gone->reason).phrase == Phrase::ClientClosed;
+        span->second.isClosedByClient = m_tables.translatableText(disconnected->reason).phrase == Phrase::ClientClosed;
         close(span->second, record.at);
     } else if (trace::as<trace::NodeKilled>(record)) {
         // A killed process does not report the connections that end with it.
@@ -96,29 +96,30 @@ void ClientIndex::onSession(const trace::Record& record) {
 
 void ClientIndex::onRequest(const trace::Record& record) {
     m_aborted.clear();
-    const auto* gone = trace::as<trace::ClientDisconnected>(record);
+    const auto* disconnected = trace::as<trace::ClientDisconnected>(record);
     if (const auto* call = trace::as<trace::ClientCall>(record)) {
         const bool closes = call->opcode == static_cast<std::int32_t>(codec::Opcode::CloseSession);
         m_pending[{call->connection, call->xid}] = {record.node, record.at,
                                                     codec::isWriteOpcode(call->opcode) && !closes};
     } else if (const auto* response = trace::as<trace::ClientReturn>(record)) {
         m_pending.erase({response->connection, response->xid});
-    } else if (gone || trace::as<trace::NodeKilled>(record)) {
+    } else if (disconnected || trace::as<trace::NodeKilled>(record)) {
         for (const auto& [key, request] : m_pending)
-            if (gone ? key.first == gone->connection : request.node == record.node) m_aborted.push_back(key);
+            if (disconnected ? key.first == disconnected->connection : request.node == record.node)
+                m_aborted.push_back(key);
         for (const RequestKey& key : m_aborted)
             m_pending.erase(key);
     }
 }
 
 void ClientIndex::onWatch(const trace::Record& record) {
-    // Removes the watches on `path` from the data table if `data`, and from the child table if `child`. If `onceOnly`,
-    // persistent watches remain.
-    const auto end = [&](ConnectionSpan& span, bool data, bool child, bool onceOnly, trace::TextRef path) {
+    // Removes the watches on `path` from the data table if `data`, and from the child table if `child`. If
+    // `oneTimeOnly`, persistent watches remain.
+    const auto end = [&](ConnectionSpan& span, bool data, bool child, bool oneTimeOnly, trace::TextRef path) {
         auto& active = m_activeWatches[span.id];
         for (auto [it, last] = active.equal_range(m_tables.text(path)); it != last;) {
             WatchSpan& watch = span.watches[it->second];
-            const bool ends = !onceOnly || !stays(watch.kind);
+            const bool ends = !oneTimeOnly || !isPersistent(watch.kind);
             if (ends && data) watch.dataTo = std::min(watch.dataTo, record.at);
             if (ends && child) watch.childTo = std::min(watch.childTo, record.at);
             it = watch.at(record.at) ? std::next(it) : active.erase(it);
@@ -188,7 +189,7 @@ const ConnectionSpan* ClientIndex::connectionOf(SessionId session, VirtualTime t
     return closed;
 }
 
-VirtualTime ClientIndex::closedLast(SessionId session, VirtualTime t) const {
+VirtualTime ClientIndex::lastDisconnectTime(SessionId session, VirtualTime t) const {
     VirtualTime out;
     const auto it = m_bySession.find(session);
     if (it == m_bySession.end()) return out;
@@ -197,8 +198,8 @@ VirtualTime ClientIndex::closedLast(SessionId session, VirtualTime t) const {
     return out;
 }
 
-std::vector<trace::TxnRef> ClientIndex::readings(SessionId session, const std::string& path, tree::WatchKind kind,
-                                                 VirtualTime t) const {
+std::vector<trace::TxnRef> ClientIndex::readPoints(SessionId session, const std::string& path, tree::WatchKind kind,
+                                                   VirtualTime t) const {
     constexpr std::ptrdiff_t NewestConnections = 8;
     constexpr std::ptrdiff_t NewestWatches = 32;
     std::vector<trace::TxnRef> out;
@@ -210,7 +211,7 @@ std::vector<trace::TxnRef> ClientIndex::readings(SessionId session, const std::s
         const auto last = std::min(NewestWatches, std::ssize(watches));
         for (auto watch = watches.rbegin(); watch != watches.rbegin() + last; ++watch)
             if (watch->kind == kind && watch->from <= t && m_tables.text(watch->path) == path)
-                out.push_back(watch->seen);
+                out.push_back(watch->lastApplied);
     }
     return out;
 }

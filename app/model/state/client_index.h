@@ -19,8 +19,8 @@ namespace qs::app {
 struct WatchSpan {
     tree::WatchKind kind{};
     trace::TextRef path;
-    std::uint64_t set = 0;  ///< seq of the WatchSet record
-    trace::TxnRef seen;     ///< last transaction that the server had applied by then
+    std::uint64_t set = 0;      ///< seq of the WatchSet record
+    trace::TxnRef lastApplied;  ///< last transaction that the server had applied by then
     VirtualTime from;
     VirtualTime dataTo;   ///< end of its time in the data table; `from`: it was never there; never(): it is still there
     VirtualTime childTo;  ///< the same for the child table
@@ -36,7 +36,7 @@ struct ConnectionSpan {
     VirtualTime to = VirtualTime::never();
     std::vector<WatchSpan> watches;
     ConnectionId id;
-    bool isLeft = false;  ///< the client has closed it, and not the node
+    bool isClosedByClient = false;  ///< the client has closed it, and not the node
     /// The session expired after this connection had joined it. The node may not have closed the connection yet.
     bool hasExpired = false;
     bool at(VirtualTime t) const { return from <= t && t < to; }
@@ -54,8 +54,8 @@ struct WatchEvent {
 /// The state of a session since it was last opened or resumed.
 struct SessionState {
     NodeId node;
-    bool own = false;           ///< The client belongs to this program.
-    int unanswered = 0;         ///< The number of writes that were pending when an own client lost its connection.
+    bool isBuiltIn = false;     ///< The client belongs to this program.
+    int pendingWrites = 0;      ///< The number of writes that were pending when an own client lost its connection.
     bool expired = false;       ///< A leader has expired the session.
     std::uint64_t endedBy = 0;  ///< The record that caused the expiry, or 0 if it is unknown.
 };
@@ -102,11 +102,11 @@ public:
     /// on.
     const ConnectionSpan* connectionOf(SessionId session, VirtualTime t) const;
     /// The time up to `t` at which a connection of the session closed last; 0: none has closed.
-    VirtualTime closedLast(SessionId session, VirtualTime t) const;
+    VirtualTime lastDisconnectTime(SessionId session, VirtualTime t) const;
     /// For each watch of that kind that the session has set on `path` up to `t`, the last transaction that the server
     /// had applied, newest first. Looks at the newest connections and watches alone.
-    std::vector<trace::TxnRef> readings(SessionId session, const std::string& path, tree::WatchKind kind,
-                                        VirtualTime t) const;
+    std::vector<trace::TxnRef> readPoints(SessionId session, const std::string& path, tree::WatchKind kind,
+                                          VirtualTime t) const;
     /// The time at which a leader first found the session silent for longer than its timeout; never(): none has so far.
     VirtualTime expiredAt(SessionId session) const;
     /// All sessions that have expired so far, with their expiredAt().

@@ -11,7 +11,7 @@ bool opensSession(trace::TxnRef txn, const trace::Tables& tables) {
     return txn && std::holds_alternative<tree::CreateSessionTxn>(tables.txn(txn)->body);
 }
 
-double FlightView::fraction(VirtualTime now) const {
+double InFlightMessage::fraction(VirtualTime now) const {
     if (held || endAt <= startAt) return startFraction;
     const double done = static_cast<double>((now - startAt).us) / static_cast<double>((endAt - startAt).us);
     return startFraction + (1.0 - startFraction) * std::clamp(done, 0.0, 1.0);
@@ -25,7 +25,7 @@ ClusterState::ClusterState(const trace::EnsembleSettings& setting, const trace::
       m_isLeaderless(setting.protocol == Protocol::Eventual),
       m_store(setting.store) {
     for (const NodeId id : setting.membership.all().nodes()) {
-        NodeView& node = m_nodes[id];
+        NodeState& node = m_nodes[id];
         node.id = id;
         node.voter = setting.membership.voters.contains(id);
         node.tree = tree::Tree(setting.firstSequence);
@@ -46,16 +46,16 @@ NodeSet ClusterState::runningVoters() const {
     return out;
 }
 
-void ClusterState::endProcess(NodeView& node) {
+void ClusterState::endProcess(NodeState& node) {
     m_paxos.endProcess(node.id);
-    m_zab.endReign(node.id);
-    NodeView dead;
+    m_zab.endLeadership(node.id);
+    NodeState dead;
     dead.id = node.id;
     dead.voter = node.voter;
     dead.started = node.started;
     dead.disk = node.disk;  // faults of the machine outlive the process
     dead.cost = node.cost;
-    dead.ahead = node.ahead;
+    dead.clockOffset = node.clockOffset;
     dead.clockPerMille = node.clockPerMille;
     dead.timersHeld = node.timersHeld;
     dead.log = node.log;
@@ -63,34 +63,34 @@ void ClusterState::endProcess(NodeView& node) {
     node = std::move(dead);
 }
 
-void ClusterState::loseDisk(NodeView& node) {
+void ClusterState::loseDisk(NodeState& node) {
     m_paxos.loseDisk(node.id);
     m_zab.loseDisk(node.id);
     node.log = {};
 }
 
-void ClusterState::hear(NodeView& node, const trace::MessageReceived& e) {
-    const auto it = m_flights.find(e.sent);
-    if (it == m_flights.end()) return;
+void ClusterState::onMessageReceived(NodeState& node, const trace::MessageReceived& e) {
+    const auto it = m_inFlightMessages.find(e.sent);
+    if (it == m_inFlightMessages.end()) return;
     if (const trace::SentVote* vote = it->second.message.vote())
-        node.zab.heard[e.from] = {vote->voteFor, vote->zxid, vote->epoch, vote->round};
-    if (it->second.message.ballot()) m_paxos.hear(node.id, e.from, it->second.message);
-    if (e.kind == MessageKind::Ack) m_zab.hearAck(node.id, e.from, it->second.message.zxid());
+        node.zab.peerVote[e.from] = {vote->voteFor, vote->zxid, vote->epoch, vote->round};
+    if (it->second.message.ballot()) m_paxos.onMessageReceived(node.id, e.from, it->second.message);
+    if (e.kind == MessageKind::Ack) m_zab.onAck(node.id, e.from, it->second.message.zxid());
 }
 
 // --- Messages ------------------------------------------------------------------------------------------------------
 
 void ClusterState::hold(std::uint64_t sent, VirtualTime at) {
-    const auto it = m_flights.find(sent);
-    if (it == m_flights.end()) return;
+    const auto it = m_inFlightMessages.find(sent);
+    if (it == m_inFlightMessages.end()) return;
     it->second.startFraction = it->second.fraction(at);
     it->second.held = true;
 }
 
 void ClusterState::release(const trace::MessageReleased& e, VirtualTime at) {
-    const auto it = m_flights.find(e.sent);
-    if (it == m_flights.end()) return;
-    FlightView& f = it->second;
+    const auto it = m_inFlightMessages.find(e.sent);
+    if (it == m_inFlightMessages.end()) return;
+    InFlightMessage& f = it->second;
     if (!f.held) f.startFraction = f.fraction(at);
     f.held = false;
     f.startAt = at;
@@ -122,7 +122,7 @@ void ClusterState::apply(const trace::Record& r) {
     m_now = r.at;
     m_seq = r.seq;
     const auto found = m_nodes.find(r.node);
-    NodeView& node = found == m_nodes.end() ? m_nobody : found->second;
+    NodeState& node = found == m_nodes.end() ? m_nullNode : found->second;
     std::visit(
         overload{
             [&](const trace::CommandIssued& e) { m_staged = e.source == trace::CommandSource::Scenario ? r.seq : 0; },
@@ -145,15 +145,15 @@ void ClusterState::apply(const trace::Record& r) {
                 // A message that is held from the start is shown a little away from its sender.
                 const bool held = e.expectedAt.isNever();
                 const VirtualTime due = held ? r.at : e.expectedAt;
-                m_flights[r.seq] = {r.seq, e, r.node, held, held ? 0.12 : 0.0, r.at, due};
+                m_inFlightMessages[r.seq] = {r.seq, e, r.node, held, held ? 0.12 : 0.0, r.at, due};
             },
             [&](const trace::MessageHeld& e) { hold(e.sent, r.at); },
             [&](const trace::MessageReleased& e) { release(e, r.at); },
             [&](const trace::MessageReceived& e) {
-                hear(node, e);
-                m_flights.erase(e.sent);
+                onMessageReceived(node, e);
+                m_inFlightMessages.erase(e.sent);
             },
-            [&](const trace::MessageDropped& e) { m_flights.erase(e.sent); },
+            [&](const trace::MessageDropped& e) { m_inFlightMessages.erase(e.sent); },
             [&](const trace::TimerSet& e) {
                 node.timers[e.timer] = {r.at, e.due};
             },
@@ -199,7 +199,7 @@ void ClusterState::apply(const trace::Record& r) {
             },
             [&](const trace::NodeSlowed& e) { node.cost = e.cost; },
             [&](const trace::ClockChanged& e) {
-                node.ahead = e.offset;
+                node.clockOffset = e.offset;
                 node.clockPerMille = e.perMille;
             },
             [&](const trace::DiskDamaged& e) {

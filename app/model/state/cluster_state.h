@@ -20,34 +20,34 @@ namespace qs::app {
 
 /// A timer that was armed. The trace records neither re-arming nor cancelling, so the timer may fire later than `due`,
 /// or never.
-struct TimerView {
+struct TimerState {
     VirtualTime setAt;
     VirtualTime due;
 };
 
-struct NodeView {
+struct NodeState {
     NodeId id;
     bool voter = true;
     bool started = false;  ///< the replica has been started at least once
     bool alive = false;
     bool frozen = false;
     bool serving = false;
-    ZabNodeView zab;  ///< state in ZAB; as at first for other protocols
+    ZabNodeState zab;  ///< state in ZAB; as at first for other protocols
     trace::DiskFaults disk;
     VirtualTime cost;                    ///< time that the node spends on each event; 0: normal speed
-    VirtualTime ahead;                   ///< time by which the node's wall clock is ahead; may be negative
+    VirtualTime clockOffset;             ///< time by which the node's wall clock is ahead; may be negative
     std::uint32_t clockPerMille = 1000;  ///< speed of the node's clocks; 1000 is the right speed
     bool timersHeld = false;             ///< timers fire only by command
     Zxid logged;                         ///< zxid of the last transaction in the log; 0 while the process is dead
     trace::TxnRef log;                   ///< last transaction in the log; kept while the process is dead
     Zxid applied;
     trace::TxnRef history;  ///< last transaction applied to `tree`
-    std::map<trace::TimerKind, TimerView> timers;
+    std::map<trace::TimerKind, TimerState> timers;
     tree::Tree tree;
 };
 
 /// A message between its send and its receipt.
-struct FlightView {
+struct InFlightMessage {
     std::uint64_t sent = 0;  ///< seq of the message's MessageSent record
     trace::MessageSent message{};
     NodeId from;
@@ -60,12 +60,12 @@ struct FlightView {
 };
 
 /// A hold that is in force.
-struct HoldView : trace::HoldChanged {
+struct ActiveHold : trace::HoldChanged {
     /// A scenario ordered it, to show one message after the other: to the reader it is no fault.
     bool isStaged = false;
 };
 
-struct ClientView {
+struct ClientConnectionState {
     ConnectionId connection;
     NodeId node;
     SessionId session;  ///< session of the client; none until the handshake has ended
@@ -90,19 +90,19 @@ public:
     VirtualTime now() const { return m_now; }
     /// Seq of the last record folded; 0: none.
     std::uint64_t seq() const { return m_seq; }
-    const std::map<NodeId, NodeView>& nodes() const { return m_nodes; }
-    const NodeView& node(NodeId id) const { return m_nodes.at(id); }
+    const std::map<NodeId, NodeState>& nodes() const { return m_nodes; }
+    const NodeState& node(NodeId id) const { return m_nodes.at(id); }
     const std::set<std::pair<NodeId, NodeId>>& cuts() const { return m_cuts; }
     /// Time of the newest cut, which may have been healed since.
     VirtualTime cutAt() const { return m_cutAt; }
-    const std::vector<HoldView>& holds() const { return m_holds; }
+    const std::vector<ActiveHold>& holds() const { return m_holds; }
     const std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed>& delays() const { return m_delays; }
     /// For each clogged link, the time until which nothing arrives; this time may have passed.
     const std::map<std::pair<NodeId, NodeId>, VirtualTime>& clogs() const { return m_clogs; }
     /// Clients between which and the nodes something is wrong, by name.
     const std::map<std::string, trace::ClientLinkChanged>& clientFaults() const { return m_clientFaults; }
-    const std::map<std::uint64_t, FlightView>& flights() const { return m_flights; }
-    const std::map<ConnectionId, ClientView>& clients() const { return m_clients; }
+    const std::map<std::uint64_t, InFlightMessage>& inFlightMessages() const { return m_inFlightMessages; }
+    const std::map<ConnectionId, ClientConnectionState>& clients() const { return m_clients; }
     /// Whether nobody ever leads, and every node that runs takes writes: in an AP store.
     bool isLeaderless() const { return m_isLeaderless; }
     /// Rules of an AP store, such as how many nodes take part in a request.
@@ -119,9 +119,9 @@ public:
     NodeId leader() const { return leaderOf(m_nodes); }
 
 private:
-    void endProcess(NodeView& node);
-    void loseDisk(NodeView& node);
-    void hear(NodeView& node, const trace::MessageReceived& e);
+    void endProcess(NodeState& node);
+    void loseDisk(NodeState& node);
+    void onMessageReceived(NodeState& node, const trace::MessageReceived& e);
     void hold(std::uint64_t sent, VirtualTime at);
     void release(const trace::MessageReleased& e, VirtualTime at);
     void onHold(const trace::HoldChanged& e, bool isStaged);
@@ -130,17 +130,17 @@ private:
     TreeHistories* m_histories;
     VirtualTime m_now;
     std::uint64_t m_seq = 0;
-    std::map<NodeId, NodeView> m_nodes;
-    NodeView m_nobody;  ///< stands in for the node of records that name none
+    std::map<NodeId, NodeState> m_nodes;
+    NodeState m_nullNode;  ///< stands in for the node of records that name none
     std::set<std::pair<NodeId, NodeId>> m_cuts;
     VirtualTime m_cutAt;
-    std::vector<HoldView> m_holds;
+    std::vector<ActiveHold> m_holds;
     std::uint64_t m_staged = 0;  ///< seq of the last command, if a scenario gave it; else 0
     std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed> m_delays;
     std::map<std::pair<NodeId, NodeId>, VirtualTime> m_clogs;
     std::map<std::string, trace::ClientLinkChanged> m_clientFaults;
-    std::map<std::uint64_t, FlightView> m_flights;
-    std::map<ConnectionId, ClientView> m_clients;
+    std::map<std::uint64_t, InFlightMessage> m_inFlightMessages;
+    std::map<ConnectionId, ClientConnectionState> m_clients;
     PaxosState m_paxos;
     ZabState m_zab;
     RecipeTracker m_recipes;

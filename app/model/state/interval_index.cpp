@@ -13,7 +13,7 @@ const trace::CommandIssued* commandBehind(const trace::Record& r, const RecordSt
 
 }  // namespace
 
-bool isOfRenaming(const trace::Record& r, const RecordStore& records) {
+bool isCausedByRename(const trace::Record& r, const RecordStore& records) {
     const auto* issued = commandBehind(r, records);
     return issued && records.tables().text(issued->text).starts_with("name ");
 }

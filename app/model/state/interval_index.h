@@ -103,7 +103,7 @@ private:
 };
 
 /// Returns whether a `name` command caused the record. That command moves the faults of a client to its new name.
-bool isOfRenaming(const trace::Record& r, const RecordStore& records);
+bool isCausedByRename(const trace::Record& r, const RecordStore& records);
 
 /// Returns the ResetClient or ConnectionClose command that the record issues. Returns nullopt for any other record, and
 /// if an external client closes its own connection.

@@ -12,86 +12,87 @@ PaxosState::PaxosState(const PaxosRules& rules) : m_rules(rules) {
         m_nodes[node] = {};
 }
 
-void PaxosState::meet(trace::TextRef value) {
+void PaxosState::addValue(trace::TextRef value) {
     if (std::ranges::find(m_values, value) == m_values.end()) m_values.push_back(value);
 }
 
-int PaxosState::numberOf(trace::TextRef value) const {
+int PaxosState::indexOf(trace::TextRef value) const {
     return static_cast<int>(std::ranges::find(m_values, value) - m_values.begin());
 }
 
 void PaxosState::apply(const trace::Record& r) {
     const auto found = m_nodes.find(r.node);
     if (found == m_nodes.end()) return;
-    PaxosNodeView& node = found->second;
+    PaxosNodeState& node = found->second;
     if (const auto* offered = trace::as<trace::ValueSubmitted>(r)) {
-        node.wants = offered->value;
-        meet(offered->value);
+        node.requestedValue = offered->value;
+        addValue(offered->value);
     } else if (const auto* begun = trace::as<trace::BallotStarted>(r)) {
         node.ballot = begun->ballot;
         node.isBusy = true;
-        node.proposes = {};
+        node.proposedValue = {};
         node.reports.clear();
         m_ballots[begun->ballot];
-        forgetOne();
+        evictBallot();
     } else if (const auto* proposed = trace::as<trace::ValueProposed>(r)) {
-        node.proposes = proposed->value;
+        node.proposedValue = proposed->value;
         if (isReportedByQuorum(r.node, proposed->from)) {
             node.inferred = proposed->value;
             m_wasLearned = true;
         }
-        const bool isForced = proposed->reporter && node.wants.index != 0 && node.wants != proposed->value;
+        const bool isForced =
+            proposed->reporter && node.requestedValue.index != 0 && node.requestedValue != proposed->value;
         if (isForced) m_forced = {r.node, proposed->reporter, proposed->value};
         m_ballots[proposed->ballot].value = proposed->value;
-        meet(proposed->value);
+        addValue(proposed->value);
     } else if (trace::as<trace::BallotAbandoned>(r)) {
-        ++m_inVain;
+        ++m_failedBallots;
         node.isBusy = false;
     } else if (const auto* promised = trace::as<trace::BallotPromised>(r)) {
         node.promised = promised->ballot;
-        if (node.writes <= promised->ballot) node.writes = {};
+        if (node.pendingPromise <= promised->ballot) node.pendingPromise = {};
         m_ballots[promised->ballot].promised.insert(r.node);
         // The trace has no message for the promise that a node makes to itself.
         if (promised->ballot == node.ballot && !node.isFaulty) node.reports[r.node] = node.acceptedIn;
     } else if (const auto* accepted = trace::as<trace::ValueAccepted>(r)) {
         node.promised = std::max(node.promised, accepted->ballot);
-        if (node.writes <= accepted->ballot) node.writes = {};
+        if (node.pendingPromise <= accepted->ballot) node.pendingPromise = {};
         node.accepted = accepted->value;
         node.acceptedIn = accepted->ballot;
         node.isFaulty = false;
         m_ballots[accepted->ballot].value = accepted->value;
         m_ballots[accepted->ballot].accepted.insert(r.node);
-        meet(accepted->value);
+        addValue(accepted->value);
     } else if (const auto* chosen = trace::as<trace::ValueChosen>(r)) {
-        m_inVain = 0;
+        m_failedBallots = 0;
         m_chosen.push_back({chosen->value, chosen->ballot, NodeSet{chosen->acceptors}});
     } else if (const auto* learned = trace::as<trace::ValueLearned>(r)) {
         node.learned = learned->value;
         node.isBusy = false;
         m_wasLearned = true;
-        meet(learned->value);
+        addValue(learned->value);
     } else if (const auto* votes = trace::as<trace::VotesRead>(r)) {
         readVotes(node, r.node, *votes);
     }
 }
 
 /// An acceptor refuses lower ballots as soon as it handles a message, and answers when its disk has the promise.
-void PaxosState::hear(NodeId id, NodeId sender, const trace::MessageSent& message) {
+void PaxosState::onMessageReceived(NodeId id, NodeId sender, const trace::MessageSent& message) {
     const auto found = m_nodes.find(id);
     if (found == m_nodes.end()) return;
     const Ballot ballot = message.ballot()->ballot;
     if (message.kind == MessageKind::Promise && ballot == found->second.ballot && !message.ballot()->isFaulty)
         found->second.reports[sender] = message.ballot()->other;
-    const bool asks = message.kind == MessageKind::Prepare || message.kind == MessageKind::Accept;
-    if (!asks || !m_rules.acceptors.contains(id)) return;
-    if (ballot > found->second.bound()) found->second.writes = ballot;
+    const bool isRequest = message.kind == MessageKind::Prepare || message.kind == MessageKind::Accept;
+    if (!isRequest || !m_rules.acceptors.contains(id)) return;
+    if (ballot > found->second.minBallot()) found->second.pendingPromise = ballot;
 }
 
 /// A starting acceptor has read its disk, which may hold less than the trace has told of.
-void PaxosState::readVotes(PaxosNodeView& node, NodeId id, const trace::VotesRead& e) {
+void PaxosState::readVotes(PaxosNodeState& node, NodeId id, const trace::VotesRead& e) {
     const bool hasLost = e.promised < node.promised || (!e.isFaulty && e.accepted < node.acceptedIn);
     m_hasLostVotes = m_hasLostVotes || hasLost;
-    m_lacksBallots = m_lacksBallots || (hasLost && m_hasForgotten);
+    m_lacksBallots = m_lacksBallots || (hasLost && m_hasEvicted);
     node.promised = e.promised;
     node.isFaulty = e.isFaulty;
     if (e.isFaulty) return;
@@ -104,9 +105,9 @@ void PaxosState::readVotes(PaxosNodeView& node, NodeId id, const trace::VotesRea
 void PaxosState::beginProcess(NodeId node) {
     const auto found = m_nodes.find(node);
     if (found == m_nodes.end()) return;
-    found->second.wants = {};
+    found->second.requestedValue = {};
     found->second.ballot = {};
-    found->second.proposes = {};
+    found->second.proposedValue = {};
     found->second.isBusy = false;
 }
 
@@ -115,7 +116,7 @@ void PaxosState::endProcess(NodeId node) {
     if (found == m_nodes.end()) return;
     found->second.learned = {};
     found->second.inferred = {};
-    found->second.writes = {};
+    found->second.pendingPromise = {};
 }
 
 void PaxosState::loseDisk(NodeId node) {
@@ -125,7 +126,7 @@ void PaxosState::loseDisk(NodeId node) {
     readVotes(found->second, node, {});
 }
 
-NodeSet PaxosState::knowing(trace::TextRef value) const {
+NodeSet PaxosState::nodesThatLearned(trace::TextRef value) const {
     NodeSet out;
     for (const auto& [id, node] : m_nodes)
         if (node.learned == value || node.inferred == value) out.insert(id);
@@ -142,20 +143,20 @@ Ballot PaxosState::minPromise() const {
 }
 
 /// A ballot below all promises that nobody has accepted in can neither choose a value nor be reported to a later one.
-void PaxosState::forgetOne() {
+void PaxosState::evictBallot() {
     if (m_ballots.size() <= MaxBallots) return;
     const Ballot lowest = minPromise();
-    const auto isOver = [lowest](const auto& each) { return each.first < lowest && each.second.accepted.empty(); };
+    const auto isObsolete = [lowest](const auto& each) { return each.first < lowest && each.second.accepted.empty(); };
     const auto isOpen = [this](const auto& each) {
         return std::ranges::find(m_chosen, each.first, &ChosenValue::ballot) == m_chosen.end();
     };
-    auto gone = std::ranges::find_if(m_ballots, isOver);
-    m_hasForgotten = true;
-    if (gone == m_ballots.end()) {
+    auto victim = std::ranges::find_if(m_ballots, isObsolete);
+    m_hasEvicted = true;
+    if (victim == m_ballots.end()) {
         m_lacksBallots = true;
-        gone = std::ranges::find_if(m_ballots, isOpen);
+        victim = std::ranges::find_if(m_ballots, isOpen);
     }
-    if (gone != m_ballots.end()) m_ballots.erase(gone);
+    if (victim != m_ballots.end()) m_ballots.erase(victim);
 }
 
 bool PaxosState::isReportedByQuorum(NodeId proposer, Ballot ballot) const {
@@ -173,7 +174,7 @@ bool PaxosState::canChoose(Ballot ballot) const {
     return m_rules.isQuorum(voters);
 }
 
-int PaxosState::missingTo(NodeSet nodes) const {
+int PaxosState::neededForQuorum(NodeSet nodes) const {
     int missing = 0;
     for (const NodeId acceptor : m_rules.acceptors.without(nodes).nodes()) {
         if (m_rules.isQuorum(nodes)) break;
@@ -183,7 +184,7 @@ int PaxosState::missingTo(NodeSet nodes) const {
     return missing;
 }
 
-PaxosOutlook PaxosState::outlook(const trace::Tables& tables) const {
+ChoosableValues PaxosState::choosableValues(const trace::Tables& tables) const {
     if (m_lacksBallots) return {};
     std::map<NodeId, paxos::AcceptorHistory> acceptors;
     std::map<Ballot, paxos::Value> proposed;
@@ -199,7 +200,7 @@ PaxosOutlook PaxosState::outlook(const trace::Tables& tables) const {
             acceptors[node].accepted[ballot] = value;
     }
     const paxos::Candidates found = candidateValues(m_rules, acceptors, proposed);
-    PaxosOutlook out{true, found.any};
+    ChoosableValues out{true, found.any};
     for (const trace::TextRef value : m_values)
         if (found.values.contains(tables.text(value))) out.values.push_back(value);
     return out;

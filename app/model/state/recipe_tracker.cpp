@@ -26,16 +26,16 @@ void RecipeTracker::apply(const trace::Record& r, const trace::Tables& tables) {
     } else if (const auto* written = trace::as<trace::ResourceWritten>(r)) {
         RecipeClient& client = m_clients[tables.text(written->client)];
         client.wroteAt = r.at;
-        m_highest = std::max(written->highest, written->refused ? Zxid{} : written->token);
+        m_highestToken = std::max(written->highest, written->refused ? Zxid{} : written->token);
         if (written->token < written->highest || client.hasExpired)
-            m_late = {tables.text(written->client), written->token, written->highest, written->refused, r.at};
+            m_lastStaleWrite = {tables.text(written->client), written->token, written->highest, written->refused, r.at};
     }
 }
 
 void RecipeTracker::expire(SessionId session) {
-    const auto own = m_bySession.find(session);
-    if (own == m_bySession.end()) return;
-    RecipeClient& client = m_clients.at(own->second);
+    const auto owner = m_bySession.find(session);
+    if (owner == m_bySession.end()) return;
+    RecipeClient& client = m_clients.at(owner->second);
     client.hasExpired = client.hasExpired || client.session == session;
 }
 

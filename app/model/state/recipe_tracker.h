@@ -24,7 +24,7 @@ struct RecipeClient {
 };
 
 /// A write to the file that the lock protects.
-struct FileWriteView {
+struct ResourceWrite {
     std::string client;
     Zxid token;
     Zxid highest;  ///< highest token that the file had seen before
@@ -48,17 +48,17 @@ public:
     /// expired; of several, the one with the newest token. Empty: there is none.
     std::string holder(command::Recipe recipe) const;
     /// Highest token that the file has seen; 0: none.
-    Zxid highest() const { return m_highest; }
+    Zxid highestToken() const { return m_highestToken; }
     /// The newest write with a token that was not the newest any more, or by a client whose session had expired; none:
     /// there was none.
-    const std::optional<FileWriteView>& late() const { return m_late; }
+    const std::optional<ResourceWrite>& lastStaleWrite() const { return m_lastStaleWrite; }
 
 private:
     std::map<command::Recipe, trace::RecipeChanged> m_groups;
     std::map<std::string, RecipeClient> m_clients;
     std::map<SessionId, std::string> m_bySession;
-    Zxid m_highest;
-    std::optional<FileWriteView> m_late;
+    Zxid m_highestToken;
+    std::optional<ResourceWrite> m_lastStaleWrite;
 };
 
 }  // namespace qs::app

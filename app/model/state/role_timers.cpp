@@ -2,11 +2,11 @@
 
 namespace qs::app {
 
-bool runsInRole(trace::TimerKind kind, const NodeView& node) {
+bool isTimerActiveInRole(trace::TimerKind kind, const NodeState& node) {
     using trace::Role;
     using trace::TimerKind;
-    const bool learns = node.zab.role == Role::Following || node.zab.role == Role::Observing;
-    const bool joins = node.zab.phase == trace::Phase::Discovery || node.zab.phase == trace::Phase::Synchronization;
+    const bool isLearner = node.zab.role == Role::Following || node.zab.role == Role::Observing;
+    const bool isJoining = node.zab.phase == trace::Phase::Discovery || node.zab.phase == trace::Phase::Synchronization;
     switch (kind) {
         case TimerKind::Notification:
         case TimerKind::FinalizeWait:
@@ -14,14 +14,14 @@ bool runsInRole(trace::TimerKind kind, const NodeView& node) {
             return node.zab.role == Role::Looking;
         case TimerKind::Init:
         case TimerKind::Redial:
-            return joins;
+            return isJoining;
         case TimerKind::LeaderTick:
         case TimerKind::ContainerTick:
             return node.zab.role == Role::Leading;
         case TimerKind::SessionTick:
             return node.zab.role == Role::Leading || node.zab.readOnly;
         case TimerKind::LeaderTimeout:
-            return learns;
+            return isLearner;
         case TimerKind::Retransmit:
         case TimerKind::Backoff:
         case TimerKind::Ask:

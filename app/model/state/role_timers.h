@@ -1,11 +1,11 @@
 // Tells whether a timer of a replica runs in the replica's present role. The trace does not record that a timer is
-// cancelled, so NodeView::timers also holds timers that no longer run.
+// cancelled, so NodeState::timers also holds timers that no longer run.
 #pragma once
 
 #include "app/model/state/cluster_state.h"
 
 namespace qs::app {
 
-bool runsInRole(trace::TimerKind kind, const NodeView& node);
+bool isTimerActiveInRole(trace::TimerKind kind, const NodeState& node);
 
 }  // namespace qs::app

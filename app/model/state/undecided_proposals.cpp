@@ -6,25 +6,25 @@ namespace qs::app {
 
 void UndecidedProposals::apply(const trace::Record& r) {
     if (const auto* proposed = trace::as<trace::Proposed>(r)) {
-        m_open[proposed->txn.index] = proposed->zxid;
+        m_undecided[proposed->txn.index] = proposed->zxid;
     } else if (const auto* committed = trace::as<trace::Committed>(r)) {
-        m_open.erase(committed->txn.index);
+        m_undecided.erase(committed->txn.index);
     } else if (const auto* established = trace::as<trace::EpochEstablished>(r)) {
-        std::erase_if(m_open, [&](const auto& each) { return each.second.epoch() < established->epoch; });
+        std::erase_if(m_undecided, [&](const auto& each) { return each.second.epoch() < established->epoch; });
     }
 }
 
-UndecidedProposals::Fate UndecidedProposals::fateUnder(Epoch epoch, trace::TxnRef txn,
-                                                       const trace::Tables& tables) const {
-    Fate out;
+UndecidedProposals::Outcome UndecidedProposals::outcomeInEpoch(Epoch epoch, trace::TxnRef txn,
+                                                               const trace::Tables& tables) const {
+    Outcome out;
     Zxid lowest;
-    for (const auto& [ref, zxid] : m_open) {
+    for (const auto& [ref, zxid] : m_undecided) {
         if (zxid.epoch() >= epoch || opensSession({ref}, tables)) continue;
         if (out.dropped++ == 0 || zxid < lowest) lowest = zxid;
     }
     if (out.dropped == 0) return out;
     for (; txn && tables.zxid(txn) >= lowest; txn = tables.previous(txn)) {
-        if (!m_open.contains(txn.index) || opensSession(txn, tables)) continue;
+        if (!m_undecided.contains(txn.index) || opensSession(txn, tables)) continue;
         ++out.kept;
         --out.dropped;
     }

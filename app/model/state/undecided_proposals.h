@@ -12,16 +12,16 @@ class UndecidedProposals {
 public:
     void apply(const trace::Record& r);
 
-    struct Fate {
+    struct Outcome {
         int kept = 0;
         int dropped = 0;
     };
     /// Counts the proposals of older epochs that are kept and dropped when `epoch` begins with the history up to `txn`.
     /// The opening of a session does not count.
-    Fate fateUnder(Epoch epoch, trace::TxnRef txn, const trace::Tables& tables) const;
+    Outcome outcomeInEpoch(Epoch epoch, trace::TxnRef txn, const trace::Tables& tables) const;
 
 private:
-    std::map<std::uint32_t, Zxid> m_open;  ///< zxids of the undecided proposals, by TxnRef::index
+    std::map<std::uint32_t, Zxid> m_undecided;  ///< zxids of the undecided proposals, by TxnRef::index
 };
 
 }  // namespace qs::app

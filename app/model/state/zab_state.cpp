@@ -9,19 +9,19 @@ namespace qs::app {
 
 namespace {
 
-constexpr VirtualTime KeepCommitted = VirtualTime::ofMs(1500);
+constexpr VirtualTime CommittedRetention = VirtualTime::ofMs(1500);
 
 /// An event that ZabState leaves to others.
 template <class E>
-concept Foreign = !trace::InFamily<E, trace::LogEvents> && !trace::InFamily<E, trace::ZabEvents>;
+concept UnhandledEvent = !trace::InFamily<E, trace::LogEvents> && !trace::InFamily<E, trace::ZabEvents>;
 
-void resetTree(NodeView& node, trace::TxnRef txn, const trace::Tables& tables, TreeHistories& histories) {
+void resetTree(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, TreeHistories& histories) {
     node.tree = histories.at(txn, tables);
     node.history = txn;
     node.applied = tables.zxid(txn);
 }
 
-void applyTxn(NodeView& node, trace::TxnRef txn, const trace::Tables& tables, TreeHistories& histories) {
+void applyTxn(NodeState& node, trace::TxnRef txn, const trace::Tables& tables, TreeHistories& histories) {
     if (tables.previous(txn) != node.history) {
         resetTree(node, txn, tables, histories);
         return;
@@ -29,13 +29,13 @@ void applyTxn(NodeView& node, trace::TxnRef txn, const trace::Tables& tables, Tr
     node.tree.apply(*tables.txn(txn));
     node.history = txn;
     node.applied = tables.zxid(txn);
-    histories.note(txn, node.tree);
+    histories.maybeAddKeyframe(txn, node.tree);
 }
 
 }  // namespace
 
-NodeId leaderOf(const std::map<NodeId, NodeView>& nodes) {
-    const NodeView* best = nullptr;
+NodeId leaderOf(const std::map<NodeId, NodeState>& nodes) {
+    const NodeState* best = nullptr;
     for (const auto& [id, node] : nodes) {
         if (!node.serving || node.zab.role != trace::Role::Leading) continue;
         if (!best || node.zab.epoch > best->zab.epoch) best = &node;
@@ -45,12 +45,12 @@ NodeId leaderOf(const std::map<NodeId, NodeView>& nodes) {
 
 // --- Proposals -----------------------------------------------------------------------------------------------------
 
-ProposalView* ZabState::proposal(trace::TxnRef txn) {
+ProposalState* ZabState::proposal(trace::TxnRef txn) {
     const auto it = std::find_if(m_proposals.rbegin(), m_proposals.rend(), [&](const auto& p) { return p.txn == txn; });
     return it == m_proposals.rend() ? nullptr : &*it;
 }
 
-ProposalView* ZabState::proposal(Zxid zxid, NodeId leader) {
+ProposalState* ZabState::proposal(Zxid zxid, NodeId leader) {
     const auto it = std::find_if(m_proposals.rbegin(), m_proposals.rend(),
                                  [&](const auto& p) { return p.zxid == zxid && p.leader == leader; });
     return it == m_proposals.rend() ? nullptr : &*it;
@@ -59,29 +59,30 @@ ProposalView* ZabState::proposal(Zxid zxid, NodeId leader) {
 void ZabState::advance(VirtualTime now) {
     if (m_proposals.empty()) return;
     const trace::TxnRef newest = m_proposals.back().txn;
-    std::erase_if(m_proposals, [&](const ProposalView& p) {
-        return p.committed && (p.isOver || p.txn != newest) && now - p.committedAt > KeepCommitted;
+    std::erase_if(m_proposals, [&](const ProposalState& p) {
+        return p.committed && (p.isEpochOver || p.txn != newest) && now - p.committedAt > CommittedRetention;
     });
 }
 
-void ZabState::endReign(NodeId leader) {
+void ZabState::endLeadership(NodeId leader) {
     m_undecided.erase(leader);
-    std::erase_if(m_proposals, [&](const ProposalView& p) { return p.leader == leader && !p.committed; });
-    for (ProposalView& p : m_proposals)
-        p.isOver = p.isOver || p.leader == leader;
+    std::erase_if(m_proposals, [&](const ProposalState& p) { return p.leader == leader && !p.committed; });
+    for (ProposalState& p : m_proposals)
+        p.isEpochOver = p.isEpochOver || p.leader == leader;
 }
 
-void ZabState::hearAck(NodeId leader, NodeId from, Zxid zxid) {
-    for (ProposalView& p : m_proposals) {
+void ZabState::onAck(NodeId leader, NodeId from, Zxid zxid) {
+    for (ProposalState& p : m_proposals) {
         if (p.leader != leader) continue;
         if (p.zxid == zxid || (zxid.counter() == 0 && p.durable.contains(from))) p.acked.insert(from);
     }
 }
 
-void ZabState::changeRole(NodeView& node, const trace::RoleChanged& e) {
-    ZabNodeView& zab = node.zab;
-    if (zab.role == trace::Role::Leading && (e.role != trace::Role::Leading || e.epoch != zab.epoch)) endReign(node.id);
-    if (e.role == trace::Role::Looking && zab.role != trace::Role::Looking) zab.heard.clear();
+void ZabState::changeRole(NodeState& node, const trace::RoleChanged& e) {
+    ZabNodeState& zab = node.zab;
+    if (zab.role == trace::Role::Leading && (e.role != trace::Role::Leading || e.epoch != zab.epoch))
+        endLeadership(node.id);
+    if (e.role == trace::Role::Looking && zab.role != trace::Role::Looking) zab.peerVote.clear();
     zab.role = e.role;
     zab.phase = e.phase;
     zab.leader = e.leader;
@@ -90,40 +91,40 @@ void ZabState::changeRole(NodeView& node, const trace::RoleChanged& e) {
 }
 
 void ZabState::loseDisk(NodeId node) {
-    for (ProposalView& p : m_proposals)
+    for (ProposalState& p : m_proposals)
         p.durable.erase(node);
 }
 
-int ZabState::undecidedOf(NodeId leader) const {
+int ZabState::undecidedCount(NodeId leader) const {
     const auto it = m_undecided.find(leader);
     return it == m_undecided.end() ? 0 : it->second;
 }
 
 void ZabState::onProposed(const trace::Proposed& e, const trace::Record& r, const trace::Tables& tables) {
     if (opensSession(e.txn, tables)) return;
-    ProposalView p;
+    ProposalState p;
     p.zxid = e.zxid;
     p.txn = e.txn;
     p.leader = r.node;
     p.proposedAt = r.at;
-    p.endsSession = std::holds_alternative<tree::CloseSessionTxn>(tables.txn(e.txn)->body);
+    p.closesSession = std::holds_alternative<tree::CloseSessionTxn>(tables.txn(e.txn)->body);
     p.logged.insert(r.node);
     m_proposals.push_back(p);
     ++m_undecided[r.node];
 }
 
-void ZabState::onPersisted(NodeView& node, const trace::Persisted& e, const trace::Tables& tables) {
+void ZabState::onPersisted(NodeState& node, const trace::Persisted& e, const trace::Tables& tables) {
     switch (e.what) {
         case trace::DurableKind::Txn:
             // A starting process may find a transaction on its disk that no TxnLogged record announced.
             if (tables.zxid(e.txn) > tables.zxid(node.log)) node.log = e.txn;
-            if (ProposalView* p = proposal(e.txn)) p->durable.insert(node.id);
+            if (ProposalState* p = proposal(e.txn)) p->durable.insert(node.id);
             break;
         case trace::DurableKind::Truncation:
         case trace::DurableKind::Snapshot:
             node.logged = e.zxid;
             node.log = e.txn;
-            for (ProposalView& p : m_proposals)
+            for (ProposalState& p : m_proposals)
                 if (p.zxid <= e.zxid) p.durable.insert(node.id);
             break;
         case trace::DurableKind::AcceptedEpoch:
@@ -133,7 +134,7 @@ void ZabState::onPersisted(NodeView& node, const trace::Persisted& e, const trac
 }
 
 void ZabState::onCommitted(const trace::Committed& e, VirtualTime at) {
-    ProposalView* p = proposal(e.txn);
+    ProposalState* p = proposal(e.txn);
     if (!p) return;
     if (!p->committed) --m_undecided[p->leader];
     p->committed = true;
@@ -142,13 +143,13 @@ void ZabState::onCommitted(const trace::Committed& e, VirtualTime at) {
 
 // --- The fold ------------------------------------------------------------------------------------------------------
 
-void ZabState::apply(const trace::Record& r, NodeView& node, const trace::Tables& tables, TreeHistories& histories) {
+void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Tables& tables, TreeHistories& histories) {
     std::visit(overload{
-                   [](const Foreign auto&) {},
+                   [](const UnhandledEvent auto&) {},
                    [&](const trace::TxnLogged& e) {
                        node.logged = e.zxid;
                        node.log = e.txn;
-                       if (ProposalView* p = proposal(e.txn)) p->logged.insert(r.node);
+                       if (ProposalState* p = proposal(e.txn)) p->logged.insert(r.node);
                    },
                    [&](const trace::Persisted& e) { onPersisted(node, e, tables); },
                    [](const trace::SnapshotStarted&) {},
@@ -166,7 +167,7 @@ void ZabState::apply(const trace::Record& r, NodeView& node, const trace::Tables
                    [](const trace::EpochEstablished&) {},
                    [](const trace::SyncChosen&) {},
                    [&](const trace::ProposalAcked& e) {
-                       if (ProposalView* p = proposal(e.zxid, r.node)) p->acked.insert(e.by);
+                       if (ProposalState* p = proposal(e.zxid, r.node)) p->acked.insert(e.by);
                    },
                    [](const trace::PacketRejected&) {},
                    [&](const trace::ReadOnlyChanged& e) { node.zab.readOnly = e.on; },

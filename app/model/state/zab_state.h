@@ -10,9 +10,9 @@
 
 namespace qs::app {
 
-struct NodeView;
+struct NodeState;
 
-struct VoteView {
+struct VoteState {
     NodeId leader;
     Zxid zxid;
     Epoch peerEpoch;
@@ -20,19 +20,19 @@ struct VoteView {
 };
 
 /// The state of one replica in the protocol. A dead process has none.
-struct ZabNodeView {
+struct ZabNodeState {
     trace::Role role = trace::Role::Down;
     trace::Phase phase = trace::Phase::None;
     /// The leader that the node follows, or the node itself if it leads; none: it has no leader. A server of the AP
     /// store counts as one that follows nobody.
     NodeId leader;
     Epoch epoch;
-    bool readOnly = false;             ///< the node serves reads without a leader
-    VoteView vote;                     ///< the node's last vote; it counts only while the node looks for a leader
-    std::map<NodeId, VoteView> heard;  ///< last vote heard from each peer since the node began to look
+    bool readOnly = false;                 ///< the node serves reads without a leader
+    VoteState vote;                        ///< the node's last vote; it counts only while the node looks for a leader
+    std::map<NodeId, VoteState> peerVote;  ///< last vote heard from each peer since the node began to look
 };
 
-struct ProposalView {
+struct ProposalState {
     Zxid zxid;
     trace::TxnRef txn;
     NodeId leader;
@@ -42,8 +42,8 @@ struct ProposalView {
     NodeSet acked;    ///< replicas whose acks the leader has received, before the commit or after it
     bool committed = false;
     VirtualTime committedAt;
-    bool isOver = false;       ///< its leader no longer leads the epoch of the proposal
-    bool endsSession = false;  ///< the transaction closes a session, and deletes its ephemeral znodes
+    bool isEpochOver = false;    ///< its leader no longer leads the epoch of the proposal
+    bool closesSession = false;  ///< the transaction closes a session, and deletes its ephemeral znodes
     /// The replicas that have the proposal on disk, as far as the leader knows.
     NodeSet confirmed() const { return acked.intersect(durable); }
 };
@@ -51,34 +51,34 @@ struct ProposalView {
 class ZabState {
 public:
     /// Takes in the next record if it is an event of the replicated log or of ZAB. `node`: the node of the record.
-    void apply(const trace::Record& r, NodeView& node, const trace::Tables& tables, TreeHistories& histories);
+    void apply(const trace::Record& r, NodeState& node, const trace::Tables& tables, TreeHistories& histories);
     /// The leader receives an ack of `from`. That of NEWLEADER, with the counter 0, speaks for the whole log.
-    void hearAck(NodeId leader, NodeId from, Zxid zxid);
+    void onAck(NodeId leader, NodeId from, Zxid zxid);
     /// Removes what ClusterState::advance() says.
     void advance(VirtualTime now);
     /// The node leads no longer, so that nobody works on its uncommitted proposals.
-    void endReign(NodeId leader);
+    void endLeadership(NodeId leader);
     void loseDisk(NodeId node);
 
     /// Uncommitted proposals, and committed ones as long as advance() keeps them, in the order of proposal. Those that
     /// open a session are left out: no user asked for them.
-    const std::deque<ProposalView>& proposals() const { return m_proposals; }
+    const std::deque<ProposalState>& proposals() const { return m_proposals; }
     /// Number of proposals of this leader that are not committed.
-    int undecidedOf(NodeId leader) const;
+    int undecidedCount(NodeId leader) const;
 
 private:
-    void changeRole(NodeView& node, const trace::RoleChanged& e);
+    void changeRole(NodeState& node, const trace::RoleChanged& e);
     void onProposed(const trace::Proposed& e, const trace::Record& r, const trace::Tables& tables);
-    void onPersisted(NodeView& node, const trace::Persisted& e, const trace::Tables& tables);
+    void onPersisted(NodeState& node, const trace::Persisted& e, const trace::Tables& tables);
     void onCommitted(const trace::Committed& e, VirtualTime at);
-    ProposalView* proposal(trace::TxnRef txn);
-    ProposalView* proposal(Zxid zxid, NodeId leader);
+    ProposalState* proposal(trace::TxnRef txn);
+    ProposalState* proposal(Zxid zxid, NodeId leader);
 
-    std::deque<ProposalView> m_proposals;
+    std::deque<ProposalState> m_proposals;
     std::map<NodeId, int> m_undecided;  ///< number of uncommitted proposals in m_proposals, by leader
 };
 
 /// The leader that serves, even if it is frozen; of several, the one of the highest epoch. None: no leader serves.
-NodeId leaderOf(const std::map<NodeId, NodeView>& nodes);
+NodeId leaderOf(const std::map<NodeId, NodeState>& nodes);
 
 }  // namespace qs::app

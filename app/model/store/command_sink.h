@@ -28,7 +28,7 @@ public:
     virtual void submit(const command::Command& command) = 0;
     /// The reason for which the command cannot be given here and now, as a sentence for the user: this kind of ensemble
     /// never executes it, or the window shows the past. Empty: there is no such reason.
-    virtual QString whyNot(const command::Command&) const { return {}; }
+    virtual QString disabledReason(const command::Command&) const { return {}; }
     /// Submits the commands of one click. A sink with an undo function (app/views/faults/fault_history.h) undoes them
     /// together.
     virtual void submitAll(const std::vector<command::Command>& commands) {

@@ -2,13 +2,14 @@
 
 namespace qs::app {
 
-HistoryPosition HistoryPositions::of(trace::TxnRef txn, const HistoryPosition& near, const trace::Tables& tables) {
+HistoryPosition HistoryPositions::positionOf(trace::TxnRef txn, const HistoryPosition& hint,
+                                             const trace::Tables& tables) {
     std::int64_t after = 0;
     trace::TxnRef known = txn;
     std::int64_t count = 0;
     for (; known; known = tables.previous(known), ++after) {
-        if (known == near.txn) {
-            count = near.count;
+        if (known == hint.txn) {
+            count = hint.count;
             break;
         }
         const auto it = m_cache.find(known.index);
@@ -17,16 +18,16 @@ HistoryPosition HistoryPositions::of(trace::TxnRef txn, const HistoryPosition& n
         break;
     }
     const HistoryPosition out{txn, count + after};
-    keep(out);
+    addToCache(out);
     return out;
 }
 
-void HistoryPositions::keep(const HistoryPosition& position) {
-    if (!position.txn || position.txn.index % m_every != 0) return;
+void HistoryPositions::addToCache(const HistoryPosition& position) {
+    if (!position.txn || position.txn.index % m_stride != 0) return;
     m_cache.emplace(position.txn.index, position.count);
     if (m_cache.size() <= MaxCacheSize) return;
-    m_every *= 2;
-    std::erase_if(m_cache, [this](const auto& each) { return each.first % m_every != 0; });
+    m_stride *= 2;
+    std::erase_if(m_cache, [this](const auto& each) { return each.first % m_stride != 0; });
 }
 
 }  // namespace qs::app

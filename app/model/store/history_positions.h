@@ -16,17 +16,17 @@ struct HistoryPosition {
 class HistoryPositions {
 public:
     /// The place of `txn`. `near`: a known place, which saves steps if it lies shortly before `txn` in its history.
-    HistoryPosition of(trace::TxnRef txn, const HistoryPosition& near, const trace::Tables& tables);
+    HistoryPosition positionOf(trace::TxnRef txn, const HistoryPosition& hint, const trace::Tables& tables);
 
     std::size_t cacheSize() const { return m_cache.size(); }
 
     static constexpr std::size_t MaxCacheSize = 4096;
 
 private:
-    void keep(const HistoryPosition& position);
+    void addToCache(const HistoryPosition& position);
 
     std::map<std::uint32_t, std::int64_t> m_cache;  ///< kept counts, by TxnRef::index
-    std::uint32_t m_every = 1;                      ///< counts are kept only where TxnRef::index is a multiple of this
+    std::uint32_t m_stride = 1;                     ///< counts are kept only where TxnRef::index is a multiple of this
 };
 
 }  // namespace qs::app

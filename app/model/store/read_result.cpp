@@ -27,7 +27,7 @@ const tree::Data* writtenBy(trace::TxnRef txn, const std::string& path, const tr
     return nullptr;
 }
 
-std::string startOf(const tree::Data& data) {
+std::string prefixOf(const tree::Data& data) {
     return std::string((*data).substr(0, ReadResult::MaxValueBytes));
 }
 
@@ -39,7 +39,7 @@ ReadResult readResult(const std::string& path, trace::TxnRef seen, trace::TxnRef
     int steps = 0;
     for (trace::TxnRef at = committed; at && tables.zxid(at) > tables.zxid(seen) && ++steps < MaxSteps;
          at = tables.previous(at)) {
-        if (writtenBy(at, path, tables)) ++out.behind;
+        if (writtenBy(at, path, tables)) ++out.missedWrites;
     }
     steps = 0;
     for (trace::TxnRef at = seen; at && ++steps < MaxSteps; at = tables.previous(at)) {
@@ -47,7 +47,7 @@ ReadResult readResult(const std::string& path, trace::TxnRef seen, trace::TxnRef
         const tree::Znode* znode = state ? state->find(path) : nullptr;
         const tree::Data* data = znode ? &znode->data : writtenBy(at, path, tables);
         if (!data) continue;
-        out.data = startOf(*data);
+        out.data = prefixOf(*data);
         break;
     }
     return out;
@@ -57,7 +57,7 @@ ReadResult readResult(const check::DurableVersions::Versions& versions, const tr
     ReadResult out;
     for (auto version = versions.rbegin(); version != versions.rend(); ++version) {
         if (version->isDeletion) continue;
-        const std::string data = startOf(tree::dataOf(tables.txn(version->txn)->body));
+        const std::string data = prefixOf(tree::dataOf(tables.txn(version->txn)->body));
         out.data = out.data ? *out.data + '\n' + data : data;
     }
     return out;

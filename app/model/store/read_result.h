@@ -16,7 +16,7 @@ struct ReadResult {
 
     /// None: not found in the part of the history that was searched. Siblings stand on a line each, the newest first.
     std::optional<std::string> data;
-    int behind = 0;  ///< committed writes to the znode that the node did not have yet
+    int missedWrites = 0;  ///< committed writes to the znode that the node did not have yet
     bool operator==(const ReadResult&) const = default;
 };
 

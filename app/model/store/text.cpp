@@ -10,38 +10,36 @@
 
 namespace qs::app {
 
-QString inWindowLanguage(const BilingualText& bilingual) {
-    return spelt(QLocale().name() == QStringLiteral("zh_CN") ? bilingual.chineseOrDefault() : bilingual.text);
+QString translated(const BilingualText& bilingual) {
+    return toQString(QLocale().name() == QStringLiteral("zh_CN") ? bilingual.chineseOrDefault() : bilingual.text);
 }
 
-QString inWindowLanguage(const Text& text) {
-    if (text.phrase == Phrase::None) return spelt(text.english);
+QString translated(const Text& text) {
+    if (text.phrase == Phrase::None) return toQString(text.english);
     std::vector<QString> parts;
     for (const Text& part : text.parts)
-        parts.push_back(inWindowLanguage(part));
-    return filled(QCoreApplication::translate("Phrases", englishTemplate(text.phrase)), parts);
+        parts.push_back(translated(part));
+    return substituteArgs(QCoreApplication::translate("Phrases", englishTemplate(text.phrase)), parts);
 }
 
-QString inWindowLanguage(const trace::Description& description) {
+QString translated(const trace::Description& description) {
     std::vector<QString> arguments;
     for (const trace::Description& argument : description.arguments)
-        arguments.push_back(inWindowLanguage(argument));
-    if (!description.pattern)
-        return std::accumulate(arguments.begin(), arguments.end(), inWindowLanguage(description.text));
+        arguments.push_back(translated(argument));
+    if (!description.pattern) return std::accumulate(arguments.begin(), arguments.end(), translated(description.text));
     const int count = description.count ? static_cast<int>(*description.count) : -1;
     QString pattern = QCoreApplication::translate("Trace", description.pattern, nullptr, count);
     // The English translation file does not repeat these patterns, so their plural forms follow trace::trPlural().
     if (description.count) pattern.replace(QLatin1String("(s)"), QLatin1String(count == 1 ? "" : "s"));
-    return filled(pattern, arguments);
+    return substituteArgs(pattern, arguments);
 }
 
-QString inWindowLanguage(const Error& error) {
-    if (error.location.empty()) return inWindowLanguage(error.text);
-    return QCoreApplication::translate("Text", "%1: %2")
-        .arg(inWindowLanguage(error.location), inWindowLanguage(error.text));
+QString translated(const Error& error) {
+    if (error.location.empty()) return translated(error.text);
+    return QCoreApplication::translate("Text", "%1: %2").arg(translated(error.location), translated(error.text));
 }
 
-QString filled(const QString& pattern, const std::vector<QString>& parts) {
+QString substituteArgs(const QString& pattern, const std::vector<QString>& parts) {
     QString out;
     for (qsizetype i = 0; i < pattern.size(); ++i) {
         const int number = pattern[i] == u'%' && i + 1 < pattern.size() ? pattern[i + 1].digitValue() : -1;
@@ -55,20 +53,20 @@ QString filled(const QString& pattern, const std::vector<QString>& parts) {
     return out;
 }
 
-QString listed(NodeSet nodes) {
+QString nodeListText(NodeSet nodes) {
     QStringList out;
     for (const NodeId id : nodes.nodes())
-        out << spelt(id);
+        out << toQString(id);
     return out.join(QCoreApplication::translate("Text", ", ", "between the numbers of nodes"));
 }
 
-QString spoken(NodeSet nodes) {
+QString nodeListPhrase(NodeSet nodes) {
     const std::vector<NodeId> ids = nodes.nodes();
-    if (ids.size() < 2) return listed(nodes);
+    if (ids.size() < 2) return nodeListText(nodes);
     const NodeId last = ids.back();
     nodes.erase(last);
     return QCoreApplication::translate("Text", "%1 and %2", "the last two numbers of nodes")
-        .arg(listed(nodes), spelt(last));
+        .arg(nodeListText(nodes), toQString(last));
 }
 
 QString asSentence(const QString& text) {

@@ -17,39 +17,39 @@ struct Description;
 namespace qs::app {
 
 /// Converts ASCII text, such as names of packets and roles.
-inline QString latin(std::string_view text) {
+inline QString fromLatin1(std::string_view text) {
     return QString::fromLatin1(text.data(), static_cast<qsizetype>(text.size()));
 }
 
 /// Converts text that is the same in every language: ids, zxids, names of the protocol, error codes, and texts of the
 /// run.
-inline QString spelt(std::string_view text) {
+inline QString toQString(std::string_view text) {
     return QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size()));
 }
-inline QString spelt(const std::string& text) {
-    return spelt(std::string_view(text));
+inline QString toQString(const std::string& text) {
+    return toQString(std::string_view(text));
 }
 /// The text that toString() gives for the value.
 template <class T>
-QString spelt(const T& value) {
-    return spelt(std::string_view(toString(value)));
+QString toQString(const T& value) {
+    return toQString(std::string_view(toString(value)));
 }
 
 /// The text in the language of the window, as far as it has a translation.
-QString inWindowLanguage(const BilingualText& bilingual);
+QString translated(const BilingualText& bilingual);
 /// The same text, made of the translation of its phrase.
-QString inWindowLanguage(const Text& text);
+QString translated(const Text& text);
 /// Translates the description of a record or transaction.
-QString inWindowLanguage(const trace::Description& description);
+QString translated(const trace::Description& description);
 /// The error as text: its place, then what is wrong there.
-QString inWindowLanguage(const Error& error);
+QString translated(const Error& error);
 /// Puts the parts in the places %1, %2 ... of the words. A part may itself contain a %1, which stays as it is.
-QString filled(const QString& pattern, const std::vector<QString>& parts);
+QString substituteArgs(const QString& pattern, const std::vector<QString>& parts);
 
 /// The ids of the nodes as text: "1, 2, 5". Empty if there are no nodes.
-QString listed(NodeSet nodes);
+QString nodeListText(NodeSet nodes);
 /// The ids of the nodes as they stand in a sentence: "1, 2 and 5". Empty if there are no nodes.
-QString spoken(NodeSet nodes);
+QString nodeListPhrase(NodeSet nodes);
 
 /// The text with a capital at its begin and a full stop at its end, unless it ends with a mark of its own or the path
 /// of a file.

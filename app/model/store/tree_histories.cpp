@@ -14,13 +14,13 @@ tree::Tree TreeHistories::at(trace::TxnRef txn, const trace::Tables& tables) {
     tree::Tree out = keyframe != m_keyframes.end() ? keyframe->second : txn ? *tables.state(txn) : m_first;
     for (auto it = after.rbegin(); it != after.rend(); ++it) {
         out.apply(*tables.txn(*it));
-        note(*it, out);
+        maybeAddKeyframe(*it, out);
     }
     return out;
 }
 
-void TreeHistories::note(trace::TxnRef txn, const tree::Tree& tree) {
-    if (txn.index % KeyframeEvery == 0) m_keyframes.emplace(txn.index, tree);
+void TreeHistories::maybeAddKeyframe(trace::TxnRef txn, const tree::Tree& tree) {
+    if (txn.index % KeyframeInterval == 0) m_keyframes.emplace(txn.index, tree);
 }
 
 }  // namespace qs::app

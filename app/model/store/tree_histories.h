@@ -17,10 +17,10 @@ public:
     /// The tree that results from the history up to and including `txn`; TxnRef 0: the tree of a new ensemble.
     tree::Tree at(trace::TxnRef txn, const trace::Tables& tables);
     /// Keeps `tree` as a keyframe if one is due at `txn`. Requires: `tree` is the tree after `txn`.
-    void note(trace::TxnRef txn, const tree::Tree& tree);
+    void maybeAddKeyframe(trace::TxnRef txn, const tree::Tree& tree);
 
 private:
-    static constexpr std::uint32_t KeyframeEvery = 64;
+    static constexpr std::uint32_t KeyframeInterval = 64;
 
     tree::Tree m_first;
     std::map<std::uint32_t, tree::Tree> m_keyframes;  ///< trees after some transactions, by TxnRef::index

@@ -13,7 +13,7 @@ namespace {
 std::optional<QString> textOf(const tree::Data& data) {
     constexpr std::size_t MaxLength = 24;
     if (data.size() == 0 || data.size() > MaxLength) return std::nullopt;
-    QString text = spelt(*data);
+    QString text = toQString(*data);
     const bool printable =
         std::ranges::all_of(text, [](QChar c) { return c.isPrint() && c != QChar::ReplacementCharacter; });
     return printable ? std::optional(std::move(text)) : std::nullopt;
@@ -22,7 +22,7 @@ std::optional<QString> textOf(const tree::Data& data) {
 }  // namespace
 
 QString TxnText::describe(const tree::TxnBody& body) {
-    return inWindowLanguage(trace::describeTxn(body));
+    return translated(trace::describeTxn(body));
 }
 
 std::optional<TxnText::Change> TxnText::changeOf(const tree::TxnBody& body) {
@@ -31,22 +31,22 @@ std::optional<TxnText::Change> TxnText::changeOf(const tree::TxnBody& body) {
     return std::nullopt;
 }
 
-QString TxnText::together(const tree::MultiTxn& txn) {
+QString TxnText::describeMulti(const tree::MultiTxn& txn) {
     return tr("multi with %n operation(s)", nullptr, static_cast<int>(txn.parts.size()));
 }
 
 QString TxnText::brief(const tree::TxnBody& body) {
     const auto change = changeOf(body);
-    if (const auto* multi = std::get_if<tree::MultiTxn>(&body)) return together(*multi);
+    if (const auto* multi = std::get_if<tree::MultiTxn>(&body)) return describeMulti(*multi);
     const auto text = change ? textOf(change->data) : std::nullopt;
-    return text ? tr("%1 = \"%2\"").arg(shortened(change->path), *text) : describe(body);
+    return text ? tr("%1 = \"%2\"").arg(elidedPath(change->path), *text) : describe(body);
 }
 
 QString TxnText::outcome(const tree::TxnBody& body) {
-    if (const auto change = changeOf(body)) return value(shortened(change->path), change->data);
-    if (const auto* multi = std::get_if<tree::MultiTxn>(&body)) return together(*multi);
+    if (const auto change = changeOf(body)) return value(elidedPath(change->path), change->data);
+    if (const auto* multi = std::get_if<tree::MultiTxn>(&body)) return describeMulti(*multi);
     const auto* deleted = std::get_if<tree::DeleteTxn>(&body);
-    return deleted ? tr("%1 was deleted").arg(shortened(deleted->path)) : describe(body);
+    return deleted ? tr("%1 was deleted").arg(elidedPath(deleted->path)) : describe(body);
 }
 
 QString TxnText::value(const QString& path, const tree::Data& data) {
@@ -55,9 +55,9 @@ QString TxnText::value(const QString& path, const tree::Data& data) {
     return tr("%1 has %n byte(s)", nullptr, static_cast<int>(data.size())).arg(path);
 }
 
-QString TxnText::shortened(const std::string& path) {
+QString TxnText::elidedPath(const std::string& path) {
     constexpr qsizetype MaxLength = 32;
-    const QString whole = spelt(path);
+    const QString whole = toQString(path);
     return whole.size() <= MaxLength ? whole : whole.first(MaxLength / 2) + u'\u2026' + whole.last(MaxLength / 2 - 1);
 }
 

@@ -24,7 +24,7 @@ public:
     static QString outcome(const tree::TxnBody& body);
     /// The data at the path: "/a is "x"", "/a has 300 bytes".
     static QString value(const QString& path, const tree::Data& data);
-    static QString shortened(const std::string& path);
+    static QString elidedPath(const std::string& path);
 
 private:
     struct Change {
@@ -33,7 +33,7 @@ private:
     };
     /// The path and its new data, if the transaction writes data at one path.
     static std::optional<Change> changeOf(const tree::TxnBody& body);
-    static QString together(const tree::MultiTxn& txn);
+    static QString describeMulti(const tree::MultiTxn& txn);
 };
 
 }  // namespace qs::app

@@ -18,7 +18,7 @@ void ViewState::setCursor(const std::optional<Cursor>& cursor) {
 }
 
 void ViewState::setShown(MessageKind kind, bool shown) {
-    if (shows(kind) == shown) return;
+    if (isShown(kind) == shown) return;
     m_hidden.set(static_cast<std::size_t>(kind), !shown);
     emit filterChanged();
 }

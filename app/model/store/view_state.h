@@ -38,7 +38,7 @@ public:
     /// The moment of the past that is shown; none: the newest moment is shown, and followed as it moves.
     const std::optional<Cursor>& cursor() const { return m_cursor; }
     /// True: messages of this kind are drawn and listed one by one.
-    bool shows(MessageKind kind) const { return !m_hidden.test(static_cast<std::size_t>(kind)); }
+    bool isShown(MessageKind kind) const { return !m_hidden.test(static_cast<std::size_t>(kind)); }
 
     void selectLock(const std::string& path) { select(m_lock, path); }
     void selectNode(NodeId node) { select(m_node, node); }

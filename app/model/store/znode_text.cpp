@@ -19,7 +19,7 @@ constexpr int PreviewLength = 60;
 constexpr qsizetype MaxAclLength = 2000;
 
 /// A link in rich text, like <a href="zxid:1:5">1:5</a>.
-QString linked(const QString& kind, const QString& text) {
+QString htmlLink(const QString& kind, const QString& text) {
     return u"<a href=\"%1:%2\">%2</a>"_s.arg(kind, text);
 }
 
@@ -27,13 +27,13 @@ struct ZnodeText {
     Q_DECLARE_TR_FUNCTIONS(ZnodeText)
 };
 
-QString by(Zxid zxid) {
+QString zxidLink(Zxid zxid) {
     if (zxid == Zxid{}) return ZnodeText::tr("the initial tree");
-    return ZnodeText::tr("zxid %1").arg(linked(u"zxid"_s, toText(zxid)));
+    return ZnodeText::tr("zxid %1").arg(htmlLink(u"zxid"_s, toText(zxid)));
 }
 
-QString nameOfSession(SessionId session) {
-    return linked(u"session"_s, toText(session));
+QString sessionLink(SessionId session) {
+    return htmlLink(u"session"_s, toText(session));
 }
 
 }  // namespace
@@ -45,7 +45,7 @@ QString toText(SessionId session) {
     return QString::fromStdString(toString(session));
 }
 
-QString instantText(std::int64_t ms, bool asEpoch) {
+QString timestampText(std::int64_t ms, bool asEpoch) {
     if (ms == 0) return ZnodeText::tr("before the first transaction");
     if (asEpoch) return ZnodeText::tr("%1 ms since 1970").arg(ms);
     return QDateTime::fromMSecsSinceEpoch(ms, Qt::UTC).toString(u"yyyy-MM-dd HH:mm:ss.zzz 'UTC'"_s);
@@ -134,9 +134,9 @@ QString znodeLifetimeText(const tree::Znode& znode, const QString& owner) {
             return ZnodeText::tr("until deleted (persistent)");
         case tree::ZnodeKind::Ephemeral:
             if (owner.isEmpty())
-                return ZnodeText::tr("until session %1 ends (ephemeral)").arg(nameOfSession(znode.owner));
+                return ZnodeText::tr("until session %1 ends (ephemeral)").arg(sessionLink(znode.owner));
             return ZnodeText::tr("until session %1 of %2 ends (ephemeral)")
-                .arg(nameOfSession(znode.owner), abbreviated(owner).toHtmlEscaped());
+                .arg(sessionLink(znode.owner), abbreviated(owner).toHtmlEscaped());
         case tree::ZnodeKind::Container:
             return ZnodeText::tr("until its last child is deleted (container)");
         case tree::ZnodeKind::Ttl:
@@ -156,11 +156,11 @@ QList<StatLine> statLines(const tree::Znode& znode, bool epochTimes, const QStri
     lines.append({ZnodeText::tr("Data"),
                   ZnodeText::tr("%n byte(s), version %1", nullptr, stat.dataLength).arg(number(stat.version))});
     lines.append({ZnodeText::tr("Created"),
-                  ZnodeText::tr("%1 by %2").arg(instantText(stat.ctimeMs, epochTimes), by(stat.czxid))});
+                  ZnodeText::tr("%1 by %2").arg(timestampText(stat.ctimeMs, epochTimes), zxidLink(stat.czxid))});
     lines.append({ZnodeText::tr("Modified"),
-                  ZnodeText::tr("%1 by %2").arg(instantText(stat.mtimeMs, epochTimes), by(stat.mzxid))});
+                  ZnodeText::tr("%1 by %2").arg(timestampText(stat.mtimeMs, epochTimes), zxidLink(stat.mzxid))});
     const QString children = ZnodeText::tr("%1, changed %n time(s), last by %2", nullptr, stat.cversion)
-                                 .arg(number(stat.numChildren), by(stat.pzxid));
+                                 .arg(number(stat.numChildren), zxidLink(stat.pzxid));
     // The root has a child from the beginning, and its cversion begins at -1.
     const QString unchanged = stat.numChildren == 0 ? ZnodeText::tr("none", "children") : number(stat.numChildren);
     lines.append({ZnodeText::tr("Children"), stat.cversion > 0 ? children : unchanged});

@@ -29,7 +29,7 @@ QString toText(Zxid zxid);          ///< the zxid as epoch and counter: "2:17"
 QString toText(SessionId session);  ///< the session's id in hex: "0x100001640c40000"
 /// `ms`: time since 1970 by a leader's clock; 0: before the first transaction. The text is in UTC, so that a recorded
 /// run reads the same in every time zone.
-QString instantText(std::int64_t ms, bool asEpoch);
+QString timestampText(std::int64_t ms, bool asEpoch);
 
 struct StatLine {
     QString label;

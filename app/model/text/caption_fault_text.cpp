@@ -17,11 +17,11 @@ namespace {
 using trace::Role;
 
 class FaultCaptions {
-    Q_DECLARE_TR_FUNCTIONS(Captions)
+    Q_DECLARE_TR_FUNCTIONS(CaptionFormatter)
 public:
     FaultCaptions(const Caption& caption, const TraceIndex& index) : m_c(caption), m_index(index) {}
 
-    CaptionText say() const {
+    CaptionText format() const {
         switch (m_c.kind) {
             case CaptionKind::Killed:
                 return killed();
@@ -29,13 +29,13 @@ public:
                 return {tr("Node %1 restarted").arg(node()),
                         isLeaderless() ? tr("It loads its data from disk and reconciles it with the other nodes.")
                                        : tr("It must sync with a leader before it accepts writes."),
-                        standing()};
+                        status()};
             case CaptionKind::Frozen:
                 return {tr("Node %1 is frozen").arg(node()), tr("Its process is paused and does not respond."),
-                        standing()};
+                        status()};
             case CaptionKind::Thawed:
                 return {tr("Node %1 resumed").arg(node()),
-                        tr("Its state may be out of date, so it can serve stale reads."), standing()};
+                        tr("Its state may be out of date, so it can serve stale reads."), status()};
             case CaptionKind::LinksCut:
                 return linksCut();
             case CaptionKind::LinksHealed:
@@ -44,24 +44,24 @@ public:
                 return {tr("Messages are held"), tr("Messages on %1 wait until released.").arg(linkText()),
                         orderingNote()};
             case CaptionKind::HoldEnded:
-                if (!disturbed().empty()) return oneOfSeveral();
+                if (!remainingFaults().empty()) return partlyCleared();
                 return {tr("Hold released"), tr("Messages on %1 are no longer held.").arg(linkText()), deliveryNote()};
             case CaptionKind::MessageLost:
-            case CaptionKind::MessageRepeated:
-                return tampered();
+            case CaptionKind::MessageDuplicated:
+                return messageFault();
             case CaptionKind::Slowed:
                 return slowed();
-            case CaptionKind::Mended:
-                return mended();
+            case CaptionKind::FaultCleared:
+                return faultCleared();
             case CaptionKind::DiskFault:
                 return diskFault();
-            case CaptionKind::DiskEnded:
+            case CaptionKind::DiskCrash:
                 return {tr("Node %1 crashed on a disk error").arg(node()),
                         m_c.event<trace::DiskFailed>().unreadable ? tr("It cannot recover from the data on its disk.")
                                                                   : tr("It failed to persist its state."),
-                        standing()};
-            case CaptionKind::DiskChangedHands:
-                return diskChangedHands();
+                        status()};
+            case CaptionKind::DiskAltered:
+                return diskAltered();
             case CaptionKind::ReadOnly:
                 return {tr("Node %1 is read-only").arg(node()),
                         tr("It has no leader and serves reads from local data."),
@@ -75,7 +75,7 @@ public:
 
 private:
     QString node() const { return nameOf(m_c.node, m_index.tables()); }
-    QString standing() const { return standingSentence(m_index); }
+    QString status() const { return ensembleStatusText(m_index); }
     bool isLeaderless() const { return m_index.shown().isLeaderless(); }
     static QString orderingNote() { return tr("A connection guarantees message order, but not delivery time."); }
     static QString deliveryNote() { return tr("Queued messages arrive in order unless their connection was closed."); }
@@ -87,14 +87,14 @@ private:
 
     CaptionText killed() const {
         const bool power = m_c.event<trace::NodeKilled>().powerFailure;
-        QString title = m_c.was == Role::Leading ? tr("The leader, node %1, crashed") : tr("Node %1 crashed");
+        QString title = m_c.previousRole == Role::Leading ? tr("The leader, node %1, crashed") : tr("Node %1 crashed");
         if (power) title = tr("Node %1 lost power");
         QString what = power ? tr("Data not synced to disk is lost.") : tr("Its data on disk is intact.");
-        if (m_c.was == Role::Leading && m_c.open > 0)
-            what = tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr, m_c.open);
-        if (m_c.unanswered > 0)
-            what = tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.unanswered);
-        return {title.arg(node()), what, standing()};
+        if (m_c.previousRole == Role::Leading && m_c.uncommitted > 0)
+            what = tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr, m_c.uncommitted);
+        if (m_c.pendingWrites > 0)
+            what = tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.pendingWrites);
+        return {title.arg(node()), what, status()};
     }
 
     CaptionText slowed() const {
@@ -107,11 +107,11 @@ private:
                     isLeaderless()
                         ? tr("Meanwhile, it does not retransmit or run anti-entropy.")
                         : tr("Safety does not depend on timers, but elections and session expiry may stall.")};
-        if (trace::as<trace::ClockChanged>(m_c.record)) return wrongClock();
-        return {tr("Node %1 is slow").arg(node()), tr("It takes longer to process each event."), whoWaitsForIt()};
+        if (trace::as<trace::ClockChanged>(m_c.record)) return clockSkewed();
+        return {tr("Node %1 is slow").arg(node()), tr("It takes longer to process each event."), slowNodeImpact()};
     }
 
-    CaptionText wrongClock() const {
+    CaptionText clockSkewed() const {
         const QString title = tr("Node %1's clock is skewed").arg(node());
         if (!isLeaderless())
             return {title, tr("This affects its sessions, TTLs and timeouts."),
@@ -123,24 +123,24 @@ private:
     }
 
     /// The effect of the caption's node, which is slow, on others.
-    QString whoWaitsForIt() const {
+    QString slowNodeImpact() const {
         if (isLeaderless()) return tr("This delays its clients and any request that needs its response.");
         if (m_index.leader() == m_c.node) return tr("It is the leader, so every write is delayed.");
-        if (!hasQuorumOf([](const NodeView& node) { return node.cost.us == 0; }))
+        if (!hasQuorumOf([](const NodeState& node) { return node.cost.us == 0; }))
             return tr("Every quorum includes a slow node, so every decision is delayed.");
         return tr("Commits are not delayed, but its own clients are.");
     }
 
-    std::vector<Link> disturbed() const { return disturbedLinks(m_c, m_index.shown()); }
-    CaptionText oneOfSeveral() const {
-        return {
-            tr("One link fault cleared"),
-            tr("Another fault still blocks or delays messages on %1.").arg(listLinks(disturbed(), m_index.tables())),
-            {}};
+    std::vector<Link> remainingFaults() const { return faultyLinks(m_c, m_index.shown()); }
+    CaptionText partlyCleared() const {
+        return {tr("One link fault cleared"),
+                tr("Another fault still blocks or delays messages on %1.")
+                    .arg(listLinks(remainingFaults(), m_index.tables())),
+                {}};
     }
 
-    CaptionText mended() const {
-        if (!disturbed().empty()) return oneOfSeveral();
+    CaptionText faultCleared() const {
+        if (!remainingFaults().empty()) return partlyCleared();
         if (!m_c.links.empty())
             return {tr("Link delay removed"), tr("Latency on %1 is back to normal.").arg(linkText()), {}};
         if (trace::as<trace::TimersHeld>(m_c.record))
@@ -153,20 +153,20 @@ private:
     }
 
     /// Whether the nodes that fit contain a quorum; of acceptors if the ensemble runs Paxos.
-    template <class Fits>
-    bool hasQuorumOf(Fits fits) const {
+    template <class Predicate>
+    bool hasQuorumOf(Predicate predicate) const {
         const PaxosRules& paxos = m_index.setting().paxos;
         const bool isPaxos = m_index.setting().protocol == Protocol::Paxos;
-        NodeSet quick;
+        NodeSet matching;
         for (const auto& [id, node] : m_index.nodes())
-            if ((node.voter || isPaxos) && fits(node)) quick.insert(id);
-        return isPaxos ? paxos.isQuorum(quick) : m_index.membership().isQuorum(quick);
+            if ((node.voter || isPaxos) && predicate(node)) matching.insert(id);
+        return isPaxos ? paxos.isQuorum(matching) : m_index.membership().isQuorum(matching);
     }
 
     /// The effect of the caption's disk, which is slow or waits, on others.
-    QString whoWaitsForDisk() const {
+    QString slowDiskImpact() const {
         if (isLeaderless()) return tr("A write is acknowledged once enough servers have it on disk.");
-        const auto isQuick = [](const NodeView& node) {
+        const auto isQuick = [](const NodeState& node) {
             return !node.disk.has(trace::DiskState::Slow) && !node.disk.has(trace::DiskState::Held);
         };
         return hasQuorumOf(isQuick) ? tr("Commits are not delayed.")
@@ -193,12 +193,12 @@ private:
             case trace::DiskState::Slow:
                 title = tr("Node %1's disk is slow");
                 what = late;
-                why = whoWaitsForDisk();
+                why = slowDiskImpact();
                 break;
             case trace::DiskState::Held:
                 title = tr("Node %1's disk is stalled");
                 what = late;
-                why = whoWaitsForDisk();
+                why = slowDiskImpact();
                 break;
             case trace::DiskState::NoFiles:
                 title = tr("Node %1 is out of file handles");
@@ -215,7 +215,7 @@ private:
         return {title.arg(node()), what, why};
     }
 
-    CaptionText diskChangedHands() const {
+    CaptionText diskAltered() const {
         const auto* damaged = trace::as<trace::DiskDamaged>(m_c.record);
         if (damaged && !damaged->readable)
             return {tr("Node %1's disk is corrupted").arg(node()), tr("Its stored data was altered."),
@@ -229,22 +229,23 @@ private:
     // --- Faults of links -------------------------------------------------------------------------------------------
 
     CaptionText linksCut() const {
-        const NodeSet side = cutOff();
+        const NodeSet side = minoritySide();
         if (side.empty()) {
-            const auto reach = isLeaderless() ? std::nullopt : reachOf(m_index.shown(), m_index.membership());
-            if (reach) return {reach->title, reach->whoLeads, standing()};
+            const auto reach = isLeaderless() ? std::nullopt : connectivityOf(m_index.shown(), m_index.membership());
+            if (reach) return {reach->title, reach->quorumSummary, status()};
             return {tr("%n link(s) cut", nullptr, linkCount()), tr("Messages on %1 are blocked.").arg(linkText()),
-                    standing()};
+                    status()};
         }
         const NodeSet rest = m_index.membership().all().without(side);
         const QString title =
             side.size() == 1 ? tr("Node %1 is isolated from %2") : tr("Nodes %1 are partitioned from %2");
-        return {title.arg(spoken(side), spoken(rest)), tr("No messages can cross the partition."), standing()};
+        return {title.arg(nodeListPhrase(side), nodeListPhrase(rest)), tr("No messages can cross the partition."),
+                status()};
     }
 
     /// The smaller side of a partition, if the caption's links are exactly those between two sides of the ensemble;
     /// else empty.
-    NodeSet cutOff() const {
+    NodeSet minoritySide() const {
         const std::set<Link> links(m_c.links.begin(), m_c.links.end());
         const NodeSet all = m_index.membership().all();
         const NodeId first = all.nodes().front();
@@ -252,23 +253,23 @@ private:
         for (const NodeId node : all.nodes()) {
             if (links.contains({first, node})) other.insert(node);
         }
-        const NodeSet own = all.without(other);
-        if (all.size() < 3 || std::cmp_not_equal(links.size(), 2 * own.size() * other.size())) return {};
+        const NodeSet firstSide = all.without(other);
+        if (all.size() < 3 || std::cmp_not_equal(links.size(), 2 * firstSide.size() * other.size())) return {};
         for (const auto& [from, to] : links) {
-            if (own.contains(from) == own.contains(to)) return {};
+            if (firstSide.contains(from) == firstSide.contains(to)) return {};
         }
-        return own.size() < other.size() ? own : other;
+        return firstSide.size() < other.size() ? firstSide : other;
     }
 
     CaptionText linksHealed() const {
-        if (!disturbed().empty()) return oneOfSeveral();
-        if (m_c.quorum) return {tr("All links healed"), tr("Queued messages arrive in order."), standing()};
+        if (!remainingFaults().empty()) return partlyCleared();
+        if (m_c.quorum) return {tr("All links healed"), tr("Queued messages arrive in order."), status()};
         return {tr("%n link(s) healed", nullptr, linkCount()),
-                tr("Healed: %1. Other links are still cut.").arg(linkText()), standing()};
+                tr("Healed: %1. Other links are still cut.").arg(linkText()), status()};
     }
 
-    CaptionText tampered() const {
-        const QString kind = latin(toString(m_c.message));
+    CaptionText messageFault() const {
+        const QString kind = fromLatin1(toString(m_c.message));
         const bool lost = m_c.kind == CaptionKind::MessageLost;
         const QString title =
             lost ? tr("%n message(s) dropped", nullptr, m_c.count) : tr("%n message(s) duplicated", nullptr, m_c.count);
@@ -288,7 +289,7 @@ private:
 
 }  // namespace
 
-std::vector<Link> disturbedLinks(const Caption& caption, const ClusterState& state) {
+std::vector<Link> faultyLinks(const Caption& caption, const ClusterState& state) {
     std::vector<Link> out;
     std::ranges::copy_if(caption.links, std::back_inserter(out), [&](const Link& link) {
         const auto clog = state.clogs().find(link);
@@ -315,16 +316,16 @@ QString listLinks(const std::vector<Link>& links, const trace::Tables& tables) {
     for (const auto& [from, to] : sorted) {
         const bool both = sorted.contains({to, from});
         if (both && to < from) continue;
-        const QString arrow =
-            both ? QCoreApplication::translate("Captions", "%1↔%2") : QCoreApplication::translate("Captions", "%1→%2");
+        const QString arrow = both ? QCoreApplication::translate("CaptionFormatter", "%1↔%2")
+                                   : QCoreApplication::translate("CaptionFormatter", "%1→%2");
         out << arrow.arg(nameOf(from, tables), nameOf(to, tables));
     }
-    const QString list = out.mid(0, MaxListed).join(QCoreApplication::translate("Captions", ", "));
-    return out.size() <= MaxListed ? list : QCoreApplication::translate("Captions", "%1 and others").arg(list);
+    const QString list = out.mid(0, MaxListed).join(QCoreApplication::translate("CaptionFormatter", ", "));
+    return out.size() <= MaxListed ? list : QCoreApplication::translate("CaptionFormatter", "%1 and others").arg(list);
 }
 
 CaptionText faultCaptionText(const Caption& caption, const TraceIndex& index) {
-    return FaultCaptions(caption, index).say();
+    return FaultCaptions(caption, index).format();
 }
 
 }  // namespace qs::app

@@ -6,7 +6,7 @@
 namespace qs::app {
 
 /// The links of the caption on which a fault lasts at the moment of the picture.
-std::vector<Link> disturbedLinks(const Caption& caption, const ClusterState& state);
+std::vector<Link> faultyLinks(const Caption& caption, const ClusterState& state);
 /// Counts links. Both directions between two nodes count as one link.
 int countLinks(const std::vector<Link>& links);
 /// Lists the first few links, such as "1↔2, 3→1".

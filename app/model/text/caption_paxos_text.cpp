@@ -21,33 +21,33 @@ public:
           m_paxos(index.shown().paxos()),
           m_rules(index.setting().paxos) {}
 
-    std::optional<CaptionText> say() const {
+    std::optional<CaptionText> format() const {
         switch (m_c.kind) {
             case CaptionKind::PaxosStep:
                 return step();
             case CaptionKind::Killed:
-                return CaptionText{tr("%1 crashed").arg(node()), whatACrashLeaves(), standing()};
+                return CaptionText{tr("%1 crashed").arg(node()), crashDetails(), status()};
             case CaptionKind::Restarted:
-                return CaptionText{tr("%1 restarted").arg(node()), whatAStartKnows(), standing()};
+                return CaptionText{tr("%1 restarted").arg(node()), restartDetails(), status()};
             case CaptionKind::Frozen:
                 return CaptionText{tr("%1 is frozen").arg(node()), tr("Its process is paused and does not respond."),
-                                   standing()};
+                                   status()};
             case CaptionKind::Thawed:
-                return CaptionText{tr("%1 resumed").arg(node()), tr("It continues where it left off."), standing()};
+                return CaptionText{tr("%1 resumed").arg(node()), tr("It continues where it left off."), status()};
             case CaptionKind::LinksCut:
                 return CaptionText{tr("%n link(s) cut", nullptr, linkCount()),
-                                   tr("Messages on %1 are blocked.").arg(linkText()), standing()};
+                                   tr("Messages on %1 are blocked.").arg(linkText()), status()};
             case CaptionKind::LinksHealed:
-                if (!disturbedLinks(m_c, m_index.shown()).empty()) return {};
+                if (!faultyLinks(m_c, m_index.shown()).empty()) return {};
                 return CaptionText{tr("%n link(s) healed", nullptr, linkCount()),
-                                   tr("Messages flow again on %1.").arg(linkText()), standing()};
+                                   tr("Messages flow again on %1.").arg(linkText()), status()};
             case CaptionKind::MessageLost:
                 return CaptionText{tr("%n message(s) dropped", nullptr, m_c.count),
-                                   tr("%1 was dropped on %2.").arg(latin(toString(m_c.message)), linkText()),
+                                   tr("%1 was dropped on %2.").arg(fromLatin1(toString(m_c.message)), linkText()),
                                    tr("Paxos tolerates message loss. Unanswered requests are sent again.")};
-            case CaptionKind::MessageRepeated:
+            case CaptionKind::MessageDuplicated:
                 return CaptionText{tr("%n message(s) duplicated", nullptr, m_c.count),
-                                   tr("%1 was duplicated on %2.").arg(latin(toString(m_c.message)), linkText()),
+                                   tr("%1 was duplicated on %2.").arg(fromLatin1(toString(m_c.message)), linkText()),
                                    tr("Paxos tolerates duplicates. No acceptor is counted twice.")};
             default:
                 return {};
@@ -55,20 +55,20 @@ public:
     }
 
 private:
-    QString node() const { return spokenName(m_c.node, m_tables); }
-    QString nodes() const { return spokenNames(m_c.nodes, m_tables); }
+    QString node() const { return nodePhrase(m_c.node, m_tables); }
+    QString nodes() const { return nodesPhrase(m_c.nodes, m_tables); }
     bool single() const { return m_c.nodes.size() == 1; }
-    QString text(trace::TextRef ref) const { return spelt(m_tables.text(ref)); }
-    QString standing() const { return standingSentence(m_index); }
+    QString text(trace::TextRef ref) const { return toQString(m_tables.text(ref)); }
+    QString status() const { return ensembleStatusText(m_index); }
 
     /// Reason for which the rules of Paxos do not protect this run; empty: they do.
-    QString whyUnsafe() const {
+    QString unsafeReason() const {
         if (m_rules.variant != ProtocolVariant::None) return tr("A bug is enabled, so safety is not guaranteed.");
         if (m_c.paxos.hasLostVotes) return tr("An acceptor lost its votes, so safety is not guaranteed.");
         return {};
     }
     QString unlessUnsafe(const QString& why) const {
-        const QString unsafe = whyUnsafe();
+        const QString unsafe = unsafeReason();
         return unsafe.isEmpty() ? why : unsafe;
     }
 
@@ -85,41 +85,42 @@ private:
         if (const auto* e = trace::as<trace::ValueChosen>(r)) return chosen(*e);
         if (const auto* e = trace::as<trace::ValueLearned>(r)) return learned(*e);
         if (trace::as<trace::VotesRead>(r)) return unreadable();
-        if (const auto* e = trace::as<trace::MessageReceived>(r)) return refused(*e);
+        if (const auto* e = trace::as<trace::MessageReceived>(r)) return rejected(*e);
         return {};
     }
 
     /// A value that comes while a ballot is open begins none.
     CaptionText offered(const trace::ValueSubmitted& e) const {
-        const PaxosNodeView& proposer = m_paxos.node(m_c.node);
+        const PaxosNodeState& proposer = m_paxos.node(m_c.node);
         const QString value = text(e.value);
-        const QString why =
-            proposer.proposes.index == 0
-                ? tr("It will propose %1 unless a promise reports another value.").arg(value)
-                : tr("It is proposing %1, so %2 must wait for a later ballot.").arg(text(proposer.proposes), value);
+        const QString why = proposer.proposedValue.index == 0
+                                ? tr("It will propose %1 unless a promise reports another value.").arg(value)
+                                : tr("It is proposing %1, so %2 must wait for a later ballot.")
+                                      .arg(text(proposer.proposedValue), value);
         return {tr("%1 received %2").arg(node(), value),
-                tr("Ballot %1 is still in progress, so no new ballot starts.").arg(spelt(proposer.ballot)), why};
+                tr("Ballot %1 is still in progress, so no new ballot starts.").arg(toQString(proposer.ballot)), why};
     }
 
     CaptionText begun(const trace::BallotStarted& e) const {
-        return {tr("%1 prepares ballot %2").arg(node(), spelt(e.ballot)),
-                tr("It asks the acceptors to reject lower ballots and report any accepted value."), standing()};
+        return {tr("%1 prepares ballot %2").arg(node(), toQString(e.ballot)),
+                tr("It asks the acceptors to reject lower ballots and report any accepted value."), status()};
     }
 
     CaptionText promised(const trace::BallotPromised& e) const {
         const QString title = single() ? tr("%1 promises ballot %2") : tr("%1 promise ballot %2");
-        const QString proposer = spokenName(e.ballot.proposer(), m_tables);
+        const QString proposer = nodePhrase(e.ballot.proposer(), m_tables);
         const auto ballot = m_paxos.ballots().find(e.ballot);
         const bool isProposed = ballot != m_paxos.ballots().end() && ballot->second.value.index != 0;
         const QString why =
-            isProposed ? standing()
-            : m_c.paxos.missing == 0
+            isProposed ? status()
+            : m_c.paxos.acceptorsNeeded == 0
                 ? tr("A quorum has promised. %1 can propose once the promises arrive.").arg(proposer)
-                : tr("%1 needs %n more promise(s) to propose a value.", nullptr, m_c.paxos.missing).arg(proposer);
-        return {title.arg(nodes(), spelt(e.ballot)), whatThePromiseTells(proposer), why};
+                : tr("%1 needs %n more promise(s) to propose a value.", nullptr, m_c.paxos.acceptorsNeeded)
+                      .arg(proposer);
+        return {title.arg(nodes(), toQString(e.ballot)), promiseDetails(proposer), why};
     }
 
-    QString whatThePromiseTells(const QString& proposer) const {
+    QString promiseDetails(const QString& proposer) const {
         if (m_c.paxos.isFaulty) return tr("A promise does not count if the acceptor cannot read its last vote.");
         if (m_c.paxos.value.index == 0)
             return single() ? tr("It will reject lower ballots and has no accepted value to report.")
@@ -128,12 +129,12 @@ private:
             return tr("Because of the injected bug, %1 does not learn about %2.").arg(proposer, text(m_c.paxos.value));
         return (single() ? tr("It reports to %1 that it accepted %2 in ballot %3.")
                          : tr("They report to %1 that they accepted %2 in ballot %3."))
-            .arg(proposer, text(m_c.paxos.value), spelt(m_c.paxos.ballot));
+            .arg(proposer, text(m_c.paxos.value), toQString(m_c.paxos.ballot));
     }
 
     CaptionText proposed(const trace::ValueProposed& e) const {
         const QString value = text(e.value);
-        if (!e.reporter && isHalf(e.ballot))
+        if (!e.reporter && isHalfQuorum(e.ballot))
             return {tr("%1 proposes %2").arg(node(), value),
                     tr("The injected bug treats half of the acceptors as a quorum."),
                     tr("The other half has not responded and may have accepted another value.")};
@@ -142,13 +143,13 @@ private:
                     m_rules.variant == ProtocolVariant::IgnoreAccepted
                         ? tr("The promises reported nothing, so it uses its own value.")
                         : tr("No promise reported a value, so it can use its own."),
-                    tr("It asks the acceptors to accept %1 in ballot %2.").arg(value, spelt(e.ballot))};
+                    tr("It asks the acceptors to accept %1 in ballot %2.").arg(value, toQString(e.ballot))};
         const QString what =
             m_c.paxos.isReportedByQuorum
-                ? tr("A quorum of acceptors reported accepting it in ballot %1.").arg(spelt(e.from))
-                : (isOneOfSeveral(e) ? tr("%1 accepted it in ballot %2, the highest ballot reported.")
-                                     : tr("%1 accepted it in ballot %2 and reported it in its promise."))
-                      .arg(spokenName(e.reporter, m_tables), spelt(e.from));
+                ? tr("A quorum of acceptors reported accepting it in ballot %1.").arg(toQString(e.from))
+                : (hasCompetingValue(e) ? tr("%1 accepted it in ballot %2, the highest ballot reported.")
+                                        : tr("%1 accepted it in ballot %2 and reported it in its promise."))
+                      .arg(nodePhrase(e.reporter, m_tables), toQString(e.from));
         const bool knows = m_c.paxos.isReportedByQuorum || m_c.paxos.hasLearned;
         if (m_c.paxos.value.index == 0 || m_c.paxos.value == e.value)
             return {tr("%1 proposes %2 again").arg(node(), value), what,
@@ -161,14 +162,14 @@ private:
     }
 
     /// Whether the ballot has the promises of half of the acceptors alone, which a bug takes for a quorum.
-    bool isHalf(const Ballot& ballot) const {
+    bool isHalfQuorum(const Ballot& ballot) const {
         const auto found = m_paxos.ballots().find(ballot);
         return m_rules.variant == ProtocolVariant::HalfQuorum && found != m_paxos.ballots().end() &&
                2 * found->second.promised.size() == m_rules.acceptors.size();
     }
 
     /// Whether an acceptor that promised the ballot has accepted another value than the one that is proposed.
-    bool isOneOfSeveral(const trace::ValueProposed& e) const {
+    bool hasCompetingValue(const trace::ValueProposed& e) const {
         const auto ballot = m_paxos.ballots().find(e.ballot);
         if (ballot == m_paxos.ballots().end()) return false;
         const std::vector<NodeId> promised = ballot->second.promised.nodes();
@@ -179,34 +180,35 @@ private:
     }
 
     CaptionText abandoned(const trace::BallotAbandoned& e) const {
-        constexpr int Many = 3;
+        constexpr int LivelockThreshold = 3;
         const bool retries = m_c.paxos.value.index != 0 && !m_c.paxos.hasLearned;
         const QString why = !retries ? tr("%1 has nothing left to propose, so it does not retry.").arg(node())
-                            : m_c.paxos.inVain >= Many
+                            : m_c.paxos.failedBallots >= LivelockThreshold
                                 ? tr("%n ballot(s) in a row failed because the proposers preempt each other. This "
                                      "livelock is safe, but can last forever.",
-                                     nullptr, m_c.paxos.inVain)
+                                     nullptr, m_c.paxos.failedBallots)
                                 : tr("%1 retries with a higher ballot.").arg(node());
-        return {tr("Ballot %1 is rejected").arg(spelt(e.ballot)),
-                tr("%1 has promised a higher ballot, %2.").arg(spokenName(e.by, m_tables), spelt(e.promised)), why};
+        return {tr("Ballot %1 is rejected").arg(toQString(e.ballot)),
+                tr("%1 has promised a higher ballot, %2.").arg(nodePhrase(e.by, m_tables), toQString(e.promised)), why};
     }
 
     CaptionText accepted(const trace::ValueAccepted& e) const {
         const QString title = single() ? tr("%1 accepts %2") : tr("%1 accept %2");
         return {title.arg(nodes(), text(e.value)),
-                single() ? tr("It has not promised a ballot higher than %1.").arg(spelt(e.ballot))
-                         : tr("They have not promised a ballot higher than %1.").arg(spelt(e.ballot)),
-                whatItStillTakes(e.value)};
+                single() ? tr("It has not promised a ballot higher than %1.").arg(toQString(e.ballot))
+                         : tr("They have not promised a ballot higher than %1.").arg(toQString(e.ballot)),
+                acceptProgress(e.value)};
     }
 
-    QString whatItStillTakes(trace::TextRef value) const {
-        if (m_c.paxos.missing == 0) return standing();
+    QString acceptProgress(trace::TextRef value) const {
+        if (m_c.paxos.acceptorsNeeded == 0) return status();
         if (std::ranges::find(m_paxos.chosen(), value, &ChosenValue::value) != m_paxos.chosen().end())
             return tr("The value is already chosen. This ballot only repeats it.");
-        return tr("The value needs %n more acceptor(s) in this ballot to be chosen.", nullptr, m_c.paxos.missing);
+        return tr("The value needs %n more acceptor(s) in this ballot to be chosen.", nullptr,
+                  m_c.paxos.acceptorsNeeded);
     }
 
-    CaptionText refused(const trace::MessageReceived& e) const {
+    CaptionText rejected(const trace::MessageReceived& e) const {
         const trace::SentBallot& late = *std::get<trace::MessageSent>(m_index.records().at(e.sent).event).ballot();
         const QString value = text(late.value);
         // The picture shows a promise once it is on disk. The acceptor holds to it before.
@@ -216,28 +218,29 @@ private:
             return {tr("%1 reject %2").arg(nodes(), value),
                     isWritten ? tr("They have promised a higher ballot.")
                               : tr("They are already persisting a promise for a higher ballot."),
-                    standing()};
+                    status()};
         return {tr("%1 rejects %2").arg(node(), value),
                 tr("It promised ballot %1, but %2 was sent in ballot %3.")
-                    .arg(spelt(m_paxos.node(m_c.node).bound()), value, spelt(late.ballot)),
-                standing()};
+                    .arg(toQString(m_paxos.node(m_c.node).minBallot()), value, toQString(late.ballot)),
+                status()};
     }
 
     CaptionText chosen(const trace::ValueChosen& e) const {
         const NodeSet by{e.acceptors};
         const QString value = text(e.value);
         const QString what = tr("%1 accepted %2 in ballot %3, forming a quorum (%4 of %5).")
-                                 .arg(spokenNames(by, m_tables), value, spelt(e.ballot), QString::number(by.size()),
+                                 .arg(nodesPhrase(by, m_tables), value, toQString(e.ballot), QString::number(by.size()),
                                       QString::number(m_rules.acceptors.size()));
-        if (m_c.paxos.earlier.index != 0)
+        if (m_c.paxos.previouslyChosen.index != 0)
             return {tr("A second value is chosen"), what,
-                    tr("%1 was already chosen, so this violates agreement.").arg(text(m_c.paxos.earlier)) + u' ' +
-                        whyUnsafe()};
+                    tr("%1 was already chosen, so this violates agreement.").arg(text(m_c.paxos.previouslyChosen)) +
+                        u' ' + unsafeReason()};
         const QString why =
-            m_c.about ? tr("%1 wants %2, but every quorum includes %3 and will report the chosen value.")
-                            .arg(spokenName(m_c.about, m_tables), text(m_c.paxos.value), eitherName(by, m_tables))
-                      : tr("Every quorum includes %1, so every later ballot will find %2.")
-                            .arg(eitherName(by, m_tables), value);
+            m_c.otherNode
+                ? tr("%1 wants %2, but every quorum includes %3 and will report the chosen value.")
+                      .arg(nodePhrase(m_c.otherNode, m_tables), text(m_c.paxos.value), anyNodePhrase(by, m_tables))
+                : tr("Every quorum includes %1, so every later ballot will find %2.")
+                      .arg(anyNodePhrase(by, m_tables), value);
         return {tr("Chosen"), what, unlessUnsafe(why)};
     }
 
@@ -248,10 +251,10 @@ private:
                                 : nullptr;
         const QString title = single() ? tr("%1 learns that %2 is chosen") : tr("%1 learn that %2 is chosen");
         const QString what = cause && cause->kind == MessageKind::Accepted
-                                 ? tr("A quorum reported accepting it in ballot %1.").arg(spelt(e.ballot))
-                             : cause ? tr("%1 announced it.").arg(spokenName(cause->from, m_tables))
-                                     : tr("It was chosen in ballot %1.").arg(spelt(e.ballot));
-        return {title.arg(nodes(), text(e.value)), what, standing()};
+                                 ? tr("A quorum reported accepting it in ballot %1.").arg(toQString(e.ballot))
+                             : cause ? tr("%1 announced it.").arg(nodePhrase(cause->from, m_tables))
+                                     : tr("It was chosen in ballot %1.").arg(toQString(e.ballot));
+        return {title.arg(nodes(), text(e.value)), what, status()};
     }
 
     CaptionText unreadable() const {
@@ -262,7 +265,7 @@ private:
 
     // --- Faults ----------------------------------------------------------------------------------------------------
 
-    QString whatACrashLeaves() const {
+    QString crashDetails() const {
         if (m_rules.acceptors.contains(m_c.node)) {
             if (m_index.shown().node(m_c.node).disk.has(trace::DiskState::Lying))
                 return tr("Its disk ignores fsync, so a power failure can lose promises and votes.");
@@ -271,16 +274,16 @@ private:
                        : tr("Its promises and accepted values are on disk.");
         }
         if (!m_rules.proposers.contains(m_c.node)) return tr("It loses the learned value, but can learn it again.");
-        const bool isHeard =
-            std::ranges::any_of(m_index.flights(), [this](const auto& each) { return each.second.from == m_c.node; });
-        return isHeard ? tr("Its messages are still in flight.") : QString();
+        const bool hasMessagesInFlight = std::ranges::any_of(
+            m_index.inFlightMessages(), [this](const auto& each) { return each.second.from == m_c.node; });
+        return hasMessagesInFlight ? tr("Its messages are still in flight.") : QString();
     }
 
-    QString whatAStartKnows() const {
+    QString restartDetails() const {
         if (m_rules.acceptors.contains(m_c.node)) {
             const Ballot forgotten = forgottenPromise();
             return forgotten ? tr("It forgot its promise for ballot %1, so it may accept a lower ballot.")
-                                   .arg(spelt(forgotten))
+                                   .arg(toQString(forgotten))
                              : tr("It restores its promises and votes from disk.");
         }
         if (!m_rules.proposers.contains(m_c.node)) return tr("It asks the acceptors what they have accepted.");
@@ -313,9 +316,9 @@ private:
 }  // namespace
 
 std::optional<CaptionText> paxosCaptionText(const Caption& caption, const TraceIndex& index) {
-    std::optional<CaptionText> text = PaxosCaptions(caption, index).say();
+    std::optional<CaptionText> text = PaxosCaptions(caption, index).format();
     if (!text) return {};
-    for (QString* each : {&text->title, &text->what, &text->why})
+    for (QString* each : {&text->title, &text->summary, &text->explanation})
         if (!each->isEmpty()) each->front() = each->front().toUpper();  // "node 2" may begin it
     return text;
 }

@@ -12,23 +12,23 @@ namespace {
 class RecipeCaptions {
     Q_DECLARE_TR_FUNCTIONS(RecipeCaptions)
 public:
-    static CaptionText say(const trace::ClientLockChanged& e, const QString& client, bool hasExpired) {
+    static CaptionText format(const trace::ClientLockChanged& e, const QString& client, bool hasExpired) {
         if (hasExpired)
             return {(e.recipe == command::Recipe::Election ? tr("%1 believes it is the leader", "a client")
                                                            : tr("%1 believes it holds the lock", "a client"))
                         .arg(client),
                     tr("Its session expired while the response was in flight, so its znode is gone."),
-                    tr("Only checking its fencing token, %1, can stop its writes.").arg(spelt(e.token))};
+                    tr("Only checking its fencing token, %1, can stop its writes.").arg(toQString(e.token))};
         if (e.recipe == command::Recipe::Election)
             return {tr("%1 is the leader", "a client").arg(client),
-                    tr("Its znode has the lowest sequence number. Its token is %1.").arg(spelt(e.token)),
+                    tr("Its znode has the lowest sequence number. Its token is %1.").arg(toQString(e.token)),
                     tr("If it is partitioned, it may act as leader after another client takes over.")};
         return {tr("%1 holds the lock", "a client").arg(client),
-                tr("Its znode has the lowest sequence number. Its token is %1.").arg(spelt(e.token)),
+                tr("Its znode has the lowest sequence number. Its token is %1.").arg(toQString(e.token)),
                 tr("It first sends its token to the shared resource so that older tokens can be rejected.")};
     }
 
-    static CaptionText say(const trace::ClientLearned& e, const QString& client, const QString& what) {
+    static CaptionText format(const trace::ClientLearned& e, const QString& client, const QString& what) {
         switch (e.recipe) {
             case command::Recipe::Registry:
                 return {tr("%1 read the registry", "a client").arg(client),
@@ -46,9 +46,9 @@ public:
                 tr("Sequence numbers are unique unless the parent is deleted or committed writes are lost.")};
     }
 
-    static CaptionText say(const trace::ResourceWritten& e, const QString& client) {
-        const QString token = spelt(e.token);
-        const QString highest = spelt(e.highest);
+    static CaptionText format(const trace::ResourceWritten& e, const QString& client) {
+        const QString token = toQString(e.token);
+        const QString highest = toQString(e.highest);
         if (e.refused)
             return {tr("Stale token rejected"),
                     tr("%1 wrote with token %2, but the resource has seen %3.", "a client").arg(client, token, highest),
@@ -62,7 +62,7 @@ public:
                 tr("Both clients believe they hold the lock. Fencing would reject the old token.")};
     }
 
-    static CaptionText say(const trace::ClientChanged& e, const QString& client, bool isLeaderless) {
+    static CaptionText format(const trace::ClientChanged& e, const QString& client, bool isLeaderless) {
         switch (e.state) {
             case trace::ClientProcessState::Frozen:
                 return {tr("%1 is frozen", "a client").arg(client),
@@ -81,18 +81,19 @@ public:
                 tr("It is unaware of what happened while it was frozen.")};
     }
 
-    static CaptionText say(const trace::ClientLinkChanged& e, const QString& client, const TraceIndex& index) {
+    static CaptionText format(const trace::ClientLinkChanged& e, const QString& client, const TraceIndex& index) {
         if (const NodeSet cut{e.cutFrom}; !cut.empty()) {
-            const bool isAlone = index.membership().all().without(cut).empty();
-            return {(isAlone ? tr("%1 is isolated", "a client") : tr("%1 is partly isolated", "a client")).arg(client),
-                    tr("It cannot communicate with %1.", "nodes").arg(spokenNames(cut, index.tables())),
-                    index.shown().isLeaderless() ? tr("It can use any server that it can still reach.")
-                    : isAlone ? tr("If this outlasts its session timeout, the leader expires the session.")
-                              : tr("To keep its session, it must reach a server that is in contact with the leader.")};
+            const bool isIsolated = index.membership().all().without(cut).empty();
+            return {
+                (isIsolated ? tr("%1 is isolated", "a client") : tr("%1 is partly isolated", "a client")).arg(client),
+                tr("It cannot communicate with %1.", "nodes").arg(nodesPhrase(cut, index.tables())),
+                index.shown().isLeaderless() ? tr("It can use any server that it can still reach.")
+                : isIsolated ? tr("If this outlasts its session timeout, the leader expires the session.")
+                             : tr("To keep its session, it must reach a server that is in contact with the leader.")};
         }
         if (e.delay.us != 0)
             return {tr("%1 has a slow link", "a client").arg(client),
-                    tr("Its messages are delayed by %1 in each direction.").arg(spelt(formatDuration(e.delay))),
+                    tr("Its messages are delayed by %1 in each direction.").arg(toQString(formatDuration(e.delay))),
                     tr("It cannot tell a slow network from a slow server.")};
         return {tr("%1 is no longer isolated or delayed", "a client").arg(client),
                 tr("Its links to the nodes are back to normal."),
@@ -105,7 +106,7 @@ public:
 CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests) {
     const trace::Tables& tables = index.tables();
     const auto nameOf = [&](const auto& event) {
-        return spelt(requests.presentName(tables.text(event.client), caption.record.seq));
+        return toQString(requests.currentName(tables.text(event.client), caption.record.seq));
     };
     if (const auto* believed = trace::as<trace::ClientLockChanged>(caption.record)) {
         const auto& clients = index.shown().recipes().clients();
@@ -113,17 +114,17 @@ CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, c
         // The picture can be ahead of the caption, so check that it still shows this attempt.
         const bool hasExpired =
             client != clients.end() && client->second.hasExpired && client->second.heldSince == caption.record.at;
-        return RecipeCaptions::say(*believed, nameOf(*believed), hasExpired);
+        return RecipeCaptions::format(*believed, nameOf(*believed), hasExpired);
     }
     if (const auto* written = trace::as<trace::ResourceWritten>(caption.record))
-        return RecipeCaptions::say(*written, nameOf(*written));
+        return RecipeCaptions::format(*written, nameOf(*written));
     if (const auto* learned = trace::as<trace::ClientLearned>(caption.record))
-        return RecipeCaptions::say(*learned, nameOf(*learned), spelt(tables.text(learned->cachedValue)));
+        return RecipeCaptions::format(*learned, nameOf(*learned), toQString(tables.text(learned->cachedValue)));
     if (const auto* link = trace::as<trace::ClientLinkChanged>(caption.record))
-        return RecipeCaptions::say(*link, RecipeCaptions::tr("Client %1").arg(nameOf(*link)), index);
+        return RecipeCaptions::format(*link, RecipeCaptions::tr("Client %1").arg(nameOf(*link)), index);
     const auto& changed = caption.event<trace::ClientChanged>();
-    return RecipeCaptions::say(changed, RecipeCaptions::tr("Client %1").arg(nameOf(changed)),
-                               index.shown().isLeaderless());
+    return RecipeCaptions::format(changed, RecipeCaptions::tr("Client %1").arg(nameOf(changed)),
+                                  index.shown().isLeaderless());
 }
 
 }  // namespace qs::app

@@ -18,20 +18,20 @@ namespace {
 
 using trace::Role;
 
-class Captions {
-    Q_DECLARE_TR_FUNCTIONS(Captions)
+class CaptionFormatter {
+    Q_DECLARE_TR_FUNCTIONS(CaptionFormatter)
 public:
-    Captions(const Caption& caption, const TraceIndex& index, const RequestTracker& requests)
+    CaptionFormatter(const Caption& caption, const TraceIndex& index, const RequestTracker& requests)
         : m_c(caption),
           m_index(index),
           m_membership(index.membership()),
           m_tables(index.tables()),
           m_requests(requests) {}
 
-    CaptionText say() const {
+    CaptionText format() const {
         switch (m_c.kind) {
-            case CaptionKind::ElectionBegun:
-                return m_c.was == Role::Leading ? stepsDown() : electionBegun();
+            case CaptionKind::ElectionStarted:
+                return m_c.previousRole == Role::Leading ? stepsDown() : electionStarted();
             case CaptionKind::VotesChanged:
                 return votesChanged();
             case CaptionKind::LeaderElected:
@@ -44,8 +44,8 @@ public:
                 return joined();
             case CaptionKind::FirstProposal:
                 return proposal();
-            case CaptionKind::Stranded:
-                return stranded();
+            case CaptionKind::ProposalWithoutQuorum:
+                return proposalWithoutQuorum();
             case CaptionKind::Committed:
                 return committed();
             case CaptionKind::SessionClosed:
@@ -54,15 +54,15 @@ public:
                 return expired();
             case CaptionKind::SessionMoved:
                 return moved();
-            case CaptionKind::ClientPlaced:
-                return placed();
+            case CaptionKind::ClientAdded:
+                return clientAdded();
             case CaptionKind::ClientReset:
                 return {tr("%1 was disconnected from node %2", "a client").arg(client(*m_c.clients.begin()), node()),
-                        tr("Its session is still valid, and it reconnects automatically."), outlives()};
+                        tr("Its session is still valid, and it reconnects automatically."), sessionSurvivalNote()};
             case CaptionKind::ReadServed:
                 return readServed();
-            case CaptionKind::GivenUp:
-                return givenUp();
+            case CaptionKind::RequestAbandoned:
+                return abandoned();
             case CaptionKind::WatchFired:
                 return watchFired();
             case CaptionKind::ResponsesLost:
@@ -78,12 +78,12 @@ public:
             case CaptionKind::Held:
             case CaptionKind::HoldEnded:
             case CaptionKind::MessageLost:
-            case CaptionKind::MessageRepeated:
+            case CaptionKind::MessageDuplicated:
             case CaptionKind::Slowed:
-            case CaptionKind::Mended:
+            case CaptionKind::FaultCleared:
             case CaptionKind::DiskFault:
-            case CaptionKind::DiskEnded:
-            case CaptionKind::DiskChangedHands:
+            case CaptionKind::DiskCrash:
+            case CaptionKind::DiskAltered:
             case CaptionKind::ReadOnly:
             case CaptionKind::PaxosStep:  // paxosCaptionText() has it
                 return faultCaptionText(m_c, m_index);
@@ -92,46 +92,46 @@ public:
     }
 
 private:
-    QString node() const { return spelt(m_c.node); }
-    QString about() const { return spelt(m_c.about); }
+    QString node() const { return toQString(m_c.node); }
+    QString otherNode() const { return toQString(m_c.otherNode); }
     bool single() const { return m_c.nodes.size() == 1; }
-    QString nodes() const { return spoken(m_c.nodes); }
+    QString nodes() const { return nodeListPhrase(m_c.nodes); }
     int voters() const { return m_membership.voters.size(); }
-    QString standing() const { return standingSentence(m_index); }
+    QString status() const { return ensembleStatusText(m_index); }
 
     // --- Elections -------------------------------------------------------------------------------------------------
 
-    CaptionText electionBegun() const {
-        if (m_c.was == Role::Down)
+    CaptionText electionStarted() const {
+        if (m_c.previousRole == Role::Down)
             return {(single() ? tr("Node %1 started") : tr("Nodes %1 started")).arg(nodes()),
-                    single() ? tr("It is looking for a leader.") : tr("They are looking for a leader."), standing()};
+                    single() ? tr("It is looking for a leader.") : tr("They are looking for a leader."), status()};
         const QString title =
             single() ? tr("Node %1 is looking for a leader") : tr("Nodes %1 are looking for a leader");
-        return {title.arg(nodes()), whyTheyLook(), standing()};
+        return {title.arg(nodes()), electionReason(), status()};
     }
 
-    QString whyTheyLook() const {
+    QString electionReason() const {
         const TimeLimits& limits = m_index.setting().limits;
-        switch (m_c.why) {
-            case GiveUp::LeaderSilent:
+        switch (m_c.reason) {
+            case StepDownReason::LeaderTimeout:
                 return (single() ? tr("It received nothing from node %1 for %2 s.")
                                  : tr("They received nothing from node %1 for %2 s."))
-                    .arg(about(), seconds(limits.syncTimeout()));
-            case GiveUp::ConnectionLost:
-                return tr("The connection to the leader, node %1, was closed.").arg(about());
-            case GiveUp::NotSynchronised:
-                return tr("Syncing with node %1 timed out after %2 s.").arg(about(), seconds(limits.initTimeout()));
-            case GiveUp::NoConnection:
-                return tr("Node %1 was elected but is not accepting connections.").arg(about());
-            case GiveUp::NoQuorumHeard:
-            case GiveUp::NoFollowers:
-            case GiveUp::CounterUsedUp:
-            case GiveUp::Unknown:
+                    .arg(otherNode(), seconds(limits.syncTimeout()));
+            case StepDownReason::ConnectionLost:
+                return tr("The connection to the leader, node %1, was closed.").arg(otherNode());
+            case StepDownReason::SyncTimeout:
+                return tr("Syncing with node %1 timed out after %2 s.").arg(otherNode(), seconds(limits.initTimeout()));
+            case StepDownReason::ConnectionRefused:
+                return tr("Node %1 was elected but is not accepting connections.").arg(otherNode());
+            case StepDownReason::QuorumLost:
+            case StepDownReason::NoFollowers:
+            case StepDownReason::ZxidRollover:
+            case StepDownReason::Unknown:
                 break;
         }
-        return m_c.about ? (single() ? tr("It no longer follows node %1.") : tr("They no longer follow node %1."))
-                               .arg(about())
-                         : tr("There was no previous leader.", "leader");
+        return m_c.otherNode ? (single() ? tr("It no longer follows node %1.") : tr("They no longer follow node %1."))
+                                   .arg(otherNode())
+                             : tr("There was no previous leader.", "leader");
     }
 
     static QString seconds(VirtualTime time) { return QString::number(static_cast<double>(time.us) / 1e6); }
@@ -139,61 +139,61 @@ private:
     CaptionText stepsDown() const {
         const TimeLimits& limits = m_index.setting().limits;
         QString what = tr("It is now looking for a leader.");
-        if (m_c.why == GiveUp::NoQuorumHeard) what = tr("It lost contact with a quorum.");
-        if (m_c.why == GiveUp::NoFollowers)
+        if (m_c.reason == StepDownReason::QuorumLost) what = tr("It lost contact with a quorum.");
+        if (m_c.reason == StepDownReason::NoFollowers)
             what = tr("A quorum did not sync with it within %1 s.").arg(seconds(limits.initTimeout()));
-        if (m_c.why == GiveUp::CounterUsedUp) what = tr("It ran out of zxids for its epoch.");
+        if (m_c.reason == StepDownReason::ZxidRollover) what = tr("It ran out of zxids for its epoch.");
         return {tr("Node %1 stepped down").arg(node()), what,
-                m_c.open == 0
-                    ? standing()
-                    : tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr, m_c.open)};
+                m_c.uncommitted == 0
+                    ? status()
+                    : tr("Its %n uncommitted write(s) may be committed later or discarded.", nullptr, m_c.uncommitted)};
     }
 
     CaptionText votesChanged() const {
         const QString title = single() ? tr("Node %1 now votes for node %2") : tr("Nodes %1 now vote for node %2");
-        return {title.arg(nodes(), about()), tr("The most up-to-date node wins. Ties go to the higher node ID."),
-                standing()};
+        return {title.arg(nodes(), otherNode()), tr("The most up-to-date node wins. Ties go to the higher node ID."),
+                status()};
     }
 
     CaptionText elected() const {
         if (!m_c.quorum)
             return {tr("Node %1 believes it was elected").arg(node()),
-                    tr("It has votes from %1.").arg(shortOfQuorum(m_c.nodes, m_membership)), standing()};
+                    tr("It has votes from %1.").arg(minorityText(m_c.nodes, m_membership)), status()};
         return {tr("Node %1 is elected").arg(node()),
                 tr("It has votes from %1 of %2 nodes.").arg(m_c.nodes.size()).arg(voters()),
                 tr("It cannot accept writes until a quorum syncs with its history.")};
     }
 
     CaptionText established() const {
-        const QString epoch = spelt(m_c.event<trace::EpochEstablished>().epoch);
+        const QString epoch = toQString(m_c.event<trace::EpochEstablished>().epoch);
         if (!m_c.quorum)
             return {tr("Epoch %1 started without a quorum").arg(epoch),
-                    tr("Node %1 synced with only %2.").arg(node(), shortOfQuorum(m_c.nodes, m_membership)),
+                    tr("Node %1 synced with only %2.").arg(node(), minorityText(m_c.nodes, m_membership)),
                     tr("Two leaders can now commit conflicting writes, which violates an invariant.")};
         return {tr("Node %1 leads epoch %2").arg(node(), epoch),
                 tr("%1 of %2 nodes have synced with its history.").arg(m_c.nodes.size()).arg(voters()),
-                fateOfOlderProposals()};
+                earlierProposalsOutcome()};
     }
 
     /// The sentence on the proposals that no leader had decided when the epoch began.
-    QString fateOfOlderProposals() const {
-        QString kept = tr("This commits %n pending write(s) in that history.", nullptr, m_c.open);
+    QString earlierProposalsOutcome() const {
+        QString kept = tr("This commits %n pending write(s) in that history.", nullptr, m_c.uncommitted);
         QString dropped = tr("%n pending write(s) not in that history will be discarded.", nullptr, m_c.dropped);
-        if (m_c.open > 0 && m_c.dropped > 0) return tr("%1 %2", "two sentences").arg(kept, dropped);
-        if (m_c.open > 0) return kept;
+        if (m_c.uncommitted > 0 && m_c.dropped > 0) return tr("%1 %2", "two sentences").arg(kept, dropped);
+        if (m_c.uncommitted > 0) return kept;
         if (m_c.dropped > 0) return dropped;
         return tr("Earlier leaders can no longer commit anything.");
     }
 
     CaptionText sync() const {
         const auto& e = m_c.event<trace::SyncChosen>();
-        const QString zxid = spelt(e.zxid);
+        const QString zxid = toQString(e.zxid);
         const int missing = static_cast<int>(e.replayed);
         switch (e.mode) {
             case trace::SyncMode::Diff:
                 if (missing == 0)
                     return {(single() ? tr("Node %1 is up to date") : tr("Nodes %1 are up to date")).arg(nodes()),
-                            tr("Node %1 has no missing writes to send.").arg(node()), standing()};
+                            tr("Node %1 has no missing writes to send.").arg(node()), status()};
                 return {tr("Node %1 catches up").arg(nodes()),
                         tr("The leader, node %1, sends it %n write(s) (DIFF).", nullptr, missing).arg(node()),
                         tr("Nothing is removed from its log.")};
@@ -210,11 +210,12 @@ private:
     }
 
     CaptionText joined() const {
-        if (m_c.was == Role::Observing)
-            return {(single() ? tr("Node %1 observes node %2") : tr("Nodes %1 observe node %2")).arg(nodes(), about()),
-                    tr("Observers receive committed writes but do not vote."), standing()};
-        return {(single() ? tr("Node %1 follows node %2") : tr("Nodes %1 follow node %2")).arg(nodes(), about()),
-                standing(), tr("A read from a follower can be stale.")};
+        if (m_c.previousRole == Role::Observing)
+            return {
+                (single() ? tr("Node %1 observes node %2") : tr("Nodes %1 observe node %2")).arg(nodes(), otherNode()),
+                tr("Observers receive committed writes but do not vote."), status()};
+        return {(single() ? tr("Node %1 follows node %2") : tr("Nodes %1 follow node %2")).arg(nodes(), otherNode()),
+                status(), tr("A read from a follower can be stale.")};
     }
 
     // --- Writes ----------------------------------------------------------------------------------------------------
@@ -223,7 +224,7 @@ private:
         const auto& e = m_c.event<trace::Proposed>();
         const bool plain = m_membership.weights.empty() && m_membership.groups.empty();
         return {tr("Node %1 proposes a write").arg(node()),
-                tr("%1, with zxid %2.").arg(TxnText::brief(m_tables.txn(e.txn)->body), spelt(e.zxid)),
+                tr("%1, with zxid %2.").arg(TxnText::brief(m_tables.txn(e.txn)->body), toQString(e.zxid)),
                 plain ? tr("The leader commits it once %1 of %2 nodes confirm it is on disk.")
                             .arg(voters() / 2 + 1)
                             .arg(voters())
@@ -231,18 +232,18 @@ private:
     }
 
     /// Whether the caption's node reached no other voter.
-    bool isAlone() const {
+    bool isIsolated() const {
         NodeSet others = m_c.nodes;
         others.erase(m_c.node);
         return others.empty();
     }
 
-    CaptionText stranded() const {
+    CaptionText proposalWithoutQuorum() const {
         const QString write = TxnText::brief(m_tables.txn(m_c.event<trace::Proposed>().txn)->body);
         return {tr("Node %1 cannot commit").arg(node()),
-                isAlone()
+                isIsolated()
                     ? tr("It proposes %1 but cannot reach any other node.").arg(write)
-                    : tr("It proposes %1 but can reach only %2.").arg(write, shortOfQuorum(m_c.nodes, m_membership)),
+                    : tr("It proposes %1 but can reach only %2.").arg(write, minorityText(m_c.nodes, m_membership)),
                 tr("The client gets no response, but the write may still be committed later.")};
     }
 
@@ -251,61 +252,62 @@ private:
         const tree::TxnBody& body = m_tables.txn(e.txn)->body;
         if (!m_c.quorum)
             return {tr("Committed without a quorum"),
-                    tr("Write %1 is on disk on only %2.").arg(spelt(e.zxid), shortOfQuorum(m_c.nodes, m_membership)),
+                    tr("Write %1 is on disk on only %2.").arg(toQString(e.zxid), minorityText(m_c.nodes, m_membership)),
                     tr("A future leader may not have it, which violates an invariant.")};
-        const QString where = whoHas(e);
+        const QString where = ackSummary(e);
         if (m_c.count > 1)
             return {tr("%n write(s) committed", nullptr, m_c.count),
-                    tr("The latest is %1; %2.").arg(spelt(e.zxid), where), safe()};
+                    tr("The latest is %1; %2.").arg(toQString(e.zxid), where), durabilityNote()};
         const QString inOrder = tr("A failed write changes nothing, but is still ordered with all other writes.");
         if (const auto* error = std::get_if<tree::ErrorTxn>(&body))
-            return {tr("Write failed"), tr("%1 (%2).").arg(asClause(errorReasonText(error->code)), spelt(error->code)),
-                    inOrder};
+            return {tr("Write failed"),
+                    tr("%1 (%2).").arg(capitalized(errorReasonText(error->code)), toQString(error->code)), inOrder};
         if (const auto* multi = std::get_if<tree::MultiTxn>(&body); multi && multi->failed())
             return {tr("Write failed"), tr("One operation in the multi failed, so none was applied."), inOrder};
         return {std::holds_alternative<tree::DeleteTxn>(body) ? tr("Deleted") : tr("Committed"),
-                tr("%1: %2.").arg(TxnText::outcome(body), where), safe()};
+                tr("%1: %2.").arg(TxnText::outcome(body), where), durabilityNote()};
     }
 
     /// The voters whose acks the leader has at the moment shown; of an older write, those whose acks committed it.
-    QString whoHas(const trace::Committed& e) const {
-        NodeSet have = m_c.nodes;
-        for (const ProposalView& p : m_index.proposals())
-            if (p.txn == e.txn) have = p.confirmed().intersect(m_membership.voters);
-        if (have.size() > 1 && have == m_membership.all()) return tr("all %1 nodes acknowledged it").arg(have.size());
-        if (have.size() == 1) return tr("only node %1 has it").arg(spoken(have));
-        return tr("%1 of %2 nodes acknowledged it (%3)").arg(have.size()).arg(voters()).arg(spoken(have));
+    QString ackSummary(const trace::Committed& e) const {
+        NodeSet acked = m_c.nodes;
+        for (const ProposalState& p : m_index.proposals())
+            if (p.txn == e.txn) acked = p.confirmed().intersect(m_membership.voters);
+        if (acked.size() > 1 && acked == m_membership.all())
+            return tr("all %1 nodes acknowledged it").arg(acked.size());
+        if (acked.size() == 1) return tr("only node %1 has it").arg(nodeListPhrase(acked));
+        return tr("%1 of %2 nodes acknowledged it (%3)").arg(acked.size()).arg(voters()).arg(nodeListPhrase(acked));
     }
 
-    static QString asClause(QString reason) {
+    static QString capitalized(QString reason) {
         reason[0] = reason.at(0).toUpper();
         return reason;
     }
 
-    static QString safe() { return tr("Every future leader will have it unless these disks lose data."); }
+    static QString durabilityNote() { return tr("Every future leader will have it unless these disks lose data."); }
 
     CaptionText readServed() const {
         const auto& e = m_c.event<trace::ClientReturn>();
-        const QString path = TxnText::shortened(m_tables.text(m_c.text));
+        const QString path = TxnText::elidedPath(m_tables.text(m_c.text));
         const QString why = tr("Reads are served locally by one node, so they can be stale.");
         if (e.error == tree::ErrorCode::NoNode)
             return {tr("Read"), tr("Node %1 does not have %2.").arg(node(), path), why};
         if (e.error != tree::ErrorCode::Ok)
-            return {tr("Failed"), tr("%1 (%2).").arg(asClause(errorReasonText(e.error)), spelt(e.error)), {}};
+            return {tr("Failed"), tr("%1 (%2).").arg(capitalized(errorReasonText(e.error)), toQString(e.error)), {}};
         return {tr("Read"), tr("On node %1, %2.").arg(node(), TxnText::value(path, m_c.data)), why};
     }
 
     /// In the past tense: the sentence may stand while the node finds a leader.
-    CaptionText givenUp() const {
+    CaptionText abandoned() const {
         const auto refused = [&](const QString& what) {
-            return CaptionText{tr("Rejected"), what, tr("It had no effect.") + u' ' + standing()};
+            return CaptionText{tr("Rejected"), what, tr("It had no effect.") + u' ' + status()};
         };
         switch (m_c.event<trace::RequestAbandoned>().outcome) {
             case trace::AbandonReason::NoServer:
                 return refused(tr("Node %1 did not respond.").arg(node()));
             case trace::AbandonReason::NoQuorum:
-                if (isAlone()) return refused(tr("Node %1 could not reach any other node.").arg(node()));
-                return refused(tr("Node %1 could reach only %2.").arg(node(), shortOfQuorum(m_c.nodes, m_membership)));
+                if (isIsolated()) return refused(tr("Node %1 could not reach any other node.").arg(node()));
+                return refused(tr("Node %1 could reach only %2.").arg(node(), minorityText(m_c.nodes, m_membership)));
             case trace::AbandonReason::NoLeader:
                 return refused(tr("Node %1 had no leader.").arg(node()));
             case trace::AbandonReason::Unknown:
@@ -316,7 +318,7 @@ private:
     }
 
     CaptionText responsesLost() const {
-        return {tr("Connection loss"), tr("%n write(s) may or may not have been applied.", nullptr, m_c.unanswered),
+        return {tr("Connection loss"), tr("%n write(s) may or may not have been applied.", nullptr, m_c.pendingWrites),
                 tr("Node %1 closed the connection before responding. Read the znode to find out.").arg(node())};
     }
 
@@ -336,22 +338,22 @@ private:
         if (m_c.count > 1)
             return {m_c.expired ? tr("%n session(s) expired", nullptr, m_c.count)
                                 : tr("%n session(s) closed", nullptr, m_c.count),
-                    tr("Their ephemeral znodes were deleted."), m_c.expired ? whySilent() : goTogether()};
+                    tr("Their ephemeral znodes were deleted."), m_c.expired ? expiryReason() : ephemeralsNote()};
         const tree::Txn& txn = *m_tables.txn(m_c.event<trace::Committed>().txn);
-        const auto& gone = std::get<tree::CloseSessionTxn>(txn.body).paths;
+        const auto& deleted = std::get<tree::CloseSessionTxn>(txn.body).paths;
         const QString title =
             (m_c.expired ? tr("%1 lost its session", "a client") : tr("%1 closed its session", "a client"))
                 .arg(client(txn.session));
-        const QString why = m_c.expired ? whySilent() : goTogether();
-        if (gone.empty() && m_c.expired) return {title, tr("It had no ephemeral znodes."), why};
-        if (gone.empty()) return {title, tr("The session ended normally."), tr("It had no ephemeral znodes.")};
-        return {
-            title,
-            tr("This deleted %n ephemeral znode(s): %1.", nullptr, static_cast<int>(gone.size())).arg(pathsText(gone)),
-            why};
+        const QString why = m_c.expired ? expiryReason() : ephemeralsNote();
+        if (deleted.empty() && m_c.expired) return {title, tr("It had no ephemeral znodes."), why};
+        if (deleted.empty()) return {title, tr("The session ended normally."), tr("It had no ephemeral znodes.")};
+        return {title,
+                tr("This deleted %n ephemeral znode(s): %1.", nullptr, static_cast<int>(deleted.size()))
+                    .arg(pathsText(deleted)),
+                why};
     }
 
-    static QString goTogether() {
+    static QString ephemeralsNote() {
         return tr("Every node deletes a session's ephemeral znodes in a single transaction.");
     }
 
@@ -359,63 +361,63 @@ private:
         constexpr std::size_t MaxPaths = 3;
         QStringList out;
         for (std::size_t i = 0; i < paths.size() && i < MaxPaths; ++i)
-            out << TxnText::shortened(paths[i]);
+            out << TxnText::elidedPath(paths[i]);
         if (paths.size() > MaxPaths) out << QStringLiteral("...");
         return out.join(tr(", "));
     }
 
     /// In the past tense: the sentence may stand while the fault is healed.
-    QString whySilent() const {
-        switch (m_c.silence) {
-            case Silence::Client:
+    QString expiryReason() const {
+        switch (m_c.expiryCause) {
+            case ExpiryCause::Client:
                 break;
-            case Silence::Ordered:
+            case ExpiryCause::Forced:
                 return tr("A command forced the session to expire.");
-            case Silence::NodeDown:
-                return tr("Its server, node %1, crashed, and it did not reconnect in time.").arg(about());
-            case Silence::NodeFrozen:
-                return tr("Its server, node %1, was frozen, and it did not reconnect in time.").arg(about());
-            case Silence::NodeCut:
-                return tr("Its server, node %1, was partitioned from the leader, node %2.").arg(about(), node());
+            case ExpiryCause::NodeDown:
+                return tr("Its server, node %1, crashed, and it did not reconnect in time.").arg(otherNode());
+            case ExpiryCause::NodeFrozen:
+                return tr("Its server, node %1, was frozen, and it did not reconnect in time.").arg(otherNode());
+            case ExpiryCause::NodePartitioned:
+                return tr("Its server, node %1, was partitioned from the leader, node %2.").arg(otherNode(), node());
         }
         return tr("The leader, node %1, got no heartbeat within the session timeout.").arg(node());
     }
 
     CaptionText expired() const {
-        if (m_c.silence == Silence::Ordered)
+        if (m_c.expiryCause == ExpiryCause::Forced)
             return {tr("A command expired the session of %1", "a client")
                         .arg(shortSessionName(m_c.event<trace::SessionExpired>().session, m_requests)),
                     tr("The leader, node %1, closed the session as if it had timed out.").arg(node()),
                     tr("The client may still be running, unaware of this.")};
-        return {tr("%1 timed out", "a client").arg(client(m_c.event<trace::SessionExpired>().session)), whySilent(),
+        return {tr("%1 timed out", "a client").arg(client(m_c.event<trace::SessionExpired>().session)), expiryReason(),
                 tr("The client may be alive and unaware. Pending requests have unknown outcomes.")};
     }
 
     CaptionText moved() const {
-        const QString who = client(m_c.event<trace::SessionOpened>().session);
-        QString title = tr("%1 connected to node %2", "a client").arg(who, node());
-        if (m_c.about == m_c.node) title = tr("%1 reconnected to node %2", "a client").arg(who, node());
+        const QString clientLabel = client(m_c.event<trace::SessionOpened>().session);
+        QString title = tr("%1 connected to node %2", "a client").arg(clientLabel, node());
+        if (m_c.otherNode == m_c.node) title = tr("%1 reconnected to node %2", "a client").arg(clientLabel, node());
         if (m_c.clients.size() > 1) title = tr("%n client(s) moved to other nodes", nullptr, clients());
-        if (m_c.unanswered > 0)
-            return {title, tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.unanswered),
-                    standing()};
-        return {title, standing(), outlives()};
+        if (m_c.pendingWrites > 0)
+            return {title, tr("%n write(s) got no response, so the outcome is unknown.", nullptr, m_c.pendingWrites),
+                    status()};
+        return {title, status(), sessionSurvivalNote()};
     }
 
     /// A session of an AP store owns nothing.
-    QString outlives() const {
+    QString sessionSurvivalNote() const {
         if (m_index.shown().isLeaderless()) return {};
         return tr("A session survives a reconnect, along with its watches and ephemeral znodes.");
     }
 
-    CaptionText placed() const {
-        const QString who = tr("Client %1").arg(spelt(m_tables.text(m_c.text)).section(u' ', 1, 1));
-        return {tr("%1 connected to node %2", "a client").arg(who, node()), serviceThere(), standing()};
+    CaptionText clientAdded() const {
+        const QString clientLabel = tr("Client %1").arg(toQString(m_tables.text(m_c.text)).section(u' ', 1, 1));
+        return {tr("%1 connected to node %2", "a client").arg(clientLabel, node()), nodeService(), status()};
     }
 
     /// The service that the caption's node gives its clients at the moment shown.
-    QString serviceThere() const {
-        const NodeView& view = m_index.node(m_c.node);
+    QString nodeService() const {
+        const NodeState& view = m_index.node(m_c.node);
         if (!view.alive || view.frozen) return tr("Node %1 is not responding.").arg(node());
         if (view.zab.readOnly) return tr("Node %1 has no leader and serves only reads.").arg(node());
         if (!view.serving) return tr("Node %1 has no leader and is not serving clients.").arg(node());
@@ -426,13 +428,13 @@ private:
                 .arg(node());
         if (view.zab.leader == m_c.node) return tr("Node %1 is the leader and orders all writes.").arg(node());
         return tr("Node %1 serves its reads and forwards its writes to the leader, node %2.")
-            .arg(node(), spelt(view.zab.leader));
+            .arg(node(), toQString(view.zab.leader));
     }
 
     CaptionText watchFired() const {
         const auto& e = m_c.event<trace::WatchFired>();
-        const QString path = TxnText::shortened(m_tables.text(e.path));
-        const QString type = spelt(e.type);
+        const QString path = TxnText::elidedPath(m_tables.text(e.path));
+        const QString type = toQString(e.type);
         return {tr("Watch fired on %1").arg(path),
                 m_c.clients.size() == 1
                     ? tr("%1 was notified by node %2 (%3).", "a client").arg(client(e.session), node(), type)
@@ -452,7 +454,7 @@ private:
 CaptionText captionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests) {
     if (index.setting().protocol == Protocol::Paxos)
         if (const auto text = paxosCaptionText(caption, index)) return *text;
-    return Captions(caption, index, requests).say();
+    return CaptionFormatter(caption, index, requests).format();
 }
 
 }  // namespace qs::app

@@ -12,11 +12,11 @@
 namespace qs::app {
 
 struct CaptionText {
-    QString title;  ///< the event in a few words, without a full stop
-    QString what;   ///< the event in one sentence
+    QString title;    ///< the event in a few words, without a full stop
+    QString summary;  ///< the event in one sentence
     /// A sentence on why the event is safe, or is not; after a fault or an election, the one that says who can write at
     /// the moment that `index` shows. May be empty.
-    QString why;
+    QString explanation;
 };
 
 /// `requests`: names of the clients.

@@ -14,7 +14,7 @@ struct PartitionText {
     Q_DECLARE_TR_FUNCTIONS(PartitionText)
 };
 
-bool isRunning(const NodeView& node) {
+bool isRunning(const NodeState& node) {
     return node.alive && !node.frozen;
 }
 
@@ -23,11 +23,11 @@ std::vector<NodeSet> sidesOf(const std::set<std::pair<NodeId, NodeId>>& cuts, co
     if (cuts.empty()) return {};
     std::vector<NodeSet> sides;
     for (const NodeId node : nodes) {
-        auto own = std::ranges::find_if(sides, [&](NodeSet side) {
+        auto match = std::ranges::find_if(sides, [&](NodeSet side) {
             return !cuts.contains({node, side.nodes().front()});
         });
-        if (own == sides.end()) own = sides.emplace(own);
-        own->insert(node);
+        if (match == sides.end()) match = sides.emplace(match);
+        match->insert(node);
     }
     for (const NodeId from : nodes) {
         const auto side = std::ranges::find_if(sides, [&](NodeSet each) { return each.contains(from); });
@@ -62,12 +62,12 @@ std::vector<NodeSet> sidesOf(const ClusterState& state, const Membership& member
 /// Whether a serving leader of the island is followed by a quorum. Without leaders, enough servers for a write must
 /// run.
 bool canWrite(const PartitionSide& side, const ClusterState& state, const Membership& membership) {
-    if (state.isLeaderless()) return side.voting.size() >= state.store().writeQuorum;
-    for (const NodeId leader : side.voting.nodes()) {
-        const NodeView& view = state.node(leader);
+    if (state.isLeaderless()) return side.runningVoters.size() >= state.store().writeQuorum;
+    for (const NodeId leader : side.runningVoters.nodes()) {
+        const NodeState& view = state.node(leader);
         if (view.zab.role != trace::Role::Leading || !view.serving) continue;
         NodeSet followers;
-        for (const NodeId node : side.voting.nodes())
+        for (const NodeId node : side.runningVoters.nodes())
             if (state.node(node).zab.leader == leader) followers.insert(node);
         if (membership.isQuorum(followers)) return true;
     }
@@ -75,21 +75,21 @@ bool canWrite(const PartitionSide& side, const ClusterState& state, const Member
 }
 
 SideStatus stateOf(const PartitionSide& side, const ClusterState& state, const Membership& membership) {
-    if (canWrite(side, state, membership)) return SideStatus::CanWrite;
+    if (canWrite(side, state, membership)) return SideStatus::HasQuorum;
     if (state.isLeaderless())
-        return side.voting.empty()                              ? SideStatus::Refuses
-               : side.voting.size() >= state.store().readQuorum ? SideStatus::ReadsOnly
-                                                                : SideStatus::Unconfirmed;
+        return side.runningVoters.empty()                              ? SideStatus::NoQuorum
+               : side.runningVoters.size() >= state.store().readQuorum ? SideStatus::ReadOnly
+                                                                       : SideStatus::CannotAcknowledge;
     const auto isServing = [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).serving; };
-    if (membership.isQuorum(side.voting)) {
-        const bool noticed = !std::ranges::all_of(side.voting.nodes(), isServing);
+    if (membership.isQuorum(side.runningVoters)) {
+        const bool noticed = !std::ranges::all_of(side.runningVoters.nodes(), isServing);
         return noticed ? SideStatus::Electing : SideStatus::LostLeader;
     }
     const std::vector<NodeId> nodes = side.nodes.nodes();
     if (std::ranges::any_of(nodes, isServing)) return SideStatus::CannotCommit;
     const bool reads = std::ranges::any_of(
         nodes, [&](NodeId node) { return isRunning(state.node(node)) && state.node(node).zab.readOnly; });
-    return reads ? SideStatus::ReadsOnly : SideStatus::Refuses;
+    return reads ? SideStatus::ReadOnly : SideStatus::NoQuorum;
 }
 
 std::uint64_t weightOf(NodeSet voters, const Membership& membership) {
@@ -106,23 +106,23 @@ std::ptrdiff_t groupsOf(NodeSet voters, const Membership& membership) {
     });
 }
 
-QString reachTitle(const ClusterState& state, const Membership& membership) {
+QString connectivityTitle(const ClusterState& state, const Membership& membership) {
     const std::set<Link>& cuts = state.cuts();
     const auto [from, to] = *cuts.begin();
     if (cuts.size() == 1) return PartitionText::tr("Node %1 cannot receive from node %2").arg(to.value).arg(from.value);
     if (cuts.size() == 2 && cuts.contains({to, from}))
         return PartitionText::tr("Nodes %1 and %2 cannot reach each other").arg(from.value).arg(to.value);
-    NodeSet whole;
+    NodeSet fullyConnected;
     for (const NodeId node : membership.all().nodes())
-        if (isRunning(state.node(node))) whole.insert(node);
+        if (isRunning(state.node(node))) fullyConnected.insert(node);
     for (const auto& [a, b] : cuts) {
-        whole.erase(a);
-        whole.erase(b);
+        fullyConnected.erase(a);
+        fullyConnected.erase(b);
     }
-    if (whole.empty()) return PartitionText::tr("No node can reach all others");
-    return (whole.size() == 1 ? PartitionText::tr("Only node %1 can reach all others")
-                              : PartitionText::tr("Only nodes %1 can reach all others"))
-        .arg(spoken(whole));
+    if (fullyConnected.empty()) return PartitionText::tr("No node can reach all others");
+    return (fullyConnected.size() == 1 ? PartitionText::tr("Only node %1 can reach all others")
+                                       : PartitionText::tr("Only nodes %1 can reach all others"))
+        .arg(nodeListPhrase(fullyConnected));
 }
 
 /// Without leaders, a server needs others only to have enough of them for a request.
@@ -132,34 +132,34 @@ QString storeAvailability(const ClusterState& state) {
     const NodeSet running = state.runningVoters();
     NodeSet able;
     for (const NodeId node : running.nodes())
-        if (linkedWith(node, state, state.cuts()).size() >= std::max(rules.readQuorum, rules.writeQuorum))
+        if (reachableVoters(node, state, state.cuts()).size() >= std::max(rules.readQuorum, rules.writeQuorum))
             able.insert(node);
     if (able.empty()) return PartitionText::tr("No node can reach enough peers to respond.");
     if (able == running) return PartitionText::tr("Every node can still reach enough peers to respond.");
-    return PartitionText::tr("Only these nodes can reach enough peers to respond: %1.").arg(spoken(able));
+    return PartitionText::tr("Only these nodes can reach enough peers to respond: %1.").arg(nodeListPhrase(able));
 }
 
 }  // namespace
 
-std::optional<Reach> reachOf(const ClusterState& state, const Membership& membership) {
+std::optional<Connectivity> connectivityOf(const ClusterState& state, const Membership& membership) {
     const std::set<Link>& cuts = state.cuts();
     if (cuts.empty() || !sidesOf(state, membership).empty()) return std::nullopt;
-    if (state.isLeaderless()) return Reach{reachTitle(state, membership), storeAvailability(state)};
+    if (state.isLeaderless()) return Connectivity{connectivityTitle(state, membership), storeAvailability(state)};
     const NodeSet running = state.runningVoters();
     NodeSet able;
     for (const NodeId voter : running.nodes())
-        if (membership.isQuorum(linkedWith(voter, state, cuts))) able.insert(voter);
-    Reach out{reachTitle(state, membership), {}};
+        if (membership.isQuorum(reachableVoters(voter, state, cuts))) able.insert(voter);
+    Connectivity out{connectivityTitle(state, membership), {}};
     if (able.empty()) {
-        out.whoLeads = PartitionText::tr("No node can reach a quorum, so none can lead.");
+        out.quorumSummary = PartitionText::tr("No node can reach a quorum, so none can lead.");
     } else if (able == running) {
-        out.whoLeads = membership.observers.empty()
-                           ? PartitionText::tr("Every node can still reach a quorum and could lead.")
-                           : PartitionText::tr("Every voter can still reach a quorum and could lead.");
+        out.quorumSummary = membership.observers.empty()
+                                ? PartitionText::tr("Every node can still reach a quorum and could lead.")
+                                : PartitionText::tr("Every voter can still reach a quorum and could lead.");
     } else {
-        out.whoLeads = (able.size() == 1 ? PartitionText::tr("Only node %1 can reach a quorum and could lead.")
-                                         : PartitionText::tr("Only nodes %1 can reach a quorum and could lead."))
-                           .arg(spoken(able));
+        out.quorumSummary = (able.size() == 1 ? PartitionText::tr("Only node %1 can reach a quorum and could lead.")
+                                              : PartitionText::tr("Only nodes %1 can reach a quorum and could lead."))
+                                .arg(nodeListPhrase(able));
     }
     return out;
 }
@@ -167,8 +167,8 @@ std::optional<Reach> reachOf(const ClusterState& state, const Membership& member
 std::vector<PartitionSide> partitionSides(const ClusterState& state, const Membership& membership) {
     std::vector<PartitionSide> sides;
     if (!state.paxos().rules().all().empty()) return sides;  // the roles of Paxos have places of their own
-    for (const NodeSet& side : sidesOf(state, membership)) {
-        PartitionSide side{side, side.intersect(state.runningVoters()), {}};
+    for (const NodeSet& sideNodes : sidesOf(state, membership)) {
+        PartitionSide side{sideNodes, sideNodes.intersect(state.runningVoters()), {}};
         side.state = stateOf(side, state, membership);
         sides.push_back(side);
     }
@@ -179,22 +179,22 @@ QString sideShare(const PartitionSide& side, const Membership& membership) {
     const NodeSet all = membership.voters;
     if (!membership.groups.empty()) {
         return PartitionText::tr("%1 of %2 groups")
-            .arg(groupsOf(side.voting, membership))
+            .arg(groupsOf(side.runningVoters, membership))
             .arg(groupsOf(all, membership));
     }
     if (!membership.weights.empty()) {
         return PartitionText::tr("%1 of %2 votes")
-            .arg(weightOf(side.voting, membership))
+            .arg(weightOf(side.runningVoters, membership))
             .arg(weightOf(all, membership));
     }
     return (membership.observers.empty() ? PartitionText::tr("%1 of %2") : PartitionText::tr("%1 of %2 voters"))
-        .arg(side.voting.size())
+        .arg(side.runningVoters.size())
         .arg(all.size());
 }
 
 QString sideStatusText(SideStatus state) {
     switch (state) {
-        case SideStatus::CanWrite:
+        case SideStatus::HasQuorum:
             return PartitionText::tr("has quorum");
         case SideStatus::Electing:
             return PartitionText::tr("electing");
@@ -202,11 +202,11 @@ QString sideStatusText(SideStatus state) {
             return PartitionText::tr("lost its leader");
         case SideStatus::CannotCommit:
             return PartitionText::tr("cannot commit");
-        case SideStatus::ReadsOnly:
+        case SideStatus::ReadOnly:
             return PartitionText::tr("read-only");
-        case SideStatus::Unconfirmed:
+        case SideStatus::CannotAcknowledge:
             return PartitionText::tr("cannot ack");
-        case SideStatus::Refuses:
+        case SideStatus::NoQuorum:
             return PartitionText::tr("no quorum");
     }
     return {};

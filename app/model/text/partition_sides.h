@@ -10,19 +10,19 @@
 namespace qs::app {
 
 enum class SideStatus {
-    CanWrite,      ///< a quorum follows a serving leader
-    Electing,      ///< a quorum is there, but no leader serves it yet
-    LostLeader,    ///< a quorum is there, and has not noticed yet that its leader is not
-    CannotCommit,  ///< nodes still serve clients, because they have not noticed yet that their quorum is gone
-    ReadsOnly,     ///< nodes serve reads without a leader
-    Unconfirmed,   ///< without leaders: too few nodes to answer, which keep what they are given all the same
-    Refuses,       ///< no node serves clients
+    HasQuorum,          ///< a quorum follows a serving leader
+    Electing,           ///< a quorum is there, but no leader serves it yet
+    LostLeader,         ///< a quorum is there, and has not noticed yet that its leader is not
+    CannotCommit,       ///< nodes still serve clients, because they have not noticed yet that their quorum is gone
+    ReadOnly,           ///< nodes serve reads without a leader
+    CannotAcknowledge,  ///< without leaders: too few nodes to answer, which keep what they are given all the same
+    NoQuorum,           ///< no node serves clients
 };
 
 struct PartitionSide {
     NodeSet nodes;
-    NodeSet voting;  ///< the voters among `nodes` that can vote: neither crashed nor frozen
-    SideStatus state = SideStatus::Refuses;
+    NodeSet runningVoters;  ///< the voters among `nodes` that can vote: neither crashed nor frozen
+    SideStatus state = SideStatus::NoQuorum;
     bool operator==(const PartitionSide&) const = default;
 };
 
@@ -41,12 +41,12 @@ QString sideStatusText(SideStatus state);
 QString sideTitle(const PartitionSide& side, const Membership& membership);
 
 /// How far the nodes reach each other where cuts make no sides, as with a bridge or a cut in one direction.
-struct Reach {
-    QString title;     ///< "Only node 3 reaches all others"
-    QString whoLeads;  ///< sentence on the voters that reach a quorum
-    bool operator==(const Reach&) const = default;
+struct Connectivity {
+    QString title;          ///< "Only node 3 reaches all others"
+    QString quorumSummary;  ///< sentence on the voters that reach a quorum
+    bool operator==(const Connectivity&) const = default;
 };
 /// None: no link is cut, or the cuts make sides.
-std::optional<Reach> reachOf(const ClusterState& state, const Membership& membership);
+std::optional<Connectivity> connectivityOf(const ClusterState& state, const Membership& membership);
 
 }  // namespace qs::app

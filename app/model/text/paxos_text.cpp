@@ -13,9 +13,9 @@ class PaxosText {
     Q_DECLARE_TR_FUNCTIONS(Paxos)
 public:
     PaxosText(const ClusterState& state, const trace::Tables& tables)
-        : m_paxos(state.paxos()), m_tables(tables), m_outlook(m_paxos.outlook(tables)) {}
+        : m_paxos(state.paxos()), m_tables(tables), m_outlook(m_paxos.choosableValues(tables)) {}
 
-    PaxosStanding standing() const {
+    PaxosStatus status() const {
         const auto& chosen = m_paxos.chosen();
         if (chosen.empty()) return undecided();
         const trace::TextRef value = chosen.front().value;
@@ -25,16 +25,16 @@ public:
                     true};
         const bool isSafe = !m_outlook.isKnown || m_outlook.values == std::vector{value};
         if (!isSafe) return {tr("%1 is chosen, but another value can still be chosen").arg(text(value)), value, true};
-        return {whoKnows(value).arg(text(value)), value};
+        return {learnersPattern(value).arg(text(value)), value};
     }
 
 private:
-    QString text(trace::TextRef ref) const { return spelt(m_tables.text(ref)); }
+    QString text(trace::TextRef ref) const { return toQString(m_tables.text(ref)); }
 
     /// The chosen value stands for %1.
-    QString whoKnows(trace::TextRef value) const {
+    QString learnersPattern(trace::TextRef value) const {
         constexpr int MaxNames = 3;
-        const NodeSet knowing = m_paxos.knowing(value);
+        const NodeSet knowing = m_paxos.nodesThatLearned(value);
         const int count = knowing.size();
         if (count == 0)
             return m_paxos.wasLearned() ? tr("%1 is chosen, but no running node knows it")
@@ -42,10 +42,10 @@ private:
         if (knowing == m_paxos.rules().all()) return tr("%1 is chosen, and every node knows it");
         if (count > MaxNames) return tr("%1 is chosen and known to %n node(s)", nullptr, count);
         const QString pattern = count == 1 ? tr("%1 is chosen, and %2 knows it") : tr("%1 is chosen, and %2 know it");
-        return pattern.arg(QStringLiteral("%1"), spokenNames(knowing, m_tables));
+        return pattern.arg(QStringLiteral("%1"), nodesPhrase(knowing, m_tables));
     }
 
-    PaxosStanding undecided() const {
+    PaxosStatus undecided() const {
         if (m_paxos.values().empty()) return {tr("No proposals yet: any value can be chosen")};
         if (!m_outlook.isKnown || (!m_outlook.any && m_outlook.values.empty())) return {tr("Nothing is chosen yet")};
         if (m_outlook.any) return {tr("Nothing is chosen yet: any value can still win")};
@@ -60,11 +60,11 @@ private:
 
     const PaxosState& m_paxos;
     const trace::Tables& m_tables;
-    const PaxosOutlook m_outlook;
+    const ChoosableValues m_outlook;
 };
 
 /// `lastTwo`: joins the last name to those before it.
-QString joined(NodeSet nodes, const trace::Tables& tables, const QString& lastTwo) {
+QString joinNames(NodeSet nodes, const trace::Tables& tables, const QString& lastTwo) {
     QStringList names;
     for (const NodeId node : nodes.nodes())
         names << nameOf(node, tables);
@@ -74,7 +74,7 @@ QString joined(NodeSet nodes, const trace::Tables& tables, const QString& lastTw
 }
 
 /// Puts "node" before a number, and "nodes" before several.
-QString inSentence(NodeSet nodes, const QString& names) {
+QString withNodePrefix(NodeSet nodes, const QString& names) {
     if (names.isEmpty() || !names.front().isDigit()) return names;
     return (nodes.size() == 1 ? PaxosText::tr("node %1") : PaxosText::tr("nodes %1")).arg(names);
 }
@@ -82,34 +82,33 @@ QString inSentence(NodeSet nodes, const QString& names) {
 }  // namespace
 
 QString nameOf(NodeId node, const trace::Tables& tables) {
-    return spelt(tables.nameOf(node));
+    return toQString(tables.nameOf(node));
 }
 
-QString plainNames(NodeSet nodes, const trace::Tables& tables) {
-    return joined(nodes, tables, QCoreApplication::translate("Text", "%1 and %2", "the last two numbers of nodes"));
+QString nodeNames(NodeSet nodes, const trace::Tables& tables) {
+    return joinNames(nodes, tables, QCoreApplication::translate("Text", "%1 and %2", "the last two numbers of nodes"));
 }
 
-QString spokenNames(NodeSet nodes, const trace::Tables& tables) {
-    return inSentence(nodes, plainNames(nodes, tables));
+QString nodesPhrase(NodeSet nodes, const trace::Tables& tables) {
+    return withNodePrefix(nodes, nodeNames(nodes, tables));
 }
 
-QString spokenName(NodeId node, const trace::Tables& tables) {
+QString nodePhrase(NodeId node, const trace::Tables& tables) {
     NodeSet only;
     only.insert(node);
-    return spokenNames(only, tables);
+    return nodesPhrase(only, tables);
 }
 
-QString eitherName(NodeSet nodes, const trace::Tables& tables) {
-    return inSentence(nodes, joined(nodes, tables, PaxosText::tr("%1 or %2", "the last two names of nodes")));
+QString anyNodePhrase(NodeSet nodes, const trace::Tables& tables) {
+    return withNodePrefix(nodes, joinNames(nodes, tables, PaxosText::tr("%1 or %2", "the last two names of nodes")));
 }
 
-PaxosStanding paxosStanding(const ClusterState& state, const trace::Tables& tables) {
-    return PaxosText(state, tables).standing();
+PaxosStatus paxosStatus(const ClusterState& state, const trace::Tables& tables) {
+    return PaxosText(state, tables).status();
 }
 
-QString standingSentence(const TraceIndex& index) {
-    if (index.setting().protocol == Protocol::Paxos)
-        return asSentence(paxosStanding(index.shown(), index.tables()).text);
+QString ensembleStatusText(const TraceIndex& index) {
+    if (index.setting().protocol == Protocol::Paxos) return asSentence(paxosStatus(index.shown(), index.tables()).text);
     return statusSentence(index.shown(), index.membership());
 }
 

@@ -11,21 +11,21 @@ namespace qs::app {
 /// The name of the node in its ensemble: "A2", or its number.
 QString nameOf(NodeId node, const trace::Tables& tables);
 /// The names of the nodes: "A1, A2 and A3", "1 and 3".
-QString plainNames(NodeSet nodes, const trace::Tables& tables);
+QString nodeNames(NodeSet nodes, const trace::Tables& tables);
 /// The nodes as they stand in a sentence: "A1, A2 and A3", "node 2", "nodes 1 and 3".
-QString spokenNames(NodeSet nodes, const trace::Tables& tables);
-QString spokenName(NodeId node, const trace::Tables& tables);
+QString nodesPhrase(NodeSet nodes, const trace::Tables& tables);
+QString nodePhrase(NodeId node, const trace::Tables& tables);
 /// The same with "or": "A1 or A2".
-QString eitherName(NodeSet nodes, const trace::Tables& tables);
+QString anyNodePhrase(NodeSet nodes, const trace::Tables& tables);
 
-struct PaxosStanding {
+struct PaxosStatus {
     QString text;               ///< without a full stop
     trace::TextRef value = {};  ///< the one value that `words` are about; 0: there is none
-    bool isBad = false;         ///< two values are chosen, or another one can still be
+    bool isUnsafe = false;      ///< two values are chosen, or another one can still be
 };
-PaxosStanding paxosStanding(const ClusterState& state, const trace::Tables& tables);
+PaxosStatus paxosStatus(const ClusterState& state, const trace::Tables& tables);
 
 /// One sentence on the ensemble at the moment shown: who leads and can write, or for Paxos what is chosen.
-QString standingSentence(const TraceIndex& index);
+QString ensembleStatusText(const TraceIndex& index);
 
 }  // namespace qs::app

@@ -22,13 +22,13 @@ public:
         return span ? span->session : SessionId{};
     }
     std::string currentName(const std::string& client) const override {
-        return m_clients ? m_clients->requests.presentName(client, m_seq) : client;
+        return m_clients ? m_clients->requests.currentName(client, m_seq) : client;
     }
     std::string command(const std::string& text) const override {
-        QString brief = briefCommand(spelt(text));
+        QString brief = briefCommand(toQString(text));
         if (m_clients && brief.startsWith(u"name conn ")) {
             const QString name = brief.section(u' ', -1);
-            const QString before = spelt(m_clients->requests.nameAt(currentName(name.toStdString()), m_seq - 1));
+            const QString before = toQString(m_clients->requests.nameAt(currentName(name.toStdString()), m_seq - 1));
             if (before != name) brief = RecordText::tr("%1 (%2 renamed to %3)").arg(brief, before, name);
         }
         return brief.toStdString();
@@ -43,11 +43,11 @@ private:
 }  // namespace
 
 QString RecordText::describe(const trace::Record& record, const trace::Tables& tables, const ClientInfo* clients) {
-    return inWindowLanguage(trace::describe(record, tables, GuiPresentation(clients, record.seq)));
+    return translated(trace::describe(record, tables, GuiPresentation(clients, record.seq)));
 }
 
 QString RecordText::line(const trace::Record& record, const trace::Tables& tables, const ClientInfo* clients) {
-    return inWindowLanguage(trace::describeLine(record, tables, GuiPresentation(clients, record.seq)));
+    return translated(trace::describeLine(record, tables, GuiPresentation(clients, record.seq)));
 }
 
 }  // namespace qs::app

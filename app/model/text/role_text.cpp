@@ -9,7 +9,7 @@ namespace {
 class RoleText {
     Q_DECLARE_TR_FUNCTIONS(Role)
 public:
-    static QString text(const NodeView& node, const StoreRules& store) {
+    static QString text(const NodeState& node, const StoreRules& store) {
         if (!node.alive) return node.started ? tr("Crashed") : tr("Not started");
         if (node.frozen) return tr("Frozen");
         switch (node.zab.role) {
@@ -31,13 +31,13 @@ public:
 
 }  // namespace
 
-QString roleText(const NodeView& node, const StoreRules& store) {
+QString roleText(const NodeState& node, const StoreRules& store) {
     return RoleText::text(node, store);
 }
 
 QStringList allRoleLabels() {
     using enum trace::Role;
-    NodeView node;
+    NodeState node;
     QStringList out{roleText(node)};
     node.started = true;
     out << roleText(node);

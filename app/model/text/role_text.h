@@ -9,7 +9,7 @@ namespace qs::app {
 
 /// The role of the node, or its state if it does not run: "Leading", "Crashed". A leader that does not serve yet
 /// is "Elected". `store`: rules of its store, if nobody leads there.
-QString roleText(const NodeView& node, const StoreRules& store = {});
+QString roleText(const NodeState& node, const StoreRules& store = {});
 /// All texts that roleText() gives.
 QStringList allRoleLabels();
 

@@ -9,60 +9,61 @@ namespace qs::app {
 
 namespace {
 
-class Sentence {
+class StatusFormatter {
     Q_DECLARE_TR_FUNCTIONS(StatusSentence)
 public:
-    Sentence(const ClusterState& state, const Membership& membership) : m_state(state), m_membership(membership) {}
+    StatusFormatter(const ClusterState& state, const Membership& membership)
+        : m_state(state), m_membership(membership) {}
 
     QString text() const {
-        if (m_state.isLeaderless()) return withoutLeaders();
+        if (m_state.isLeaderless()) return leaderlessStoreText();
         const NodeId leader = m_state.leader();
-        if (!leader) return withoutLeader();
-        if (m_state.node(leader).frozen && !m_membership.isQuorum(m_state.runningVoters())) return withoutLeader();
+        if (!leader) return noLeaderText();
+        if (m_state.node(leader).frozen && !m_membership.isQuorum(m_state.runningVoters())) return noLeaderText();
         if (m_state.node(leader).frozen)
             return tr("The leader, node %1, is frozen. Writes stall until it is replaced.").arg(leader.value);
-        const NodeSet linked = linkedWith(leader, m_state, m_state.cuts());
+        const NodeSet linked = reachableVoters(leader, m_state, m_state.cuts());
         if (!m_membership.isQuorum(linked) && linked.size() == 1)
             return tr("The leader, node %1, is isolated. Writes cannot commit.").arg(leader.value);
         if (!m_membership.isQuorum(linked))
             return tr("The leader, node %1, can reach only %2. Writes cannot commit.")
-                .arg(spelt(leader), shortOfQuorum(linked, m_membership));
+                .arg(toQString(leader), minorityText(linked, m_membership));
         const NodeSet served = servedBy(leader);
         if (!m_membership.isQuorum(served))
             return tr("Node %1 is elected and will accept writes once a quorum syncs.").arg(leader.value);
         if (served.size() == 1) return tr("Node %1 is the leader and accepts writes.").arg(leader.value);
         if (served == m_membership.all())
             return tr("Node %1 is the leader. All %2 nodes accept writes.").arg(leader.value).arg(served.size());
-        return tr("Node %1 is the leader. Nodes %2 accept writes.").arg(spelt(leader), spoken(served));
+        return tr("Node %1 is the leader. Nodes %2 accept writes.").arg(toQString(leader), nodeListPhrase(served));
     }
 
 private:
-    QString withoutLeaders() const {
+    QString leaderlessStoreText() const {
         const NodeSet running = m_state.runningVoters();
         if (running.empty()) return tr("Writes are unavailable: no node is running.");
         const int needed = m_state.store().writeQuorum;
         if (running.size() < needed) return tr("Writes are unavailable: they need %n node(s).", nullptr, needed);
         if (needed > 1)
-            return tr("Nodes %1 accept writes. Each write needs %2 of them.").arg(spoken(running)).arg(needed);
-        if (running.size() == 1) return tr("Node %1 accepts writes on its own.").arg(spoken(running));
+            return tr("Nodes %1 accept writes. Each write needs %2 of them.").arg(nodeListPhrase(running)).arg(needed);
+        if (running.size() == 1) return tr("Node %1 accepts writes on its own.").arg(nodeListPhrase(running));
         if (running == m_membership.all()) return tr("Every node accepts writes on its own.");
-        return tr("Nodes %1 accept writes on their own.").arg(spoken(running));
+        return tr("Nodes %1 accept writes on their own.").arg(nodeListPhrase(running));
     }
 
-    QString withoutLeader() const {
+    QString noLeaderText() const {
         const NodeSet running = m_state.runningVoters();
-        bool hear = false;  // a quorum of running voters hear each other
-        NodeId elected;     // it leads, and does not serve yet
+        bool hasConnectedQuorum = false;  // a quorum of running voters hear each other
+        NodeId elected;                   // it leads, and does not serve yet
         for (const NodeId id : running.nodes()) {
-            const NodeView& node = m_state.node(id);
-            const bool reaches = m_membership.isQuorum(linkedWith(id, m_state, m_state.cuts()));
-            hear = hear || reaches;
+            const NodeState& node = m_state.node(id);
+            const bool reaches = m_membership.isQuorum(reachableVoters(id, m_state, m_state.cuts()));
+            hasConnectedQuorum = hasConnectedQuorum || reaches;
             if (reaches && node.zab.role == trace::Role::Leading) elected = id;
         }
         if (!m_membership.isQuorum(running))
-            return tr("Writes are unavailable with only %1.").arg(shortOfQuorum(running, m_membership));
+            return tr("Writes are unavailable with only %1.").arg(minorityText(running, m_membership));
         if (elected) return tr("Node %1 is elected and will accept writes once a quorum syncs.").arg(elected.value);
-        if (hear) return tr("Writes are unavailable during leader election.");
+        if (hasConnectedQuorum) return tr("Writes are unavailable during leader election.");
         if (!m_membership.weights.empty() || !m_membership.groups.empty())
             return tr("Writes are unavailable: no quorum can communicate.");
         return tr("Writes are unavailable: no %1 nodes can reach each other.").arg(m_membership.voters.size() / 2 + 1);
@@ -85,15 +86,15 @@ private:
 }  // namespace
 
 QString statusSentence(const ClusterState& state, const Membership& membership) {
-    return Sentence(state, membership).text();
+    return StatusFormatter(state, membership).text();
 }
 
-QString shortOfQuorum(NodeSet nodes, const Membership& membership) {
+QString minorityText(NodeSet nodes, const Membership& membership) {
     const int all = membership.voters.size();
     const int some = nodes.intersect(membership.voters).size();
     if (!membership.weights.empty() || !membership.groups.empty())
-        return Sentence::tr("%1 of %2 nodes (no quorum)").arg(some).arg(all);
-    return Sentence::tr("%1 of %2 nodes (quorum is %3)").arg(some).arg(all).arg(all / 2 + 1);
+        return StatusFormatter::tr("%1 of %2 nodes (no quorum)").arg(some).arg(all);
+    return StatusFormatter::tr("%1 of %2 nodes (quorum is %3)").arg(some).arg(all).arg(all / 2 + 1);
 }
 
 }  // namespace qs::app

@@ -10,6 +10,6 @@ namespace qs::app {
 QString statusSentence(const ClusterState& state, const Membership& membership);
 
 /// Part of the voters, like "2 of 5 nodes (a quorum is 3)". With weights or groups it names no number for a quorum.
-QString shortOfQuorum(NodeSet nodes, const Membership& membership);
+QString minorityText(NodeSet nodes, const Membership& membership);
 
 }  // namespace qs::app

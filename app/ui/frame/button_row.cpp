@@ -4,7 +4,7 @@
 #include <QHBoxLayout>
 #include <QPainter>
 
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/large_button.h"
 
@@ -17,7 +17,7 @@ ButtonRow::ButtonRow(QWidget* parent)
     m_statusLabel->setObjectName(QStringLiteral("rowWords"));
     m_statusLabel->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_statusLabel->setForegroundRole(QPalette::PlaceholderText);
-    m_statusLabel->setFont(typeFont(Type::Text));
+    m_statusLabel->setFont(uiFont(FontSize::Body));
     m_row->addWidget(m_statusLabel, 1);
 }
 
@@ -28,9 +28,9 @@ LargeButton* ButtonRow::add(Icon icon, const QString& name, const QString& text)
     return button;
 }
 
-void ButtonRow::setPossible(LargeButton& button, const QString& why, const QString& tip) {
-    button.setEnabled(why.isEmpty());
-    button.setToolTip(why.isEmpty() ? tip : why);
+void ButtonRow::setButtonState(LargeButton& button, const QString& disabledReason, const QString& tip) {
+    button.setEnabled(disabledReason.isEmpty());
+    button.setToolTip(disabledReason.isEmpty() ? tip : disabledReason);
 }
 
 void ButtonRow::setStatusText(const QString& text) {
@@ -43,7 +43,7 @@ void ButtonRow::paintEvent(QPaintEvent*) {
 
 void ButtonRow::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) m_statusLabel->setFont(typeFont(Type::Text));
+    if (event->type() == QEvent::FontChange) m_statusLabel->setFont(uiFont(FontSize::Body));
 }
 
 }  // namespace qs::app

@@ -15,8 +15,8 @@ class LargeButton;
 class ButtonRow : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Height = 64;     ///< in pixels, to be scaled
-    static constexpr int LowHeight = 52;  ///< height in a low window
+    static constexpr int Height = 64;         ///< in pixels, to be scaled
+    static constexpr int CompactHeight = 52;  ///< height in a low window
 
     explicit ButtonRow(QWidget* parent = nullptr);
 
@@ -26,7 +26,7 @@ public:
 
 protected:
     /// `why`: the reason for which the button is disabled; empty: it is enabled, with `tip`.
-    static void setPossible(LargeButton& button, const QString& why, const QString& tip);
+    static void setButtonState(LargeButton& button, const QString& disabledReason, const QString& tip);
 
     void paintEvent(QPaintEvent* event) override;
     void changeEvent(QEvent* event) override;

@@ -3,31 +3,31 @@
 #include <QEvent>
 #include <algorithm>
 
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 
 namespace qs::app {
 
 namespace {
 
-constexpr int MinWidthForLabels = 1280;  ///< a narrower window has a rail without words
-constexpr int WidthBeside = 1100;        ///< in a narrower window the panels lie over the picture
+constexpr int MinWidthForLabels = 1280;      ///< a narrower window has a rail without words
+constexpr int MinWidthForSideBySide = 1100;  ///< in a narrower window the panels lie over the picture
 
 }  // namespace
 
 FrameBody::FrameBody(QWidget* parent)
     : QWidget(parent), m_rail(new Rail(this)), m_column(new PanelColumn(this)), m_grip(new Grip(Qt::Vertical, this)) {
     m_grip->hide();
-    connect(m_rail, &Rail::chosen, m_column, &PanelColumn::toggle);
+    connect(m_rail, &Rail::panelClicked, m_column, &PanelColumn::toggle);
     connect(m_column, &PanelColumn::changed, this, [this] {
         m_rail->setOpen(m_column->openPanels());
-        layOut();
+        updateLayout();
     });
-    connect(m_column, &PanelColumn::left, this, [this] {
+    connect(m_column, &PanelColumn::focusReleased, this, [this] {
         if (m_view) m_view->setFocus(Qt::OtherFocusReason);
     });
     connect(m_grip, &Grip::dragged, this,
-            [this](int pixels) { setPanelWidth(m_panelWidth - static_cast<int>(pixels / typeScale())); });
-    connect(m_grip, &Grip::resetRequested, this, [this] { setPanelWidth(UsualPanelWidth); });
+            [this](int pixels) { setPanelWidth(m_panelWidth - static_cast<int>(pixels / fontScale())); });
+    connect(m_grip, &Grip::resetRequested, this, [this] { setPanelWidth(DefaultPanelWidth); });
 }
 
 void FrameBody::setPanels(const QList<Panel>& panels) {
@@ -40,25 +40,25 @@ void FrameBody::setView(QWidget* view) {
     m_view = view;
     m_view->setParent(this);
     m_view->lower();
-    layOut();
+    updateLayout();
     m_view->show();
 }
 
-QStringList FrameBody::notePanels() {
-    if (!m_rail->isHidden()) m_noted = m_column->openPanels();
-    return m_noted;
+QStringList FrameBody::saveOpenPanels() {
+    if (!m_rail->isHidden()) m_savedPanels = m_column->openPanels();
+    return m_savedPanels;
 }
 
-void FrameBody::setRailShown(bool shown) {
-    if (shown && m_rail->isHidden()) m_column->openOnly(m_noted);
+void FrameBody::setRailVisible(bool shown) {
+    if (shown && m_rail->isHidden()) m_column->setOpenPanels(m_savedPanels);
     m_rail->setVisible(shown);
     if (!shown) m_column->closeAll();
-    layOut();
+    updateLayout();
 }
 
 void FrameBody::setPanelWidth(int width) {
     m_panelWidth = std::clamp(width, MinPanelWidth, MaxPanelWidth);
-    layOut();
+    updateLayout();
 }
 
 QSize FrameBody::minimumSizeHint() const {
@@ -67,28 +67,28 @@ QSize FrameBody::minimumSizeHint() const {
 
 /// Gives the picture all the room that rail and panels leave. The widths follow from the window alone, never from what
 /// a panel contains.
-void FrameBody::layOut() {
+void FrameBody::updateLayout() {
     m_rail->setShowLabels(width() >= scaled(MinWidthForLabels));
-    const int rail = m_rail->isHidden() ? 0 : m_rail->wantedWidth();
-    const int room = width() - rail;
-    m_rail->setGeometry(room, 0, rail, height());
+    const int rail = m_rail->isHidden() ? 0 : m_rail->preferredWidth();
+    const int available = width() - rail;
+    m_rail->setGeometry(available, 0, rail, height());
     const bool open = !m_column->isHidden();
-    const int panels = open ? std::min(scaled(m_panelWidth), room) : 0;
-    m_column->setGeometry(room - panels, 0, panels, height());
+    const int panels = open ? std::min(scaled(m_panelWidth), available) : 0;
+    m_column->setGeometry(available - panels, 0, panels, height());
     m_grip->setVisible(open);
-    m_grip->setGeometry(room - panels, 0, Grip::Thickness, height());
+    m_grip->setGeometry(available - panels, 0, Grip::Thickness, height());
     m_grip->raise();
-    const bool beside = width() >= scaled(WidthBeside);
-    if (m_view) m_view->setGeometry(0, 0, beside ? room - panels : room, height());
+    const bool beside = width() >= scaled(MinWidthForSideBySide);
+    if (m_view) m_view->setGeometry(0, 0, beside ? available - panels : available, height());
 }
 
 void FrameBody::resizeEvent(QResizeEvent*) {
-    layOut();
+    updateLayout();
 }
 
 void FrameBody::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) layOut();
+    if (event->type() == QEvent::FontChange) updateLayout();
 }
 
 }  // namespace qs::app

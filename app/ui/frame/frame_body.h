@@ -13,7 +13,7 @@ namespace qs::app {
 class FrameBody : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int UsualPanelWidth = 360;  ///< in pixels, to be scaled, like the next two
+    static constexpr int DefaultPanelWidth = 360;  ///< in pixels, to be scaled, like the next two
     static constexpr int MinPanelWidth = 280;
     static constexpr int MaxPanelWidth = 640;
     static constexpr int MinHeight = 200;
@@ -26,9 +26,9 @@ public:
     /// Shows this picture, and hides the one before it.
     void setView(QWidget* view);
     /// Notes the open panels, if the rail is shown. Returns the noted ones.
-    QStringList notePanels();
+    QStringList saveOpenPanels();
     /// The panels close when the rail goes. The noted ones open when it comes back.
-    void setRailShown(bool shown);
+    void setRailVisible(bool shown);
     /// Width of the panels, not scaled; it is kept within its limits.
     void setPanelWidth(int width);
     int panelWidth() const { return m_panelWidth; }
@@ -40,14 +40,14 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void layOut();
+    void updateLayout();
 
     QWidget* m_view = nullptr;
     Rail* m_rail;
     PanelColumn* m_column;
     Grip* m_grip;
-    QStringList m_noted;  ///< see notePanels()
-    int m_panelWidth = UsualPanelWidth;
+    QStringList m_savedPanels;  ///< see saveOpenPanels()
+    int m_panelWidth = DefaultPanelWidth;
 };
 
 }  // namespace qs::app

@@ -5,10 +5,10 @@
 
 namespace qs::app {
 
-Grip::Grip(Qt::Orientation line, QWidget* parent) : QWidget(parent), m_line(line) {
-    const bool upright = line == Qt::Vertical;
-    setCursor(upright ? Qt::SplitHCursor : Qt::SplitVCursor);
-    if (upright) {
+Grip::Grip(Qt::Orientation orientation, QWidget* parent) : QWidget(parent), m_orientation(orientation) {
+    const bool vertical = orientation == Qt::Vertical;
+    setCursor(vertical ? Qt::SplitHCursor : Qt::SplitVCursor);
+    if (vertical) {
         setFixedWidth(Thickness);
     } else {
         setFixedHeight(Thickness);
@@ -18,23 +18,23 @@ Grip::Grip(Qt::Orientation line, QWidget* parent) : QWidget(parent), m_line(line
 void Grip::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const QColor color = palette().color(QPalette::Mid);
-    p.fillRect(m_line == Qt::Vertical ? QRect(0, 0, 1, height()) : QRect(0, 0, width(), 1), color);
+    p.fillRect(m_orientation == Qt::Vertical ? QRect(0, 0, 1, height()) : QRect(0, 0, width(), 1), color);
 }
 
 int Grip::positionOf(const QMouseEvent& event) const {
     const QPoint at = event.globalPosition().toPoint();
-    return m_line == Qt::Vertical ? at.x() : at.y();
+    return m_orientation == Qt::Vertical ? at.x() : at.y();
 }
 
 void Grip::mousePressEvent(QMouseEvent* event) {
-    m_from = positionOf(*event);
+    m_lastPosition = positionOf(*event);
 }
 
 void Grip::mouseMoveEvent(QMouseEvent* event) {
     if (!(event->buttons() & Qt::LeftButton)) return;
-    const int by = positionOf(*event) - m_from;
-    m_from += by;
-    if (by != 0) emit dragged(by);
+    const int delta = positionOf(*event) - m_lastPosition;
+    m_lastPosition += delta;
+    if (delta != 0) emit dragged(delta);
 }
 
 void Grip::mouseDoubleClickEvent(QMouseEvent*) {

@@ -12,7 +12,7 @@ public:
     static constexpr int Thickness = 5;
 
     /// `line`: direction of the line.
-    Grip(Qt::Orientation line, QWidget* parent);
+    Grip(Qt::Orientation orientation, QWidget* parent);
 
 signals:
     /// `pixels`: distance since the last signal, to the right or down.
@@ -28,8 +28,8 @@ protected:
 private:
     int positionOf(const QMouseEvent& event) const;
 
-    const Qt::Orientation m_line;
-    int m_from = 0;
+    const Qt::Orientation m_orientation;
+    int m_lastPosition = 0;
 };
 
 }  // namespace qs::app

@@ -9,9 +9,9 @@
 #include <algorithm>
 
 #include "app/ui/style/flat_style.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/style/type.h"
 
 namespace qs::app {
 
@@ -19,28 +19,28 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int PlateHeight = 32;
-constexpr int HighPlate = 36;  ///< height with two lines
-constexpr int PlateMargin = 12;
-constexpr int CloseSide = 24;
+constexpr int OneLineHeight = 32;
+constexpr int TwoLineHeight = 36;  ///< height with two lines
+constexpr int NoticeMargin = 12;
+constexpr int CloseButtonSize = 24;
 constexpr int MaxLineWidth = 400;  ///< a longer notice has two lines
 constexpr int WrapSlack = 60;      ///< room that the first of two lines may leave free
 
 QFont noticeFont() {
-    return typeFont(Type::Small);
+    return uiFont(FontSize::Small);
 }
 
 /// The text, or as much of its begin as two lines of this width hold.
-QString inTwoLines(const QString& text, int width) {
+QString elideToTwoLines(const QString& text, int width) {
     const QFontMetrics metrics(noticeFont());
-    const auto heightOf = [&](const QString& candidate, int room) {
-        return metrics.boundingRect(QRect(0, 0, room, 10'000), Qt::TextWordWrap, candidate).height();
+    const auto heightOf = [&](const QString& candidate, int available) {
+        return metrics.boundingRect(QRect(0, 0, available, 10'000), Qt::TextWordWrap, candidate).height();
     };
     const int line = heightOf(text, 100'000);  // more than the font says if the text is Chinese
     const auto fits = [&](const QString& candidate) { return heightOf(candidate, width) <= 2 * line; };
     QString out = text;
-    for (int room = 2 * width; !fits(out) && room > 0; room -= width / 16 + 1)
-        out = metrics.elidedText(text, Qt::ElideRight, room);
+    for (int available = 2 * width; !fits(out) && available > 0; available -= width / 16 + 1)
+        out = metrics.elidedText(text, Qt::ElideRight, available);
     return out;
 }
 
@@ -59,73 +59,74 @@ NoticeBar::NoticeBar(QWidget* parent) : QWidget(parent), m_close(new QToolButton
     connect(m_close, &QToolButton::clicked, this, &NoticeBar::closeRequested);
 }
 
-void NoticeBar::setNotice(const QString& sentence) {
-    if (sentence == m_sentence) return;
-    m_sentence = sentence;
-    setAccessibleName(sentence);
-    m_close->setVisible(!sentence.isEmpty());
-    layOut();
-    if (sentence.isEmpty()) return;
+void NoticeBar::setNotice(const QString& message) {
+    if (message == m_message) return;
+    m_message = message;
+    setAccessibleName(message);
+    m_close->setVisible(!message.isEmpty());
+    updateLayout();
+    if (message.isEmpty()) return;
     QAccessibleEvent alert(this, QAccessible::Alert);
     QAccessible::updateAccessibility(&alert);
 }
 
 int NoticeBar::textWidth() const {
-    const int whole = QFontMetrics(noticeFont()).horizontalAdvance(m_sentence) + 1;
+    const int whole = QFontMetrics(noticeFont()).horizontalAdvance(m_message) + 1;
     return whole <= scaled(MaxLineWidth) ? whole : whole / 2 + scaled(WrapSlack);
 }
 
-int NoticeBar::wantedWidth() const {
-    return m_sentence.isEmpty() ? 0 : textWidth() + scaled(2 * PlateMargin + CloseSide);
+int NoticeBar::preferredWidth() const {
+    return m_message.isEmpty() ? 0 : textWidth() + scaled(2 * NoticeMargin + CloseButtonSize);
 }
 
-QRect NoticeBar::plate() const {
-    const int wide = std::min(width(), wantedWidth());
-    const bool isLong = wide < wantedWidth() || QFontMetrics(noticeFont()).horizontalAdvance(m_sentence) >= textWidth();
-    const int high = scaled(isLong ? HighPlate : PlateHeight);
+QRect NoticeBar::noticeRect() const {
+    const int wide = std::min(width(), preferredWidth());
+    const bool isLong =
+        wide < preferredWidth() || QFontMetrics(noticeFont()).horizontalAdvance(m_message) >= textWidth();
+    const int high = scaled(isLong ? TwoLineHeight : OneLineHeight);
     return {width() - wide, (height() - high) / 2, wide, high};
 }
 
 QSize NoticeBar::minimumSizeHint() const {
-    return {0, scaled(HighPlate)};
+    return {0, scaled(TwoLineHeight)};
 }
 
-void NoticeBar::layOut() {
-    const QRect around = plate();
-    const int side = scaled(CloseSide);
+void NoticeBar::updateLayout() {
+    const QRect around = noticeRect();
+    const int side = scaled(CloseButtonSize);
     m_close->setIconSize({scaled(14), scaled(14)});
     m_close->setGeometry(around.right() + 1 - side - scaled(6), around.center().y() - side / 2 + 1, side, side);
     update();
 }
 
 void NoticeBar::paintEvent(QPaintEvent*) {
-    if (m_sentence.isEmpty()) return;
+    if (m_message.isEmpty()) return;
     QPainter p(this);
     const Theme theme = themeOf(palette());
-    const QRect around = plate();
-    paintPlate(p, around, theme.surface, theme.muted);
+    const QRect around = noticeRect();
+    paintRoundedBox(p, around, theme.surface, theme.muted);
     p.setFont(noticeFont());
     p.setPen(theme.text);
-    const QRect textRect = around.adjusted(scaled(PlateMargin), 0, -scaled(PlateMargin + CloseSide), 0);
+    const QRect textRect = around.adjusted(scaled(NoticeMargin), 0, -scaled(NoticeMargin + CloseButtonSize), 0);
     p.drawText(textRect, Qt::AlignVCenter | Qt::TextWordWrap | Qt::TextDontClip,
-               inTwoLines(m_sentence, textRect.width()));
+               elideToTwoLines(m_message, textRect.width()));
 }
 
 void NoticeBar::resizeEvent(QResizeEvent*) {
-    layOut();
+    updateLayout();
 }
 
 void NoticeBar::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
     if (event->type() != QEvent::FontChange) return;
     updateGeometry();
-    layOut();
+    updateLayout();
 }
 
 bool NoticeBar::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
-    if (plate().contains(help->pos())) QToolTip::showText(help->globalPos(), m_sentence, this);
+    if (noticeRect().contains(help->pos())) QToolTip::showText(help->globalPos(), m_message, this);
     return true;
 }
 

@@ -14,12 +14,12 @@ public:
     explicit NoticeBar(QWidget* parent);
 
     /// Empty: there is no notice.
-    void setNotice(const QString& sentence);
-    const QString& notice() const { return m_sentence; }
+    void setNotice(const QString& message);
+    const QString& notice() const { return m_message; }
     /// Width in which the whole notice stands in at most two lines; 0 without a notice.
-    int wantedWidth() const;
+    int preferredWidth() const;
     /// The place of the notice, at the right end of the bar. The widget around it is empty.
-    QRect plate() const;
+    QRect noticeRect() const;
 
     QSize sizeHint() const override { return minimumSizeHint(); }
     QSize minimumSizeHint() const override;
@@ -35,9 +35,9 @@ protected:
 
 private:
     int textWidth() const;
-    void layOut();
+    void updateLayout();
 
-    QString m_sentence;
+    QString m_message;
     QToolButton* m_close;
 };
 

@@ -14,10 +14,10 @@ struct Panel {
     QString name;  ///< name in settings and in code, such as "faults"
     QString title;
     Icon icon;
-    QString tip;                      ///< the question that the panel answers
-    std::function<QWidget*()> make;   ///< makes the panel at its first opening
-    std::function<int()> badge = {};  ///< number on the icon; 0: none. Empty: there is never one
-    QString whyNot = {};              ///< reason for which the panel cannot be opened in this window; empty: it can
+    QString tip;                       ///< the question that the panel answers
+    std::function<QWidget*()> create;  ///< makes the panel at its first opening
+    std::function<int()> badge = {};   ///< number on the icon; 0: none. Empty: there is never one
+    QString disabledReason = {};       ///< reason for which the panel cannot be opened in this window; empty: it can
 };
 
 }  // namespace qs::app

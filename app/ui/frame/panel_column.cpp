@@ -24,49 +24,49 @@ PanelFrame* PanelColumn::frameOf(const QString& name) const {
     return it == m_frames.end() ? nullptr : *it;
 }
 
-PanelFrame* PanelColumn::made(const QString& name) {
+PanelFrame* PanelColumn::ensureFrame(const QString& name) {
     if (PanelFrame* frame = frameOf(name)) return frame;
     const auto panel = std::find_if(m_panels.begin(), m_panels.end(), [&](const Panel& p) { return p.name == name; });
     if (panel == m_panels.end()) qFatal("unknown panel: %s", qPrintable(name));
-    auto* frame = new PanelFrame(name, panel->title, panel->make());
+    auto* frame = new PanelFrame(name, panel->title, panel->create());
     frame->setParent(this);
     frame->hide();
     m_frames.append(frame);
-    connect(frame, &PanelFrame::left, this, &PanelColumn::left);
+    connect(frame, &PanelFrame::focusReleased, this, &PanelColumn::focusReleased);
     connect(frame, &PanelFrame::closeRequested, this, [this, frame] {
         const bool wasWindow = frame->isWindow();
-        frame->setOwnWindow(false, this);
+        frame->setFloating(false, this);
         QStringList rest = openPanels();
         rest.removeAll(frame->name());
-        openOnly(rest);
-        if (!wasWindow) emit left();
+        setOpenPanels(rest);
+        if (!wasWindow) emit focusReleased();
     });
     connect(frame, &PanelFrame::floatRequested, this, [this, frame] {
         QStringList rest = openPanels();
         rest.removeAll(frame->name());
-        openOnly(rest);
-        frame->setOwnWindow(true, this);
+        setOpenPanels(rest);
+        frame->setFloating(true, this);
         emit windowOpened(frame);
     });
     return frame;
 }
 
-bool PanelColumn::offers(const QString& name) const {
+bool PanelColumn::isAvailable(const QString& name) const {
     return std::any_of(m_panels.begin(), m_panels.end(),
-                       [&](const Panel& each) { return each.name == name && each.whyNot.isEmpty(); });
+                       [&](const Panel& each) { return each.name == name && each.disabledReason.isEmpty(); });
 }
 
 QWidget* PanelColumn::panel(const QString& name) {
-    return made(name)->content();
+    return ensureFrame(name)->content();
 }
 
-QWidget* PanelColumn::lend(const QString& name) {
+QWidget* PanelColumn::releasePanel(const QString& name) {
     QStringList rest = openPanels();
-    if (rest.removeAll(name) > 0) openOnly(rest);
-    PanelFrame* frame = made(name);
-    frame->setOwnWindow(false, this);
+    if (rest.removeAll(name) > 0) setOpenPanels(rest);
+    PanelFrame* frame = ensureFrame(name);
+    frame->setFloating(false, this);
     frame->hide();
-    return frame->lend();
+    return frame->releaseContent();
 }
 
 QStringList PanelColumn::openPanels() const {
@@ -76,27 +76,27 @@ QStringList PanelColumn::openPanels() const {
     return out;
 }
 
-void PanelColumn::openOnly(const QStringList& names) {
+void PanelColumn::setOpenPanels(const QStringList& names) {
     const QStringList before = openPanels();
-    const bool leavesFocus = hidesFocus(names);
+    const bool leavesFocus = closesFocusedPanel(names);
     for (PanelFrame* frame : m_frames) {
         if (names.contains(frame->name()) || frame->isWindow()) continue;
         frame->setParent(this);
         frame->hide();
     }
     for (int i = 0; i < names.size(); ++i) {
-        PanelFrame* frame = made(names.at(i));
-        frame->setOwnWindow(false, this);
-        frame->takeBack();
+        PanelFrame* frame = ensureFrame(names.at(i));
+        frame->setFloating(false, this);
+        frame->reclaimContent();
         m_split->insertWidget(i, frame);
         frame->show();
     }
-    shareHeight();
+    distributeHeight();
     setVisible(!names.isEmpty());
     emit changed();
     if (!leavesFocus) return;
     if (names.isEmpty()) {
-        emit left();
+        emit focusReleased();
     } else {
         const auto isNew = [&](const QString& name) { return !before.contains(name); };
         const auto opened = std::find_if(names.begin(), names.end(), isNew);
@@ -106,10 +106,10 @@ void PanelColumn::openOnly(const QStringList& names) {
 
 /// Gives each panel the height that it needs, and more in proportion. If there is too little for two, the one that
 /// needs less has all it needs, up to half, and the list of the other one scrolls.
-void PanelColumn::shareHeight() {
+void PanelColumn::distributeHeight() {
     QList<int> heights;
     for (int i = 0; i < m_split->count(); ++i)
-        heights << static_cast<PanelFrame*>(m_split->widget(i))->neededHeight();
+        heights << static_cast<PanelFrame*>(m_split->widget(i))->requiredHeight();
     if (heights.size() == 2 && heights[0] + heights[1] > height()) {
         const int less = heights[0] < heights[1] ? 0 : 1;
         heights[less] = std::min(heights[less], height() / 2);
@@ -119,7 +119,7 @@ void PanelColumn::shareHeight() {
 }
 
 /// Whether the keyboard is in a panel of the column that is not among `names`.
-bool PanelColumn::hidesFocus(const QStringList& names) const {
+bool PanelColumn::closesFocusedPanel(const QStringList& names) const {
     const QWidget* focused = window()->focusWidget();
     return std::any_of(m_frames.begin(), m_frames.end(), [&](const PanelFrame* frame) {
         return !frame->isWindow() && !names.contains(frame->name()) && frame->isAncestorOf(focused);
@@ -127,8 +127,8 @@ bool PanelColumn::hidesFocus(const QStringList& names) const {
 }
 
 void PanelColumn::open(const QString& name, bool focus) {
-    if (!offers(name)) return;
-    if (openPanels() != QStringList{name}) openOnly({name});
+    if (!isAvailable(name)) return;
+    if (openPanels() != QStringList{name}) setOpenPanels({name});
     if (focus) focusPanel(name);
 }
 
@@ -136,29 +136,29 @@ void PanelColumn::open(const QString& name, bool focus) {
 /// everywhere else.
 void PanelColumn::focusPanel(const QString& name) {
     QWidget* content = panel(name);
-    QWidget* other = made(name);
+    QWidget* other = ensureFrame(name);
     for (QWidget* each : QList<QWidget*>{content} + content->findChildren<QWidget*>()) {
         if (!(each->focusPolicy() & Qt::TabFocus) || !each->isVisible() || !each->isEnabled()) continue;
         if (!each->testAttribute(Qt::WA_InputMethodEnabled)) return each->setFocus(Qt::ShortcutFocusReason);
-        if (other == made(name)) other = each;
+        if (other == ensureFrame(name)) other = each;
     }
     other->setFocus(Qt::ShortcutFocusReason);
 }
 
-void PanelColumn::toggle(const QString& name, bool second) {
+void PanelColumn::toggle(const QString& name, bool stacked) {
     QStringList names = openPanels();
     const bool isOpen = names.contains(name);
-    if (!second) return openOnly(isOpen && names.size() == 1 ? QStringList() : QStringList{name});
+    if (!stacked) return setOpenPanels(isOpen && names.size() == 1 ? QStringList() : QStringList{name});
     if (isOpen) {
         names.removeAll(name);
     } else {
         names = names.mid(0, 1) << name;
     }
-    openOnly(names);
+    setOpenPanels(names);
 }
 
 void PanelColumn::closeAll() {
-    openOnly({});
+    setOpenPanels({});
 }
 
 void PanelColumn::paintEvent(QPaintEvent*) {

@@ -24,27 +24,28 @@ public:
     /// The panel of that name, which is made if it was never open. Requires: there is such a panel.
     QWidget* panel(const QString& name);
     /// The same panel, for a picture that takes it as its child. The column takes it back when it is opened here.
-    QWidget* lend(const QString& name);
+    QWidget* releasePanel(const QString& name);
     /// True: there is a panel of that name, and it can be opened.
-    bool offers(const QString& name) const;
+    bool isAvailable(const QString& name) const;
     /// True: the panel was made.
-    bool has(const QString& name) const { return frameOf(name) != nullptr; }
+    bool isCreated(const QString& name) const { return frameOf(name) != nullptr; }
     /// Opens the panel alone, and gives it the keyboard if `focus`. A panel that is not offered stays closed.
     void open(const QString& name, bool focus = false);
     /// Handles a click on the rail: opens the panel alone, or closes it if it is open alone. `second`: opens it below
     /// the open panel instead, or closes it if it is open.
-    void toggle(const QString& name, bool second);
+    void toggle(const QString& name, bool stacked);
     void closeAll();
     /// Puts exactly these panels into the column. A panel that has a window of its own keeps it, unless it is among
-    /// them. If the keyboard was in a panel that goes, the opened panel gets it, or left() is emitted if none is open.
-    void openOnly(const QStringList& names);
+    /// them. If the keyboard was in a panel that goes, the opened panel gets it, or focusReleased() is emitted if none
+    /// is open.
+    void setOpenPanels(const QStringList& names);
     /// Names of the panels in the column, from top to bottom.
     QStringList openPanels() const;
 
 signals:
     void changed();
     /// The user leaves a panel with Esc, or closes the panel that has the keyboard.
-    void left();
+    void focusReleased();
     /// The panel has a window of its own now.
     void windowOpened(QWidget* window);
 
@@ -53,9 +54,9 @@ protected:
 
 private:
     PanelFrame* frameOf(const QString& name) const;
-    PanelFrame* made(const QString& name);
-    void shareHeight();
-    bool hidesFocus(const QStringList& names) const;
+    PanelFrame* ensureFrame(const QString& name);
+    void distributeHeight();
+    bool closesFocusedPanel(const QStringList& names) const;
     void focusPanel(const QString& name);
 
     QList<Panel> m_panels;

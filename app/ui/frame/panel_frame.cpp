@@ -7,10 +7,10 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
-#include "app/ui/style/type.h"
 #include "app/ui/widgets/elided_label.h"
-#include "app/ui/widgets/screen_room.h"
+#include "app/ui/widgets/window_placement.h"
 
 namespace qs::app {
 
@@ -18,11 +18,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int HeadHeight = 40;
-constexpr int ButtonSide = 28;
+constexpr int HeaderHeight = 40;
+constexpr int ButtonSize = 28;
 constexpr QSize WindowSize{640, 520};
 
-QToolButton* headButton(Icon icon, const QString& name, const QString& tip, QWidget* parent) {
+QToolButton* headerButton(Icon icon, const QString& name, const QString& tip, QWidget* parent) {
     auto* button = new QToolButton(parent);
     button->setObjectName(name);
     button->setIcon(lineIcon(icon));
@@ -38,16 +38,16 @@ QToolButton* headButton(Icon icon, const QString& name, const QString& tip, QWid
 
 PanelFrame::PanelFrame(const QString& name, const QString& title, QWidget* content)
     : m_name(name),
-      m_head(new QWidget(this)),
-      m_title(new ElidedLabel(m_head)),
-      m_window(headButton(Icon::OwnWindow, u"panelWindow"_s, tr("Open in separate window"), m_head)),
-      m_close(headButton(Icon::Close, u"panelClose"_s, tr("Close (Esc returns focus to the main view)"), m_head)),
+      m_header(new QWidget(this)),
+      m_title(new ElidedLabel(m_header)),
+      m_window(headerButton(Icon::SeparateWindow, u"panelWindow"_s, tr("Open in separate window"), m_header)),
+      m_close(headerButton(Icon::Close, u"panelClose"_s, tr("Close (Esc returns focus to the main view)"), m_header)),
       m_scroll(new QScrollArea(this)),
       m_content(content) {
     setObjectName(u"panel_"_s + name);
     setWindowTitle(title);
     static_cast<ElidedLabel*>(m_title)->setText(title);
-    auto* row = new QHBoxLayout(m_head);
+    auto* row = new QHBoxLayout(m_header);
     row->setContentsMargins(16, 0, 8, 0);
     row->setSpacing(0);
     row->addWidget(m_title, 1);
@@ -61,46 +61,46 @@ PanelFrame::PanelFrame(const QString& name, const QString& title, QWidget* conte
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addWidget(m_head);
+    column->addWidget(m_header);
     column->addWidget(m_scroll, 1);
-    dress();
+    updateAppearance();
     connect(m_window, &QAbstractButton::clicked, this, &PanelFrame::floatRequested);
     connect(m_close, &QAbstractButton::clicked, this, &PanelFrame::closeRequested);
 }
 
-QWidget* PanelFrame::lend() {
+QWidget* PanelFrame::releaseContent() {
     m_scroll->takeWidget();
     return m_content;
 }
 
-bool PanelFrame::isLent() const {
+bool PanelFrame::isContentReleased() const {
     return !m_scroll->widget();
 }
 
-void PanelFrame::takeBack() {
-    if (!isLent()) return;
+void PanelFrame::reclaimContent() {
+    if (!isContentReleased()) return;
     m_scroll->setWidget(m_content);
     m_content->show();
 }
 
-void PanelFrame::dress() {
-    m_head->setFixedHeight(scaled(HeadHeight));
-    m_title->setFont(typeFont(Type::Text, true));
+void PanelFrame::updateAppearance() {
+    m_header->setFixedHeight(scaled(HeaderHeight));
+    m_title->setFont(uiFont(FontSize::Body, true));
     for (QAbstractButton* button : {m_window, m_close})
-        button->setFixedSize(scaled(ButtonSide), scaled(ButtonSide));
+        button->setFixedSize(scaled(ButtonSize), scaled(ButtonSize));
 }
 
-void PanelFrame::setOwnWindow(bool on, QWidget* home) {
+void PanelFrame::setFloating(bool on, QWidget* owner) {
     if (isWindow() == on) return;
     for (QWidget* button : {m_window, m_close})
         button->setVisible(!on);  // a window has its own
-    const QRect beside = home->window()->frameGeometry();
-    setParent(home, on ? Qt::Window : Qt::Widget);
+    const QRect beside = owner->window()->frameGeometry();
+    setParent(owner, on ? Qt::Window : Qt::Widget);
     if (!on) return;
-    const QRect screen = home->screen()->availableGeometry();
-    const QSize room = roomOnScreen(*this);
-    resize(WindowSize.boundedTo(room));
-    const QSize border(2 * WindowBorder, screen.height() - room.height() + WindowBorder);
+    const QRect screen = owner->screen()->availableGeometry();
+    const QSize available = maxSizeOnScreen(*this);
+    resize(WindowSize.boundedTo(available));
+    const QSize border(2 * WindowBorder, screen.height() - available.height() + WindowBorder);
     move(positionBeside(size() + border, beside, screen));
     show();
     m_content->setFocus(Qt::OtherFocusReason);
@@ -109,7 +109,7 @@ void PanelFrame::setOwnWindow(bool on, QWidget* home) {
 void PanelFrame::keyPressEvent(QKeyEvent* event) {
     if (event->key() != Qt::Key_Escape) return QWidget::keyPressEvent(event);
     if (isWindow() && parentWidget()) parentWidget()->window()->activateWindow();
-    emit left();
+    emit focusReleased();
 }
 
 /// A panel in its own window is not deleted with that window: it can be opened in the rail again.
@@ -120,7 +120,7 @@ void PanelFrame::closeEvent(QCloseEvent* event) {
 
 void PanelFrame::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) dress();
+    if (event->type() == QEvent::FontChange) updateAppearance();
 }
 
 }  // namespace qs::app

@@ -17,21 +17,21 @@ public:
     const QString& name() const { return m_name; }
     QWidget* content() const { return m_content; }
     /// Gives the content to another widget, which takes it as its child.
-    QWidget* lend();
-    bool isLent() const;
+    QWidget* releaseContent();
+    bool isContentReleased() const;
     /// Shows the content here again.
-    void takeBack();
+    void reclaimContent();
     /// Height in which the panel shows all of its parts.
-    int neededHeight() const { return m_head->height() + m_content->minimumSizeHint().height(); }
+    int requiredHeight() const { return m_header->height() + m_content->minimumSizeHint().height(); }
     /// `on`: the frame becomes a window beside that of `home`, or over it. Off: it becomes a hidden child of `home`.
-    void setOwnWindow(bool on, QWidget* home);
+    void setFloating(bool on, QWidget* owner);
 
 signals:
     void closeRequested();
     void floatRequested();
     /// Esc was pressed, and nothing in the panel had a use for it. A panel in its own window closes that window
     /// instead.
-    void left();
+    void focusReleased();
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -39,10 +39,10 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void dress();
+    void updateAppearance();
 
     const QString m_name;
-    QWidget* m_head;
+    QWidget* m_header;
     QWidget* m_title;
     QAbstractButton* m_window;
     QAbstractButton* m_close;

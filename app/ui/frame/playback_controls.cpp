@@ -5,8 +5,8 @@
 #include <QPushButton>
 #include <utility>
 
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
-#include "app/ui/style/type.h"
 #include "app/ui/widgets/label.h"
 
 namespace qs::app {
@@ -19,7 +19,7 @@ void PauseAction::showPaused(bool paused, const QString& toolTip) {
     if (std::exchange(m_paused, paused) == paused) return;  // Setting an icon always repaints the button.
     setText(paused ? tr("Resu&me") : tr("&Pause"));
     setIconText(paused ? tr("Resume") : tr("Pause"));
-    setIcon(lineIcon(paused ? Icon::Continue : Icon::Pause));
+    setIcon(lineIcon(paused ? Icon::Resume : Icon::Pause));
 }
 
 PlaybackControls::PlaybackControls(const QString& name, QAction* pause, QWidget* parent)
@@ -61,7 +61,7 @@ QPushButton* PlaybackControls::addButton(const QString& name, QAction* action, i
 void PlaybackControls::updateSizes() {
     const int width = scaled(112);
     m_pause->setFixedWidth(width);
-    m_clock->setFont(typeFont(Type::Table, true));
+    m_clock->setFont(uiFont(FontSize::Table, true));
     m_clock->setFixedWidth(width);
 }
 

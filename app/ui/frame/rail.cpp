@@ -5,8 +5,8 @@
 #include <QButtonGroup>
 #include <algorithm>
 
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/style/type.h"
 
 namespace qs::app {
 
@@ -14,7 +14,7 @@ namespace {
 
 constexpr int MaxButtonHeight = 60;
 constexpr int RailMargin = 8;
-constexpr int RailIconSide = 20;
+constexpr int RailIconSize = 20;
 constexpr int MarkWidth = 3;  ///< of the line beside an open panel
 constexpr int BadgeRadius = 9;
 
@@ -25,8 +25,8 @@ public:
     RailButton(const Panel& panel, QWidget* parent) : QAbstractButton(parent), m_icon(panel.icon) {
         setObjectName(QStringLiteral("rail_") + panel.name);
         setText(panel.title);
-        setToolTip(panel.whyNot.isEmpty() ? panel.tip : panel.whyNot);
-        setEnabled(panel.whyNot.isEmpty());
+        setToolTip(panel.disabledReason.isEmpty() ? panel.tip : panel.disabledReason);
+        setEnabled(panel.disabledReason.isEmpty());
         setCheckable(true);
         setFocusPolicy(Qt::TabFocus);
         setAttribute(Qt::WA_Hover);
@@ -41,8 +41,8 @@ public:
         update();
     }
     QSize sizeHint() const override {
-        const int labelWidth = m_showLabels ? QFontMetrics(typeFont(Type::Small)).horizontalAdvance(text()) : 0;
-        return {std::max(labelWidth, scaled(RailIconSide)), scaled(RailIconSide)};
+        const int labelWidth = m_showLabels ? QFontMetrics(uiFont(FontSize::Small)).horizontalAdvance(text()) : 0;
+        return {std::max(labelWidth, scaled(RailIconSize)), scaled(RailIconSize)};
     }
 
 protected:
@@ -58,11 +58,11 @@ protected:
             p.fillRect(rect(), theme.surface);
         }
         const QColor ink = isChecked() ? theme.text : isEnabled() ? theme.muted : theme.edge;
-        const QFont font = typeFont(Type::Small);
+        const QFont font = uiFont(FontSize::Small);
         const int line = QFontMetrics(font).height();
-        const bool hasLabel = m_showLabels && height() >= scaled(RailIconSide) + line;
+        const bool hasLabel = m_showLabels && height() >= scaled(RailIconSize) + line;
         const int labelHeight = hasLabel ? line : 0;
-        const int side = std::min(scaled(RailIconSide), height() - 2);
+        const int side = std::min(scaled(RailIconSize), height() - 2);
         const int gap = hasLabel ? std::clamp((height() - side - labelHeight) / 3, 0, scaled(5)) : 0;
         const int top = (height() - side - gap - labelHeight) / 2;
         const QRectF icon((width() - side) / 2.0, top, side, side);
@@ -85,7 +85,7 @@ private:
         p.setPen(Qt::NoPen);
         p.setBrush(theme.bad);
         p.drawEllipse(center, radius, radius);
-        p.setFont(typeFont(Type::Small, true));
+        p.setFont(uiFont(FontSize::Small, true));
         p.setPen(theme.surface);
         const QRectF box(center.x() - 2 * radius, center.y() - radius, 4 * radius, 2 * radius);
         p.drawText(box, Qt::AlignCenter, m_badge > 9 ? QStringLiteral("9+") : QString::number(m_badge));
@@ -108,11 +108,11 @@ void Rail::setPanels(const QList<Panel>& panels) {
         m_group->addButton(button);
         m_buttons.append(button);
         connect(button, &QAbstractButton::clicked, this, [this, name = panel.name] {
-            emit chosen(name, QApplication::keyboardModifiers().testFlag(Qt::ShiftModifier));
+            emit panelClicked(name, QApplication::keyboardModifiers().testFlag(Qt::ShiftModifier));
         });
     }
     refreshBadges();
-    layOut();
+    updateLayout();
 }
 
 void Rail::setOpen(const QStringList& names) {
@@ -131,15 +131,15 @@ void Rail::setShowLabels(bool showLabels) {
         button->setShowLabels(showLabels);
 }
 
-int Rail::wantedWidth() const {
+int Rail::preferredWidth() const {
     return scaled(m_showLabels ? Width : NarrowWidth);
 }
 
 /// Stands the buttons close together if the rail is low.
-void Rail::layOut() {
+void Rail::updateLayout() {
     if (m_buttons.isEmpty()) return;
-    const int room = height() - 2 * RailMargin;
-    const int pitch = std::min<int>(scaled(MaxButtonHeight), room / static_cast<int>(m_buttons.size()));
+    const int available = height() - 2 * RailMargin;
+    const int pitch = std::min<int>(scaled(MaxButtonHeight), available / static_cast<int>(m_buttons.size()));
     const int top =
         pitch < scaled(MaxButtonHeight) ? (height() - pitch * static_cast<int>(m_buttons.size())) / 2 : RailMargin;
     for (int i = 0; i < m_buttons.size(); ++i)
@@ -153,17 +153,17 @@ void Rail::paintEvent(QPaintEvent*) {
 }
 
 void Rail::resizeEvent(QResizeEvent*) {
-    layOut();
+    updateLayout();
 }
 
 /// While it was hidden, the type may have changed.
 void Rail::showEvent(QShowEvent*) {
-    layOut();
+    updateLayout();
 }
 
 void Rail::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) layOut();
+    if (event->type() == QEvent::FontChange) updateLayout();
 }
 
 }  // namespace qs::app

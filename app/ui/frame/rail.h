@@ -28,11 +28,11 @@ public:
     void refreshBadges();
     /// `words`: the buttons show their titles, if they are high enough; otherwise only their icons.
     void setShowLabels(bool showLabels);
-    int wantedWidth() const;
+    int preferredWidth() const;
 
 signals:
     /// `second`: the panel is wanted below the one that is open.
-    void chosen(const QString& name, bool second);
+    void panelClicked(const QString& name, bool stacked);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -41,7 +41,7 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void layOut();
+    void updateLayout();
 
     QList<Panel> m_panels;
     QList<RailButton*> m_buttons;

@@ -7,8 +7,8 @@
 #include <QSignalBlocker>
 
 #include "app/ui/frame/notice_bar.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/style/type.h"
 
 namespace qs::app {
 
@@ -31,7 +31,7 @@ public:
 protected:
     /// The width has room for the bold title, so that the tabs stay where they are.
     QSize tabSizeHint(int index) const override {
-        const int titleWidth = QFontMetrics(typeFont(Type::Text, true)).horizontalAdvance(tabText(index));
+        const int titleWidth = QFontMetrics(uiFont(FontSize::Body, true)).horizontalAdvance(tabText(index));
         return {titleWidth + 2 * scaled(TabMargin), scaled(TabStrip::Height)};
     }
     QSize minimumTabSizeHint(int index) const override { return tabSizeHint(index); }
@@ -41,7 +41,7 @@ protected:
         for (int i = 0; i < count(); ++i) {
             const QRect tab = tabRect(i);
             const bool current = i == currentIndex();
-            p.setFont(typeFont(Type::Text, current));
+            p.setFont(uiFont(FontSize::Body, current));
             p.setPen(current ? theme.text : theme.muted);
             p.drawText(tab, Qt::AlignCenter, tabText(i));
             const int line = scaled(LineHeight);
@@ -60,20 +60,20 @@ TabStrip::TabStrip(QWidget* parent)
       m_tabs(new Tabs(this)),
       m_row(new QHBoxLayout(this)),
       m_notice(new NoticeBar(this)),
-      m_leave(new QPushButton(tr("Exit"), this)) {
+      m_exitButton(new QPushButton(tr("Exit"), this)) {
     m_tabs->setObjectName(QStringLiteral("workspaces"));
     m_tabs->setAccessibleName(tr("Workspaces"));
     m_row->setContentsMargins(TabMargin, 0, TabMargin, 0);
     m_row->addWidget(m_tabs, 0, Qt::AlignBottom);
     m_row->addWidget(m_notice, 1, Qt::AlignVCenter);
-    m_row->addWidget(m_leave, 0, Qt::AlignVCenter);
-    m_leave->setObjectName(QStringLiteral("leaveStage"));
-    m_leave->setToolTip(tr("Exit presenter mode (Esc)"));
-    m_leave->setFocusPolicy(Qt::TabFocus);
-    m_leave->hide();
-    connect(m_leave, &QPushButton::clicked, this, &TabStrip::exitPresenterModeRequested);
+    m_row->addWidget(m_exitButton, 0, Qt::AlignVCenter);
+    m_exitButton->setObjectName(QStringLiteral("leaveStage"));
+    m_exitButton->setToolTip(tr("Exit presenter mode (Esc)"));
+    m_exitButton->setFocusPolicy(Qt::TabFocus);
+    m_exitButton->hide();
+    connect(m_exitButton, &QPushButton::clicked, this, &TabStrip::exitPresenterModeRequested);
     setFixedHeight(scaled(Height));
-    connect(m_tabs, &QTabBar::currentChanged, this, &TabStrip::chosen);
+    connect(m_tabs, &QTabBar::currentChanged, this, &TabStrip::currentChanged);
 }
 
 void TabStrip::add(const QString& title, const QString& tip) {
@@ -87,14 +87,14 @@ void TabStrip::setCorner(QWidget* corner) {
     m_row->addWidget(corner, 0, Qt::AlignVCenter);
 }
 
-void TabStrip::setCornerShown(bool shown) {
+void TabStrip::setCornerVisible(bool shown) {
     if (m_corner) m_corner->setVisible(shown);
 }
 
-void TabStrip::setOnStage(bool on) {
+void TabStrip::setPresenterMode(bool on) {
     m_tabs->setVisible(!on);
-    m_leave->setVisible(on);
-    if (on) setCornerShown(false);
+    m_exitButton->setVisible(on);
+    if (on) setCornerVisible(false);
 }
 
 void TabStrip::paintEvent(QPaintEvent*) {

@@ -22,13 +22,13 @@ public:
     void setCurrent(int index) { m_tabs->setCurrentIndex(index); }
     /// Places the widget at the right end of the strip.
     void setCorner(QWidget* corner);
-    void setCornerShown(bool shown);
+    void setCornerVisible(bool shown);
     NoticeBar& notice() { return *m_notice; }
     /// `on`: shows the notice and the button that leaves the stage, and nothing else.
-    void setOnStage(bool on);
+    void setPresenterMode(bool on);
 
 signals:
-    void chosen(int index);
+    void currentChanged(int index);
     void exitPresenterModeRequested();
 
 protected:
@@ -39,7 +39,7 @@ private:
     QTabBar* m_tabs;
     QHBoxLayout* m_row;
     NoticeBar* m_notice;
-    QPushButton* m_leave;
+    QPushButton* m_exitButton;
     QWidget* m_corner = nullptr;
 };
 

@@ -9,7 +9,7 @@
 #include "app/ui/frame/button_row.h"
 #include "app/ui/frame/notice_bar.h"
 #include "app/ui/frame/tab_strip.h"
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 
 namespace qs::app {
 
@@ -29,44 +29,45 @@ QList<QWidget*> inTabOrder(QWidget& area) {
 
 }  // namespace
 
-WindowFrame::WindowFrame(SentenceBar* sentence, QWidget* lanes, QWidget* time, QWidget* parent)
+WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* diagram, QWidget* timeBar, QWidget* parent)
     : QWidget(parent),
       m_column(new QVBoxLayout(this)),
       m_tabs(new TabStrip(this)),
       m_body(new FrameBody(this)),
-      m_sentence(sentence),
-      m_large(new QWidget(this)),
-      m_edge(new Grip(Qt::Horizontal, this)),
-      m_lanes(lanes),
-      m_time(time) {
-    auto* rows = new QVBoxLayout(m_large);
+      m_captionBar(captionBar),
+      m_buttonArea(new QWidget(this)),
+      m_diagramGrip(new Grip(Qt::Horizontal, this)),
+      m_diagram(diagram),
+      m_timeBar(timeBar) {
+    auto* rows = new QVBoxLayout(m_buttonArea);
     rows->setContentsMargins(0, 0, 0, 0);
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(0);
     m_column->addWidget(m_tabs);
     m_column->addWidget(m_body, 1);
-    for (QWidget* bar : {static_cast<QWidget*>(m_sentence), m_large, static_cast<QWidget*>(m_edge), m_lanes, m_time})
+    for (QWidget* bar : {static_cast<QWidget*>(m_captionBar), m_buttonArea, static_cast<QWidget*>(m_diagramGrip),
+                         m_diagram, m_timeBar})
         m_column->addWidget(bar);
-    m_lanes->setParent(this);
-    m_lanes->hide();
-    connect(m_tabs, &TabStrip::chosen, this, [this](int tab) { open(tab); });
+    m_diagram->setParent(this);
+    m_diagram->hide();
+    connect(m_tabs, &TabStrip::currentChanged, this, [this](int tab) { open(tab); });
     connect(m_tabs, &TabStrip::exitPresenterModeRequested, this, &WindowFrame::exitPresenterModeRequested);
     connect(&m_tabs->notice(), &NoticeBar::closeRequested, this, &WindowFrame::noticeCloseRequested);
-    m_edge->setBackgroundRole(QPalette::Base);  // like the row below it
-    m_edge->setAutoFillBackground(true);
-    m_edge->setToolTip(tr("Drag or double-click to open the sequence diagram"));
-    connect(m_edge, &Grip::dragged, this, [this](int pixels) {
-        const int wanted = m_dragged - pixels;
-        setLanesHeight(wanted);
-        m_dragged = wanted;
+    m_diagramGrip->setBackgroundRole(QPalette::Base);  // like the row below it
+    m_diagramGrip->setAutoFillBackground(true);
+    m_diagramGrip->setToolTip(tr("Drag or double-click to open the sequence diagram"));
+    connect(m_diagramGrip, &Grip::dragged, this, [this](int pixels) {
+        const int wanted = m_dragHeight - pixels;
+        setDiagramHeight(wanted);
+        m_dragHeight = wanted;
     });
-    connect(m_edge, &Grip::resetRequested, this, &WindowFrame::toggleLanes);
+    connect(m_diagramGrip, &Grip::resetRequested, this, &WindowFrame::toggleDiagram);
     setBarHeights();
 }
 
 void WindowFrame::addWorkspace(const Workspace& workspace) {
     m_workspaces.append(workspace);
-    m_pictures.append(nullptr);
+    m_views.append(nullptr);
     m_rows.append(nullptr);
     m_tabs->add(workspace.title, tr("%1 (Ctrl+%2)").arg(workspace.title).arg(workspace.number));
 }
@@ -77,21 +78,22 @@ void WindowFrame::setCorner(QWidget* corner) {
 
 void WindowFrame::open(int workspace) {
     if (std::exchange(m_current, workspace) == workspace) return;
-    m_body->notePanels();  // before the new picture borrows one of them
-    make(workspace);
+    m_body->saveOpenPanels();  // before the new picture borrows one of them
+    ensureView(workspace);
     const bool fromTabs = m_tabs->isAncestorOf(QApplication::focusWidget());
-    m_body->setView(m_pictures.at(workspace));
-    if (!fromTabs) m_pictures.at(workspace)->setFocus();
+    m_body->setView(m_views.at(workspace));
+    if (!fromTabs) m_views.at(workspace)->setFocus();
     m_tabs->setCurrent(workspace);
-    showBars();
-    orderTabs();
+    updateBarVisibility();
+    updateTabOrder();
     emit opened(m_workspaces.at(workspace));
 }
 
-void WindowFrame::orderTabs() {
+void WindowFrame::updateTabOrder() {
     QWidget* last = nullptr;
-    for (QWidget* area : {m_pictures.at(m_current), m_rows.at(m_current), static_cast<QWidget*>(m_sentence), m_lanes,
-                          m_time, static_cast<QWidget*>(&m_body->rail()), static_cast<QWidget*>(&m_body->panels())}) {
+    for (QWidget* area :
+         {m_views.at(m_current), m_rows.at(m_current), static_cast<QWidget*>(m_captionBar), m_diagram, m_timeBar,
+          static_cast<QWidget*>(&m_body->rail()), static_cast<QWidget*>(&m_body->panels())}) {
         if (!area) continue;
         for (QWidget* each : inTabOrder(*area)) {
             if (last) setTabOrder(last, each);
@@ -100,15 +102,15 @@ void WindowFrame::orderTabs() {
     }
 }
 
-void WindowFrame::make(int workspace) {
-    if (m_pictures.at(workspace)) return;
+void WindowFrame::ensureView(int workspace) {
+    if (m_views.at(workspace)) return;
     const Workspace& wanted = m_workspaces.at(workspace);
-    m_pictures[workspace] = wanted.make();
-    m_pictures[workspace]->setParent(m_body);
-    m_pictures[workspace]->hide();
-    if (!wanted.large) return;
-    m_rows[workspace] = wanted.large();
-    m_large->layout()->addWidget(m_rows.at(workspace));
+    m_views[workspace] = wanted.createView();
+    m_views[workspace]->setParent(m_body);
+    m_views[workspace]->hide();
+    if (!wanted.createButtonRow) return;
+    m_rows[workspace] = wanted.createButtonRow();
+    m_buttonArea->layout()->addWidget(m_rows.at(workspace));
 }
 
 int WindowFrame::indexOf(const QString& name) const {
@@ -119,63 +121,63 @@ int WindowFrame::indexOf(const QString& name) const {
 
 QWidget* WindowFrame::view(const QString& name) {
     const int workspace = indexOf(name);
-    make(workspace);
-    return m_pictures.at(workspace);
+    ensureView(workspace);
+    return m_views.at(workspace);
 }
 
-void WindowFrame::showBars() {
+void WindowFrame::updateBarVisibility() {
     const Workspace& shown = m_workspaces.at(m_current);
-    m_tabs->setCornerShown(shown.showsEnsemble && !m_onStage);
-    m_body->setRailShown(shown.hasRail && !m_onStage);
+    m_tabs->setCornerVisible(shown.showsEnsemble && !m_presenterMode);
+    m_body->setRailVisible(shown.hasRail && !m_presenterMode);
     for (qsizetype i = 0; i < m_rows.size(); ++i)
         if (m_rows.at(i)) m_rows.at(i)->setVisible(i == m_current);
-    m_large->setVisible(m_rows.at(m_current) != nullptr);
-    m_sentence->setVisible(shown.hasTime);
+    m_buttonArea->setVisible(m_rows.at(m_current) != nullptr);
+    m_captionBar->setVisible(shown.hasTimeBar);
     // On a low stage a lesson needs the height for its answers, and has buttons of its own that lead on.
-    constexpr int LowStage = 640;
-    const bool isTight = m_onStage && !shown.showsEnsemble && window()->height() < scaled(LowStage);
-    for (QWidget* bar : {static_cast<QWidget*>(m_edge), m_time})
-        bar->setVisible(shown.hasTime && !isTight);
-    m_lanes->setVisible(shown.hasTime && !isTight && m_lanesHeight > 0);
+    constexpr int ShortWindowHeight = 640;
+    const bool isTight = m_presenterMode && !shown.showsEnsemble && window()->height() < scaled(ShortWindowHeight);
+    for (QWidget* bar : {static_cast<QWidget*>(m_diagramGrip), m_timeBar})
+        bar->setVisible(shown.hasTimeBar && !isTight);
+    m_diagram->setVisible(shown.hasTimeBar && !isTight && m_diagramHeight > 0);
 }
 
-void WindowFrame::setOnStage(bool on) {
-    if (on == m_onStage) return;
-    m_onStage = on;
-    m_body->notePanels();
-    m_tabs->setOnStage(on);
-    showBars();
+void WindowFrame::setPresenterMode(bool on) {
+    if (on == m_presenterMode) return;
+    m_presenterMode = on;
+    m_body->saveOpenPanels();
+    m_tabs->setPresenterMode(on);
+    updateBarVisibility();
 }
 
-void WindowFrame::setNotice(const QString& sentence) {
-    m_tabs->notice().setNotice(sentence);
+void WindowFrame::setNotice(const QString& message) {
+    m_tabs->notice().setNotice(message);
 }
 
-int WindowFrame::scaledLanes() {
-    return scaled(UsualLanes);
+int WindowFrame::defaultDiagramHeight() {
+    return scaled(DefaultDiagramHeight);
 }
 
-void WindowFrame::setLanesHeight(int pixels) {
+void WindowFrame::setDiagramHeight(int pixels) {
     // Before the window is shown, its areas have no heights yet.
-    const int spare = isVisible() ? m_body->height() - scaled(FrameBody::MinHeight) + m_lanesHeight : pixels;
+    const int spare = isVisible() ? m_body->height() - scaled(FrameBody::MinHeight) + m_diagramHeight : pixels;
     const int minHeight = scaled(MinDiagramHeight);
     const bool open = pixels >= minHeight / 2;
-    const bool wasOpen = m_lanesHeight > 0;
-    if (!open && m_lanes->isAncestorOf(QApplication::focusWidget())) m_time->setFocus();
-    m_lanesHeight = open ? std::max(minHeight, std::min(pixels, spare)) : 0;
-    m_dragged = m_lanesHeight;
+    const bool wasOpen = m_diagramHeight > 0;
+    if (!open && m_diagram->isAncestorOf(QApplication::focusWidget())) m_timeBar->setFocus();
+    m_diagramHeight = open ? std::max(minHeight, std::min(pixels, spare)) : 0;
+    m_dragHeight = m_diagramHeight;
     setBarHeights();
-    showBars();
-    if (open != wasOpen) emit lanesToggled(open);
+    updateBarVisibility();
+    if (open != wasOpen) emit diagramToggled(open);
 }
 
 /// The heights of the bars depend on the height of the window alone, never on what they say.
 void WindowFrame::setBarHeights() {
-    const bool low = window()->height() < scaled(LowWindow);
-    m_sentence->setFixedHeight(scaled(low ? SentenceBar::LowHeight : SentenceBar::Height));
-    m_large->setFixedHeight(scaled(low ? ButtonRow::LowHeight : ButtonRow::Height));
-    m_lanes->setFixedHeight(m_lanesHeight);
-    m_time->setFixedHeight(scaled(low ? LowTimeHeight : TimeHeight) - Grip::Thickness);
+    const bool compact = window()->height() < scaled(CompactWindowHeight);
+    m_captionBar->setFixedHeight(scaled(compact ? CaptionBar::CompactHeight : CaptionBar::Height));
+    m_buttonArea->setFixedHeight(scaled(compact ? ButtonRow::CompactHeight : ButtonRow::Height));
+    m_diagram->setFixedHeight(m_diagramHeight);
+    m_timeBar->setFixedHeight(scaled(compact ? CompactTimeBarHeight : TimeBarHeight) - Grip::Thickness);
 }
 
 /// The parts of a bar follow a change of the type one after the other; the last one settles the height.
@@ -187,7 +189,7 @@ bool WindowFrame::event(QEvent* event) {
 void WindowFrame::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     setBarHeights();
-    if (m_onStage) showBars();
+    if (m_presenterMode) updateBarVisibility();
 }
 
 void WindowFrame::changeEvent(QEvent* event) {

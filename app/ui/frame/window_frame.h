@@ -5,8 +5,8 @@
 #include <QList>
 #include <QWidget>
 
+#include "app/ui/frame/caption_bar.h"
 #include "app/ui/frame/frame_body.h"
-#include "app/ui/frame/sentence_bar.h"
 #include "app/ui/frame/workspace.h"
 
 class QVBoxLayout;
@@ -18,14 +18,14 @@ class TabStrip;
 class WindowFrame : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int TimeHeight = 88;  ///< height of the row with the time, in pixels, to be scaled
-    static constexpr int LowTimeHeight = 72;
-    static constexpr int LowWindow = 800;         ///< a window of less height has lower bars
-    static constexpr int MinDiagramHeight = 160;  ///< least height of the lanes, and their height at first
-    static constexpr int UsualLanes = 240;
+    static constexpr int TimeBarHeight = 88;  ///< height of the row with the time, in pixels, to be scaled
+    static constexpr int CompactTimeBarHeight = 72;
+    static constexpr int CompactWindowHeight = 800;  ///< a window of less height has lower bars
+    static constexpr int MinDiagramHeight = 160;     ///< least height of the lanes, and their height at first
+    static constexpr int DefaultDiagramHeight = 240;
 
     /// Takes its children: `sentence`; `time`, the row with the time; and `lanes`, which opens above that row.
-    WindowFrame(SentenceBar* sentence, QWidget* lanes, QWidget* time, QWidget* parent = nullptr);
+    WindowFrame(CaptionBar* captionBar, QWidget* diagram, QWidget* timeBar, QWidget* parent = nullptr);
 
     void setPanels(const QList<Panel>& panels) { m_body->setPanels(panels); }
     void addWorkspace(const Workspace& workspace);
@@ -38,7 +38,7 @@ public:
     void open(const QString& name) { open(indexOf(name)); }
     int current() const { return m_current; }
     /// The picture of the open workspace.
-    QWidget* currentView() const { return m_pictures.at(m_current); }
+    QWidget* currentView() const { return m_views.at(m_current); }
     /// The picture of the workspace of that name, which is made if it was never open. Requires: there is such a
     /// workspace.
     QWidget* view(const QString& name);
@@ -47,18 +47,18 @@ public:
     Rail& rail() { return m_body->rail(); }
 
     /// Height of the lanes in pixels, which the user drags at their upper edge; 0: they are closed.
-    int lanesHeight() const { return m_lanesHeight; }
+    int diagramHeight() const { return m_diagramHeight; }
     /// Less than half the least height closes them. They never take more than the picture can spare.
-    void setLanesHeight(int pixels);
-    void toggleLanes() { setLanesHeight(m_lanesHeight > 0 ? 0 : scaledLanes()); }
+    void setDiagramHeight(int pixels);
+    void toggleDiagram() { setDiagramHeight(m_diagramHeight > 0 ? 0 : defaultDiagramHeight()); }
     /// `on`: the window is shown to an audience, without tabs, rail and panels. Notices, and a button that leaves the
     /// stage, stand in the place of the tabs.
-    void setOnStage(bool on);
+    void setPresenterMode(bool on);
     /// Shows a sentence that is about no event of the run; empty: there is none.
-    void setNotice(const QString& sentence);
+    void setNotice(const QString& message);
 
 signals:
-    void lanesToggled(bool open);
+    void diagramToggled(bool open);
     void opened(const qs::app::Workspace& workspace);
     void exitPresenterModeRequested();
     void noticeCloseRequested();
@@ -70,28 +70,28 @@ protected:
 
 private:
     int indexOf(const QString& name) const;
-    void make(int workspace);
+    void ensureView(int workspace);
     /// The Tab key goes from the picture to the large buttons, the sentence, the time, the rail and the open panels.
-    void orderTabs();
+    void updateTabOrder();
     void setBarHeights();
-    void showBars();
-    static int scaledLanes();
+    void updateBarVisibility();
+    static int defaultDiagramHeight();
 
     QVBoxLayout* m_column;
     TabStrip* m_tabs;
     FrameBody* m_body;
-    SentenceBar* m_sentence;
-    QWidget* m_large;  ///< holds the rows of large buttons, of which one is shown
-    Grip* m_edge;
-    QWidget* m_lanes;
-    QWidget* m_time;
+    CaptionBar* m_captionBar;
+    QWidget* m_buttonArea;  ///< holds the rows of large buttons, of which one is shown
+    Grip* m_diagramGrip;
+    QWidget* m_diagram;
+    QWidget* m_timeBar;
     QList<Workspace> m_workspaces;
-    QList<QWidget*> m_pictures;
+    QList<QWidget*> m_views;
     QList<QWidget*> m_rows;  ///< row of large buttons of each workspace; null: none, or not made yet
     int m_current = -1;
-    int m_lanesHeight = 0;
-    int m_dragged = 0;  ///< height of the lanes as the mouse wants it
-    bool m_onStage = false;
+    int m_diagramHeight = 0;
+    int m_dragHeight = 0;  ///< height of the lanes as the mouse wants it
+    bool m_presenterMode = false;
 };
 
 }  // namespace qs::app

@@ -11,11 +11,12 @@ namespace qs::app {
 struct Workspace {
     QString name;  ///< name in settings and in code, such as "explore"
     QString title;
-    int number = 0;                   ///< Ctrl and this digit open the workspace
-    std::function<QWidget*()> make;   ///< makes the picture at the first opening
-    std::function<QWidget*()> large;  ///< makes the row of large buttons at the first opening; empty: there is none
-    bool hasRail = true;              ///< rail and panels stand beside the picture
-    bool hasTime = true;              ///< the sentence and the row of time stand below the picture
+    int number = 0;                        ///< Ctrl and this digit open the workspace
+    std::function<QWidget*()> createView;  ///< makes the picture at the first opening
+    std::function<QWidget*()>
+        createButtonRow;     ///< makes the row of large buttons at the first opening; empty: there is none
+    bool hasRail = true;     ///< rail and panels stand beside the picture
+    bool hasTimeBar = true;  ///< the sentence and the row of time stand below the picture
     /// The picture is of the ensemble: the corner of the tabs names it, and the menus act on what the picture shows.
     bool showsEnsemble = hasRail;
 };

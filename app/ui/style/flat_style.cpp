@@ -15,8 +15,8 @@
 #include <algorithm>
 
 #include "app/common/plain_text.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
-#include "app/ui/style/type.h"
 
 namespace qs::app {
 
@@ -31,18 +31,18 @@ constexpr int MaxComboBoxWidth = 440;
 constexpr qreal Radius = 6;
 constexpr int ControlHeight = 32;
 constexpr int MenuHeight = 28;
-constexpr int MenuInset = 4;    ///< between the frame of a menu and its entries
-constexpr int MenuGap = 20;     ///< between the words of the menu bar
-constexpr int MenuMargin = 16;  ///< before the first of them
-constexpr int FieldInset = 8;   ///< between the frame of a field and its text
-constexpr int UsualInset = 2;   ///< Qt's own part of FieldInset
-constexpr int CellInset = 6;    ///< between the edge of a cell in a list or table and its text
-constexpr int RowAir = 4;       ///< room above and below the text of a row together
+constexpr int MenuInset = 4;       ///< between the frame of a menu and its entries
+constexpr int MenuGap = 20;        ///< between the words of the menu bar
+constexpr int MenuMargin = 16;     ///< before the first of them
+constexpr int FieldInset = 8;      ///< between the frame of a field and its text
+constexpr int BuiltInInset = 2;    ///< Qt's own part of FieldInset
+constexpr int CellInset = 6;       ///< between the edge of a cell in a list or table and its text
+constexpr int ItemRowPadding = 4;  ///< room above and below the text of a row together
 constexpr int MinSliderLength = 24;
-constexpr int ArrowSide = 12;  ///< side of the arrow that says that a menu opens
+constexpr int ArrowSize = 12;  ///< side of the arrow that says that a menu opens
 constexpr int LabelGap = 8;
 
-QColor lineOf(const QStyleOption& option) {
+QColor borderColor(const QStyleOption& option) {
     if (!(option.state & QStyle::State_Enabled)) return option.palette.color(QPalette::Mid);
     return option.palette.color(option.state & QStyle::State_HasFocus ? QPalette::Highlight : QPalette::Dark);
 }
@@ -51,13 +51,13 @@ void paintButton(QPainter& painter, const QStyleOption& option) {
     const bool down = option.state & (QStyle::State_Sunken | QStyle::State_On);
     const bool over = (option.state & QStyle::State_MouseOver) && (option.state & QStyle::State_Enabled);
     const auto* button = qstyleoption_cast<const QStyleOptionButton*>(&option);
-    const bool usual = button && button->features.testFlag(QStyleOptionButton::DefaultButton);
+    const bool isDefault = button && button->features.testFlag(QStyleOptionButton::DefaultButton);
     const QPalette& colors = option.palette;
     const auto fill = down ? QPalette::Midlight : over ? QPalette::AlternateBase : QPalette::Base;
     const QColor line =
-        usual && (option.state & QStyle::State_Enabled) ? colors.color(QPalette::Highlight) : lineOf(option);
+        isDefault && (option.state & QStyle::State_Enabled) ? colors.color(QPalette::Highlight) : borderColor(option);
     const bool focused = option.state & QStyle::State_HasFocus;
-    paintPlate(painter, option.rect, colors.color(fill), line, usual || focused ? 2 : 1);
+    paintRoundedBox(painter, option.rect, colors.color(fill), line, isDefault || focused ? 2 : 1);
 }
 
 /// A tool button without a frame of its own shows a plate only while it is pressed, checked or under the mouse.
@@ -69,7 +69,8 @@ void paintToolButton(QPainter& painter, const QStyleOption& option) {
     if (!(option.state & QStyle::State_AutoRaise)) return paintButton(painter, option);
     if (!active && !over && !focused) return;
     const QColor fill = option.palette.color(active ? QPalette::Midlight : QPalette::AlternateBase);
-    paintPlate(painter, option.rect, fill, focused ? option.palette.color(QPalette::Highlight) : fill, focused ? 2 : 1);
+    paintRoundedBox(painter, option.rect, fill, focused ? option.palette.color(QPalette::Highlight) : fill,
+                    focused ? 2 : 1);
 }
 
 /// Gives check boxes and radio buttons a visible frame on a dark window, where Fusion's own is too dark.
@@ -91,26 +92,27 @@ void outlineBox(QPainter& painter, const QStyleOption& option, bool round) {
 }
 
 void paintTab(QPainter& painter, const QStyleOption& option) {
-    const bool chosen = option.state & QStyle::State_Selected;
-    const bool over = (option.state & QStyle::State_MouseOver) && !chosen;
+    const bool selected = option.state & QStyle::State_Selected;
+    const bool over = (option.state & QStyle::State_MouseOver) && !selected;
     if (over) painter.fillRect(option.rect, option.palette.color(QPalette::AlternateBase));
     QRect line = option.rect;
     line.setTop(line.bottom() - 1);
-    if (chosen) painter.fillRect(line, option.palette.color(QPalette::Highlight));
+    if (selected) painter.fillRect(line, option.palette.color(QPalette::Highlight));
 }
 
 void paintMenuBarItem(QPainter& painter, const QStyleOptionMenuItem& item, const QStyle& style) {
     painter.fillRect(item.rect, item.palette.color(QPalette::Window));
-    const bool chosen = item.state & (QStyle::State_Selected | QStyle::State_Sunken);
-    const QRect plate = item.rect.adjusted(0, 3, 0, -3);
-    if (chosen)
-        paintPlate(painter, plate, item.palette.color(QPalette::Midlight), item.palette.color(QPalette::Midlight));
+    const bool selected = item.state & (QStyle::State_Selected | QStyle::State_Sunken);
+    const QRect background = item.rect.adjusted(0, 3, 0, -3);
+    if (selected)
+        paintRoundedBox(painter, background, item.palette.color(QPalette::Midlight),
+                        item.palette.color(QPalette::Midlight));
     style.drawItemText(&painter, item.rect, Qt::AlignCenter | Qt::TextShowMnemonic | Qt::TextSingleLine, item.palette,
                        item.state & QStyle::State_Enabled, item.text, QPalette::WindowText);
 }
 
 /// The area of a rounded popup.
-QRegion rounded(const QRect& rect) {
+QRegion roundedRegion(const QRect& rect) {
     QPainterPath path;
     path.addRoundedRect(rect, Radius, Radius);
     return QRegion(path.toFillPolygon().toPolygon());
@@ -118,26 +120,26 @@ QRegion rounded(const QRect& rect) {
 
 void paintComboBox(QPainter& painter, const QStyleOptionComboBox& box, const QRect& arrow) {
     if (box.editable) {
-        paintPlate(painter, box.rect, box.palette.color(QPalette::Base), lineOf(box));
+        paintRoundedBox(painter, box.rect, box.palette.color(QPalette::Base), borderColor(box));
     } else if (box.frame) {
         paintButton(painter, box);
     }
     const qreal side = std::min(arrow.width(), arrow.height()) * 0.7;
     const QRectF iconRect(QRectF(arrow).center() - QPointF(side, side) / 2, QSizeF(side, side));
     const auto group = box.state & QStyle::State_Enabled ? QPalette::Active : QPalette::Disabled;
-    paintIcon(painter, Icon::Open, iconRect, box.palette.color(group, QPalette::ButtonText));
+    paintIcon(painter, Icon::DropDown, iconRect, box.palette.color(group, QPalette::ButtonText));
 }
 
 void paintSpinBox(QPainter& painter, const QStyleOptionSpinBox& box, const QRect& up, const QRect& down) {
-    paintPlate(painter, box.rect, box.palette.color(QPalette::Base), lineOf(box));
+    paintRoundedBox(painter, box.rect, box.palette.color(QPalette::Base), borderColor(box));
     if (box.buttonSymbols == QAbstractSpinBox::NoButtons) return;
-    const auto arrow = [&](const QRect& iconRect, QAbstractSpinBox::StepEnabledFlag step, int turn) {
+    const auto arrow = [&](const QRect& iconRect, QAbstractSpinBox::StepEnabledFlag step, int degrees) {
         const bool enabled = (box.state & QStyle::State_Enabled) && box.stepEnabled.testFlag(step);
-        const qreal side = scaled(ArrowSide);
+        const qreal side = scaled(ArrowSize);
         painter.save();
         painter.translate(QRectF(iconRect).center());
-        painter.rotate(turn);
-        paintIcon(painter, Icon::Open, {-side / 2, -side / 2, side, side},
+        painter.rotate(degrees);
+        paintIcon(painter, Icon::DropDown, {-side / 2, -side / 2, side, side},
                   box.palette.color(enabled ? QPalette::Active : QPalette::Disabled, QPalette::ButtonText));
         painter.restore();
     };
@@ -147,15 +149,15 @@ void paintSpinBox(QPainter& painter, const QStyleOptionSpinBox& box, const QRect
 
 /// Places the parts of a scroll bar that has no arrow buttons.
 QRect scrollBarPart(const QStyleOptionSlider& bar, QStyle::SubControl part) {
-    const bool across = bar.orientation == Qt::Horizontal;
-    const int length = across ? bar.rect.width() : bar.rect.height();
+    const bool horizontal = bar.orientation == Qt::Horizontal;
+    const int length = horizontal ? bar.rect.width() : bar.rect.height();
     const qint64 range = qint64{bar.maximum} - bar.minimum;
     const int wanted = range > 0 ? static_cast<int>(qint64{bar.pageStep} * length / (range + bar.pageStep)) : length;
     const int slider = std::clamp(wanted, std::min(MinSliderLength, length), length);
     const int start =
         QStyle::sliderPositionFromValue(bar.minimum, bar.maximum, bar.sliderPosition, length - slider, bar.upsideDown);
     const auto piece = [&](int from, int size) {
-        return across ? QRect(from, 0, size, bar.rect.height()) : QRect(0, from, bar.rect.width(), size);
+        return horizontal ? QRect(from, 0, size, bar.rect.height()) : QRect(0, from, bar.rect.width(), size);
     };
     switch (part) {
         case QStyle::SC_ScrollBarSlider:
@@ -196,12 +198,12 @@ bool hasArrow(const QStyleOptionToolButton& button) {
     return opensMenu(button) && button.text.size() > 1;
 }
 
-void paintOpen(QPainter& painter, const QStyleOption& option) {
-    const int side = scaled(ArrowSide);
+void paintDropDownArrow(QPainter& painter, const QStyleOption& option) {
+    const int side = scaled(ArrowSize);
     const QRectF iconRect(option.rect.right() - side - scaled(5), option.rect.center().y() - side / 2.0 + 1, side,
                           side);
     const auto group = option.state & QStyle::State_Enabled ? QPalette::Active : QPalette::Disabled;
-    paintIcon(painter, Icon::Open, iconRect, option.palette.color(group, QPalette::ButtonText));
+    paintIcon(painter, Icon::DropDown, iconRect, option.palette.color(group, QPalette::ButtonText));
 }
 
 /// The icon and the text of a button, in its middle, with some room between them.
@@ -237,7 +239,7 @@ void wrapToolTip(QLabel& tip) {
 
 }  // namespace
 
-void paintPlate(QPainter& painter, const QRect& rect, const QColor& fill, const QColor& line, qreal width) {
+void paintRoundedBox(QPainter& painter, const QRect& rect, const QColor& fill, const QColor& line, qreal width) {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(QPen(line, width));
@@ -296,17 +298,17 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption* opti
         case PE_FrameFocusRect:
             return;  // what has the focus has a frame in the accent's colour
         case PE_FrameLineEdit:
-            return paintPlate(*painter, option->rect, Qt::transparent, lineOf(*option));
+            return paintRoundedBox(*painter, option->rect, Qt::transparent, borderColor(*option));
         case PE_PanelMenu:
             // The steps of the mask (SH_Menu_Mask) lie a little outside of the round line, so they get its colour.
             painter->fillRect(option->rect, option->palette.color(QPalette::Dark));
-            return paintPlate(*painter, option->rect, option->palette.color(QPalette::Base),
-                              option->palette.color(QPalette::Dark));
+            return paintRoundedBox(*painter, option->rect, option->palette.color(QPalette::Base),
+                                   option->palette.color(QPalette::Dark));
         case PE_FrameMenu:
             return;
         case PE_PanelTipLabel:
-            return paintPlate(*painter, option->rect, option->palette.color(QPalette::ToolTipBase),
-                              option->palette.color(QPalette::Dark));
+            return paintRoundedBox(*painter, option->rect, option->palette.color(QPalette::ToolTipBase),
+                                   option->palette.color(QPalette::Dark));
         case PE_FrameTabBarBase:
             return painter->fillRect(QRect(option->rect.left(), option->rect.bottom(), option->rect.width(), 1),
                                      option->palette.color(QPalette::Mid));
@@ -351,7 +353,7 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
         case CE_HeaderLabel:
             if (const auto* header = qstyleoption_cast<const QStyleOptionHeader*>(option)) {
                 QStyleOptionHeader label = *header;
-                label.rect.adjust(CellInset - UsualInset, 0, UsualInset - CellInset, 0);
+                label.rect.adjust(CellInset - BuiltInInset, 0, BuiltInInset - CellInset, 0);
                 return QProxyStyle::drawControl(element, &label, painter, widget);
             }
             break;
@@ -361,10 +363,10 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
             return painter->fillRect(QRect(option->rect.left(), option->rect.bottom(), option->rect.width(), 1),
                                      option->palette.color(QPalette::Mid));
         case CE_Splitter: {
-            const bool upright = option->state & State_Horizontal;
+            const bool vertical = option->state & State_Horizontal;
             const QPoint middle = option->rect.center();
-            const QRect line = upright ? QRect(middle.x(), option->rect.top(), 1, option->rect.height())
-                                       : QRect(option->rect.left(), middle.y(), option->rect.width(), 1);
+            const QRect line = vertical ? QRect(middle.x(), option->rect.top(), 1, option->rect.height())
+                                        : QRect(option->rect.left(), middle.y(), option->rect.width(), 1);
             return painter->fillRect(line, option->palette.color(QPalette::Mid));
         }
         default:
@@ -376,9 +378,9 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
 /// Fusion paints the icon of a chosen entry as it is. The text beside it has the colour for chosen entries.
 void FlatStyle::drawMenuItem(const QStyleOptionMenuItem& item, QPainter& painter, const QWidget* widget) const {
     QStyleOptionMenuItem shown = item;
-    const bool isChosen = (item.state & State_Selected) && (item.state & State_Enabled);
+    const bool isSelected = (item.state & State_Selected) && (item.state & State_Enabled);
     const int side = pixelMetric(PM_SmallIconSize, &item, widget);
-    if (isChosen)
+    if (isSelected)
         shown.icon = QIcon(item.icon.pixmap({side, side}, painter.device()->devicePixelRatioF(), QIcon::Selected));
     QProxyStyle::drawControl(CE_MenuItem, &shown, &painter, widget);
 }
@@ -398,8 +400,8 @@ void FlatStyle::drawComplexControl(ComplexControl control, const QStyleOptionCom
         QStyleOptionToolButton label = *tool;
         label.features = QStyleOptionToolButton::None;
         if (hasArrow(*tool)) {
-            label.rect.setRight(label.rect.right() - scaled(ArrowSide));
-            paintOpen(*painter, *tool);
+            label.rect.setRight(label.rect.right() - scaled(ArrowSize));
+            paintDropDownArrow(*painter, *tool);
         }
         return QProxyStyle::drawControl(CE_ToolButtonLabel, &label, painter, widget);
     }
@@ -417,7 +419,7 @@ QRect FlatStyle::subControlRect(ComplexControl control, const QStyleOptionComple
     // The numbers of the parts count within their control only.
     const bool isText = (control == CC_ComboBox && part == SC_ComboBoxEditField) ||
                         (control == CC_SpinBox && part == SC_SpinBoxEditField);
-    if (isText) return out.adjusted(option->rect.left() + FieldInset - UsualInset + 1 - out.left(), 0, 0, 0);
+    if (isText) return out.adjusted(option->rect.left() + FieldInset - BuiltInInset + 1 - out.left(), 0, 0, 0);
     return out;
 }
 
@@ -425,7 +427,7 @@ QRect FlatStyle::subElementRect(SubElement element, const QStyleOption* option, 
     const QRect out = QProxyStyle::subElementRect(element, option, widget);
     const auto* field = qstyleoption_cast<const QStyleOptionFrame*>(option);
     if (element != SE_LineEditContents || !field || field->lineWidth <= 0) return out;
-    const int inset = FieldInset - UsualInset + 1;
+    const int inset = FieldInset - BuiltInInset + 1;
     return {option->rect.left() + inset, out.top(), option->rect.width() - 2 * inset, out.height()};
 }
 
@@ -436,12 +438,12 @@ QSize FlatStyle::sizeFromContents(ContentsType type, const QStyleOption* option,
     const auto* line = qstyleoption_cast<const QStyleOptionFrame*>(option);
     const bool isInner = type == CT_LineEdit && line && line->lineWidth == 0;
     const bool isField = !isInner && (type == CT_ComboBox || type == CT_LineEdit || type == CT_SpinBox);
-    if (isField) out.rwidth() += 2 * (FieldInset - UsualInset);
+    if (isField) out.rwidth() += 2 * (FieldInset - BuiltInInset);
     if (type == CT_PushButton || isField) out.setHeight(std::max(out.height(), scaled(ControlHeight)));
-    if (type == CT_ItemViewItem) out.rheight() += RowAir;
-    if (type == CT_HeaderSection) out.rwidth() += 2 * (CellInset - UsualInset);
+    if (type == CT_ItemViewItem) out.rheight() += ItemRowPadding;
+    if (type == CT_HeaderSection) out.rwidth() += 2 * (CellInset - BuiltInInset);
     if (const auto* tool = qstyleoption_cast<const QStyleOptionToolButton*>(option); tool && type == CT_ToolButton) {
-        if (hasArrow(*tool)) out.rwidth() += scaled(ArrowSide) + 4;
+        if (hasArrow(*tool)) out.rwidth() += scaled(ArrowSize) + 4;
         if (!(tool->state & State_AutoRaise)) out.setHeight(std::max(out.height(), scaled(ControlHeight)));
     }
     if (const auto* button = qstyleoption_cast<const QStyleOptionButton*>(option); button && !button->icon.isNull())
@@ -463,7 +465,7 @@ int FlatStyle::styleHint(StyleHint hint, const QStyleOption* option, const QWidg
     if (hint == SH_DialogButtonBox_ButtonsHaveIcons || hint == SH_EtchDisabledText) return 0;
     if (hint == SH_Menu_Mask || hint == SH_ToolTip_Mask) {
         auto* mask = qstyleoption_cast<QStyleHintReturnMask*>(data);
-        if (mask && option) mask->region = rounded(option->rect);
+        if (mask && option) mask->region = roundedRegion(option->rect);
         return 1;
     }
     return QProxyStyle::styleHint(hint, option, widget, data);

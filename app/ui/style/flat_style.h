@@ -40,6 +40,6 @@ private:
 };
 
 /// Paints the plate of a button: a rounded rectangle with a thin line around it.
-void paintPlate(QPainter& painter, const QRect& rect, const QColor& fill, const QColor& line, qreal width = 1);
+void paintRoundedBox(QPainter& painter, const QRect& rect, const QColor& fill, const QColor& line, qreal width = 1);
 
 }  // namespace qs::app

@@ -11,18 +11,18 @@ enum class Icon {
     Znodes,
     Client,
     Fault,
-    Inbox,
-    Logs,
+    Messages,
+    TransactionLog,
     Events,
     Charts,
-    Promises,
+    Invariants,
     Lock,
     ServerLogs,
     Write,
-    Split,
+    Partition,
     Heal,
     Pause,
-    Continue,
+    Resume,
     StepMessage,
     StepEvent,
     RunUntil,
@@ -31,20 +31,20 @@ enum class Icon {
     Forward,
     Cause,
     Effect,
-    Open,  ///< a small arrow that points down: a menu opens here
+    DropDown,  ///< a small arrow that points down: a menu opens here
     Close,
-    Tick,
-    OwnWindow,
+    Checkmark,
+    SeparateWindow,
     Freeze,
     Slow,
     Disk,
     Clock,
     Search,
     Watch,
-    Question,  ///< a lesson that was not begun
-    Begun,     ///< a lesson that was begun, and not ended
+    Question,    ///< a lesson that was not begun
+    InProgress,  ///< a lesson that was begun, and not ended
     Compare,
-    Sentence,  ///< a stop at each sentence
+    Caption,  ///< a stop at each sentence
     Simulator,
     Servers,
     Folder,

@@ -5,7 +5,7 @@
 #include <QPointer>
 
 #include "app/ui/style/flat_style.h"
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 
 namespace qs::app {
 
@@ -17,7 +17,7 @@ void installStyle() {
     if (installed) return;
     installed = new FlatStyle;
     QApplication::setStyle(installed);
-    installType();
+    installFonts();
 }
 
 Scheme schemeOf(const QPalette& palette) {

@@ -36,20 +36,20 @@ public:
     qreal width() const;
     /// `left`: the left end of the line, in the middle of its height.
     void paint(QPainter& p, QPointF left) const;
-    void paintAround(QPainter& p, QPointF middle) const { paint(p, middle - QPointF(width() / 2, 0)); }
+    void paintCentered(QPainter& p, QPointF middle) const { paint(p, middle - QPointF(width() / 2, 0)); }
 
 private:
-    struct Piece {
+    struct Segment {
         QString text;
         QFont font;
         QColor color;
         qreal width;
         int mark;  ///< ValueItem::number; -1: the piece has no mark
     };
-    static qreal halfOf(const QFont& font);
+    static qreal markerRadius(const QFont& font);
 
     const Theme& m_theme;
-    std::vector<Piece> m_pieces;
+    std::vector<Segment> m_segments;
 };
 
 }  // namespace qs::app

@@ -25,16 +25,16 @@ CodeText::CodeText(QWidget* parent) : QPlainTextEdit(parent) {
     setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    connect(this, &QPlainTextEdit::textChanged, this, &CodeText::fit);
-    fit();
+    connect(this, &QPlainTextEdit::textChanged, this, &CodeText::updateHeight);
+    updateHeight();
 }
 
 void CodeText::resizeEvent(QResizeEvent* event) {
     QPlainTextEdit::resizeEvent(event);
-    fit();
+    updateHeight();
 }
 
-void CodeText::fit() {
+void CodeText::updateHeight() {
     const auto margin = static_cast<int>(document()->documentMargin());
     const auto text = static_cast<int>(std::ceil(blockBoundingGeometry(document()->lastBlock()).bottom()));
     setFixedHeight(text + margin + 1 + 2 * frameWidth());

@@ -6,9 +6,9 @@
 #include <algorithm>
 
 #include "app/ui/style/flat_style.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/style/type.h"
 
 namespace qs::app {
 
@@ -17,10 +17,10 @@ namespace {
 constexpr int RowHeight = 40;
 constexpr int RowPadding = 12;
 constexpr int RowGap = 12;
-constexpr int RowIconSide = 18;
+constexpr int RowIconSize = 18;
 constexpr int MinNoteWidth = 80;
 
-class EntryPainter : public QStyledItemDelegate {
+class EntryDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
 
@@ -30,16 +30,16 @@ public:
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
         const Theme theme = themeOf(option.palette);
-        const bool chosen = (option.state & QStyle::State_Selected) != 0;
-        const bool marked = chosen || (option.state & QStyle::State_MouseOver) != 0;
+        const bool selected = (option.state & QStyle::State_Selected) != 0;
+        const bool marked = selected || (option.state & QStyle::State_MouseOver) != 0;
         painter->save();
         if (marked) {
-            const QColor ground = chosen ? theme.soft : theme.background;
-            const bool ring = chosen && option.widget->hasFocus();
-            paintPlate(*painter, option.rect, ground, ring ? theme.accent : ground, ring ? 2 : 1);
+            const QColor background = selected ? theme.soft : theme.background;
+            const bool ring = selected && option.widget->hasFocus();
+            paintRoundedBox(*painter, option.rect, background, ring ? theme.accent : background, ring ? 2 : 1);
         }
         QRect inside = option.rect.adjusted(scaled(RowPadding), 0, -scaled(RowPadding), 0);
-        const int side = scaled(RowIconSide);
+        const int side = scaled(RowIconSize);
         paintIcon(*painter, static_cast<Icon>(index.data(EntryList::IconRole).toInt()),
                   QRect(inside.left(), inside.center().y() - side / 2, side, side),
                   marked ? theme.accent : theme.muted);
@@ -61,16 +61,16 @@ private:
         };
         const QRect whole = inside;
         const QString note = index.data(EntryList::NoteRole).toString();
-        const int question = QFontMetrics(typeFont(Type::Text)).horizontalAdvance(index.data().toString());
-        const int room = std::min(whole.width() - question - scaled(RowGap), whole.width() / 3);
+        const int question = QFontMetrics(uiFont(FontSize::Body)).horizontalAdvance(index.data().toString());
+        const int available = std::min(whole.width() - question - scaled(RowGap), whole.width() / 3);
         const int minWidth =
-            std::min(scaled(MinNoteWidth), QFontMetrics(typeFont(Type::Small)).horizontalAdvance(note));
-        if (!note.isEmpty() && room >= minWidth) {
-            inside.setLeft(whole.right() - room);
-            const int taken = draw(note, typeFont(Type::Small), theme.muted, Qt::AlignRight);
+            std::min(scaled(MinNoteWidth), QFontMetrics(uiFont(FontSize::Small)).horizontalAdvance(note));
+        if (!note.isEmpty() && available >= minWidth) {
+            inside.setLeft(whole.right() - available);
+            const int taken = draw(note, uiFont(FontSize::Small), theme.muted, Qt::AlignRight);
             inside = whole.adjusted(0, 0, -taken - scaled(RowGap), 0);
         }
-        draw(index.data().toString(), typeFont(Type::Text), theme.text, Qt::AlignLeft);
+        draw(index.data().toString(), uiFont(FontSize::Body), theme.text, Qt::AlignLeft);
     }
 };
 
@@ -78,7 +78,7 @@ private:
 
 EntryList::EntryList(QWidget* parent) : QListView(parent) {
     setFrameShape(QFrame::NoFrame);
-    setItemDelegate(new EntryPainter(this));
+    setItemDelegate(new EntryDelegate(this));
     setMouseTracking(true);
     setUniformItemSizes(true);
     setVerticalScrollMode(ScrollPerPixel);
@@ -92,24 +92,24 @@ int EntryList::rowHeight() {
     return scaled(RowHeight);
 }
 
-void EntryList::moveChoice(int rows) {
+void EntryList::moveSelection(int rows) {
     const int last = model()->rowCount() - 1;
     const int row = currentIndex().isValid() ? currentIndex().row() + rows : 0;
     setCurrentIndex(model()->index(std::clamp(row, 0, std::max(0, last)), 0));
 }
 
-void EntryList::openChoice() {
+void EntryList::openCurrent() {
     if (currentIndex().isValid()) emit opened(currentIndex());
 }
 
 void EntryList::keyPressEvent(QKeyEvent* event) {
-    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) return openChoice();
+    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) return openCurrent();
     QListView::keyPressEvent(event);
 }
 
 void EntryList::focusInEvent(QFocusEvent* event) {
     QListView::focusInEvent(event);
-    if (event->reason() != Qt::MouseFocusReason && !currentIndex().isValid()) moveChoice(0);
+    if (event->reason() != Qt::MouseFocusReason && !currentIndex().isValid()) moveSelection(0);
 }
 
 /// Keeps the viewport a whole number of rows high, so that a list that is not scrolled shows no part of a row.

@@ -18,8 +18,8 @@ public:
     static int rowHeight();
 
     /// Moves the choice by `rows`; without a choice, to the first row.
-    void moveChoice(int rows);
-    void openChoice();
+    void moveSelection(int rows);
+    void openCurrent();
 
 signals:
     void opened(const QModelIndex& entry);

@@ -5,7 +5,7 @@
 #include <QSettings>
 #include <QStandardPaths>
 
-#include "app/common/supplied_scenarios.h"
+#include "app/common/built_in_scenarios.h"
 
 namespace qs::app {
 
@@ -13,39 +13,39 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString Folder = u"files/folder"_s;
+const QString FolderKey = u"files/folder"_s;
 
 }  // namespace
 
-bool hasRunFolder() {
-    const QString last = QSettings().value(Folder).toString();
+bool hasLastUsedFolder() {
+    const QString last = QSettings().value(FolderKey).toString();
     return !last.isEmpty() && QFileInfo(last).isDir();
 }
 
-QString runFolder() {
-    if (hasRunFolder()) return QSettings().value(Folder).toString();
+QString lastUsedFolder() {
+    if (hasLastUsedFolder()) return QSettings().value(FolderKey).toString();
     const QString documents = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
     return QFileInfo(documents).isDir() ? documents : QDir::homePath();
 }
 
 void rememberFolderOf(const QString& file) {
     const QString folder = QFileInfo(file).absolutePath();
-    const QString supplied = suppliedScenarios();
-    if (supplied.isEmpty() || QDir(folder) != QDir(supplied)) QSettings().setValue(Folder, folder);
+    const QString builtIn = builtInScenarioDirectory();
+    if (builtIn.isEmpty() || QDir(folder) != QDir(builtIn)) QSettings().setValue(FolderKey, folder);
 }
 
 FileDialog::FileDialog(QWidget* parent, const QString& title, const QString& filter)
-    : QFileDialog(parent, title, runFolder(), filter) {
+    : QFileDialog(parent, title, lastUsedFolder(), filter) {
     setFileMode(ExistingFile);
     connect(this, &QFileDialog::fileSelected, this, &rememberFolderOf);
 }
 
-FileDialog::FileDialog(QWidget* parent, const QString& title, const QString& filter, const QString& proposed)
+FileDialog::FileDialog(QWidget* parent, const QString& title, const QString& filter, const QString& suggestedName)
     : FileDialog(parent, title, filter) {
     setFileMode(AnyFile);
     setAcceptMode(AcceptSave);
-    setDefaultSuffix(QFileInfo(proposed).suffix());
-    selectFile(proposed);
+    setDefaultSuffix(QFileInfo(suggestedName).suffix());
+    selectFile(suggestedName);
 }
 
 QString FileDialog::getFileName() {

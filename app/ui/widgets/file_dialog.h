@@ -7,9 +7,9 @@ namespace qs::app {
 
 /// The folder in which a dialog for a file begins: the last one that rememberFolderOf() was called for, or else the
 /// user's documents.
-QString runFolder();
+QString lastUsedFolder();
 /// True if rememberFolderOf() was called for a folder that still exists.
-bool hasRunFolder();
+bool hasLastUsedFolder();
 /// Makes the folder of the file the one in which the next dialog begins. The folder of the supplied scenarios is left
 /// out, because one does not save there.
 void rememberFolderOf(const QString& file);
@@ -20,7 +20,7 @@ public:
     /// Asks for a file that exists.
     FileDialog(QWidget* parent, const QString& title, const QString& filter);
     /// Asks where to save. `proposed`: name of the file; a name without suffix gets the suffix of this one.
-    FileDialog(QWidget* parent, const QString& title, const QString& filter, const QString& proposed);
+    FileDialog(QWidget* parent, const QString& title, const QString& filter, const QString& suggestedName);
 
     /// Waits for the answer. Empty: the user has cancelled.
     QString getFileName();

@@ -6,18 +6,18 @@
 #include <algorithm>
 
 #include "app/ui/style/flat_style.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/style/type.h"
 
 namespace qs::app {
 
 namespace {
 
 constexpr int Margin = 20;
-constexpr int IconSide = 18;
+constexpr int IconSize = 18;
 constexpr int IconGap = 8;
 constexpr int MenuWidth = 40;
-constexpr int OpenSide = 14;
+constexpr int MenuArrowSize = 14;
 
 }  // namespace
 
@@ -39,8 +39,8 @@ void LargeButton::setMenu(QMenu* menu) {
     updateGeometry();
 }
 
-void LargeButton::keepRoomFor(const QString& text) {
-    m_otherText = text;
+void LargeButton::reserveWidthFor(const QString& text) {
+    m_alternativeText = text;
     updateGeometry();
 }
 
@@ -50,10 +50,10 @@ int LargeButton::menuWidth() const {
 
 /// The width has room for the text in bold, so that no state of the button changes it.
 QSize LargeButton::sizeHint() const {
-    const QFontMetrics metrics(typeFont(Type::Button, true));
+    const QFontMetrics metrics(uiFont(FontSize::Button, true));
     const int textWidth = std::max(metrics.size(Qt::TextShowMnemonic, text()).width(),
-                                   metrics.size(Qt::TextShowMnemonic, m_otherText).width());
-    return {2 * scaled(Margin) + scaled(IconSide + IconGap) + textWidth + menuWidth(), scaled(Height)};
+                                   metrics.size(Qt::TextShowMnemonic, m_alternativeText).width());
+    return {2 * scaled(Margin) + scaled(IconSize + IconGap) + textWidth + menuWidth(), scaled(Height)};
 }
 
 void LargeButton::paintEvent(QPaintEvent*) {
@@ -68,16 +68,17 @@ void LargeButton::paintEvent(QPaintEvent*) {
     if (isEnabled() && !isDown() && underMouse()) fill = filled ? theme.accent.darker(106) : theme.raised;
     if (!isEnabled()) fill = theme.background;
     const QColor line = filled ? fill : isEnabled() ? theme.edge : theme.border;
-    paintPlate(p, rect(), fill, line);
+    paintRoundedBox(p, rect(), fill, line);
     if (hasFocus()) {
         const int inset = filled ? 3 : 0;
-        paintPlate(p, rect().adjusted(inset, inset, -inset, -inset), Qt::transparent, filled ? ink : theme.accent, 2);
+        paintRoundedBox(p, rect().adjusted(inset, inset, -inset, -inset), Qt::transparent, filled ? ink : theme.accent,
+                        2);
     }
-    const int side = scaled(IconSide);
-    const QFont font = typeFont(Type::Button, filled);
+    const int side = scaled(IconSize);
+    const QFont font = uiFont(FontSize::Button, filled);
     const int textWidth = QFontMetrics(font).size(Qt::TextShowMnemonic, text()).width();
-    const int room = width() - menuWidth();
-    const int left = (room - side - scaled(IconGap) - textWidth) / 2;
+    const int available = width() - menuWidth();
+    const int left = (available - side - scaled(IconGap) - textWidth) / 2;
     paintIcon(p, m_icon, QRectF(left, (height() - side) / 2.0, side, side), ink);
     p.setFont(font);
     p.setPen(ink);
@@ -85,9 +86,10 @@ void LargeButton::paintEvent(QPaintEvent*) {
                Qt::AlignVCenter | Qt::AlignLeft | Qt::TextShowMnemonic, text());
     if (!m_menu) return;
     QColor divider = filled ? theme.onAccent : theme.border;
-    p.fillRect(QRect(room, height() / 4, 1, height() / 2), divider);
-    const int open = scaled(OpenSide);
-    paintIcon(p, Icon::Open, QRectF(room + (menuWidth() - open) / 2.0, (height() - open) / 2.0, open, open), ink);
+    p.fillRect(QRect(available, height() / 4, 1, height() / 2), divider);
+    const int open = scaled(MenuArrowSize);
+    paintIcon(p, Icon::DropDown, QRectF(available + (menuWidth() - open) / 2.0, (height() - open) / 2.0, open, open),
+              ink);
 }
 
 void LargeButton::openMenu() {

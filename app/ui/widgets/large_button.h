@@ -25,7 +25,7 @@ public:
     /// Opens the menu above the button. Does nothing if the button is disabled, or has no menu.
     void openMenu();
     /// Keeps room for another text that the button has at times, so that its width stays the same.
-    void keepRoomFor(const QString& text);
+    void reserveWidthFor(const QString& text);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
@@ -44,7 +44,7 @@ private:
     const Icon m_icon;
     bool m_primary = false;
     QMenu* m_menu = nullptr;
-    QString m_otherText;
+    QString m_alternativeText;
 };
 
 }  // namespace qs::app

@@ -13,34 +13,34 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int MarkProperty = QTextFormat::UserProperty;
+constexpr int TagProperty = QTextFormat::UserProperty;
 
 constexpr QChar LineEnd = QChar::LineSeparator;
 constexpr QChar BlockEnd = QChar::ParagraphSeparator;
 
 /// Whether the line of the text goes on in the next block of the document.
-bool goesOn(const QTextBlock& block) {
-    return block.text().endsWith(LongLineEdit::Mark);
+bool continuesInNextBlock(const QTextBlock& block) {
+    return block.text().endsWith(LongLineEdit::ContinuationMark);
 }
 
-QString inPieces(const QString& text) {
-    const bool sharesBlocks = text.size() > LongLineEdit::Long;
+QString splitIntoChunks(const QString& text) {
+    const bool sharesBlocks = text.size() > LongLineEdit::LargeTextThreshold;
     QString out;
-    out.reserve(text.size() + 2 * (text.size() / LongLineEdit::Piece) + 1);
+    out.reserve(text.size() + 2 * (text.size() / LongLineEdit::ChunkLength) + 1);
     qsizetype block = 0;  // begin of the last block in `out`
     for (QStringView line : QStringTokenizer(text, u'\n')) {
         // Qt takes a carriage return for the end of a block, and "\r\n" for one.
         if (line.endsWith(u'\r') && line.end() != QStringView(text).end()) line.chop(1);
-        if (sharesBlocks && out.size() > block && out.size() - block + line.size() <= LongLineEdit::Piece) {
+        if (sharesBlocks && out.size() > block && out.size() - block + line.size() <= LongLineEdit::ChunkLength) {
             out.back() = LineEnd;
         } else {
             block = out.size();
         }
-        while (line.size() > LongLineEdit::Piece) {
-            const bool cutsPair = line[LongLineEdit::Piece - 1].isHighSurrogate();
-            const qsizetype length = LongLineEdit::Piece - (cutsPair ? 1 : 0);
+        while (line.size() > LongLineEdit::ChunkLength) {
+            const bool cutsPair = line[LongLineEdit::ChunkLength - 1].isHighSurrogate();
+            const qsizetype length = LongLineEdit::ChunkLength - (cutsPair ? 1 : 0);
             out += line.first(length);
-            out += LongLineEdit::Mark;
+            out += LongLineEdit::ContinuationMark;
             out += u'\n';
             block = out.size();
             line = line.sliced(length);
@@ -54,11 +54,11 @@ QString inPieces(const QString& text) {
 
 /// The text that the characters of a document stand for. A mark may stand alone, after the line break behind it was
 /// deleted.
-QString joined(QString raw) {
+QString joinChunks(QString raw) {
     QChar* out = raw.data();
     QChar last;
     for (const QChar c : std::as_const(raw)) {
-        if (c != LongLineEdit::Mark && (c != BlockEnd || last != LongLineEdit::Mark))
+        if (c != LongLineEdit::ContinuationMark && (c != BlockEnd || last != LongLineEdit::ContinuationMark))
             *out++ = c == BlockEnd || c == LineEnd ? QChar(u'\n') : c == QChar::Nbsp ? QChar(u' ') : c;
         last = c;
     }
@@ -68,7 +68,7 @@ QString joined(QString raw) {
 
 /// Calls `f` with the position of each line that begins within the block, but for the first.
 template <class F>
-void forEachFurtherLine(const QTextBlock& block, const F& f) {
+void forEachInnerLine(const QTextBlock& block, const F& f) {
     const QString text = block.text();
     const int position = block.position();
     for (qsizetype end = text.indexOf(LineEnd); end >= 0; end = text.indexOf(LineEnd, end + 1))
@@ -76,12 +76,12 @@ void forEachFurtherLine(const QTextBlock& block, const F& f) {
 }
 
 /// Selects the part of the cursor's line that lies in its block, from the cursor on or whole.
-QTextCursor restOfLine(QTextCursor cursor, bool isWhole) {
+QTextCursor restOfLine(QTextCursor cursor, bool wholeLine) {
     const QString text = cursor.block().text();
     const int block = cursor.block().position();
     const int at = cursor.positionInBlock();
     const auto end = static_cast<int>(text.indexOf(LineEnd, at));
-    cursor.setPosition(block + (isWhole ? static_cast<int>(text.first(at).lastIndexOf(LineEnd)) + 1 : at));
+    cursor.setPosition(block + (wholeLine ? static_cast<int>(text.first(at).lastIndexOf(LineEnd)) + 1 : at));
     cursor.setPosition(block + (end < 0 ? static_cast<int>(text.size()) : end), QTextCursor::KeepAnchor);
     return cursor;
 }
@@ -89,54 +89,54 @@ QTextCursor restOfLine(QTextCursor cursor, bool isWhole) {
 }  // namespace
 
 LongLineEdit::LongLineEdit(QWidget* parent) : QPlainTextEdit(parent) {
-    connect(document(), &QTextDocument::contentsChange, this, &LongLineEdit::countLines);
+    connect(document(), &QTextDocument::contentsChange, this, &LongLineEdit::updateLineCounts);
 }
 
 /// Tells the scroll bar the lines of new blocks. It would count one for each block that was never on the screen.
-void LongLineEdit::countLines(int position, int, int added) {
-    if (added <= Piece) return;
+void LongLineEdit::updateLineCounts(int position, int, int added) {
+    if (added <= ChunkLength) return;
     for (QTextBlock at = document()->findBlock(position); at.isValid() && at.position() < position + added;
          at = at.next()) {
         int lines = 1;
-        forEachFurtherLine(at, [&lines](int) { ++lines; });
+        forEachInnerLine(at, [&lines](int) { ++lines; });
         at.setLineCount(lines);
     }
 }
 
 QString LongLineEdit::text() const {
-    return joined(document()->toRawText());
+    return joinChunks(document()->toRawText());
 }
 
 void LongLineEdit::setText(const QString& text) {
-    setPlainText(inPieces(text));
+    setPlainText(splitIntoChunks(text));
 }
 
 void LongLineEdit::appendText(const QString& text) {
-    appendPlainText(inPieces(text));
+    appendPlainText(splitIntoChunks(text));
 }
 
-void LongLineEdit::replaceText(const QString& text, int mark) {
+void LongLineEdit::replaceText(const QString& text, int tag) {
     // Each block has the mark, so that it outlives the removal of any of them. New blocks take it from the one before.
     QTextBlockFormat format;
-    format.setProperty(MarkProperty, mark);
+    format.setProperty(TagProperty, tag);
     QTextCursor all(document());
     all.beginEditBlock();
     all.select(QTextCursor::Document);
     all.removeSelectedText();
     all.setBlockFormat(format);
-    all.insertText(inPieces(text));
+    all.insertText(splitIntoChunks(text));
     all.endEditBlock();
 }
 
-int LongLineEdit::mark() const {
-    return document()->firstBlock().blockFormat().intProperty(MarkProperty);
+int LongLineEdit::tag() const {
+    return document()->firstBlock().blockFormat().intProperty(TagProperty);
 }
 
 std::vector<int> LongLineEdit::lineStarts() const {
     std::vector<int> out{0};
     for (QTextBlock at = document()->begin(); at.isValid(); at = at.next()) {
-        forEachFurtherLine(at, [&out](int position) { out.push_back(position); });
-        if (!goesOn(at) || at == document()->lastBlock()) out.push_back(at.position() + at.length());
+        forEachInnerLine(at, [&out](int position) { out.push_back(position); });
+        if (!continuesInNextBlock(at) || at == document()->lastBlock()) out.push_back(at.position() + at.length());
     }
     return out;
 }
@@ -146,7 +146,7 @@ void LongLineEdit::goTo(int line, int column) {
     const auto index = static_cast<std::size_t>(std::clamp(line, 1, static_cast<int>(starts.size()) - 1));
     int position = starts[index - 1] + std::max(column, 1) - 1;
     for (QTextBlock at = document()->findBlock(starts[index - 1]);
-         goesOn(at) && position >= at.position() + at.length() - 2; at = at.next())
+         continuesInNextBlock(at) && position >= at.position() + at.length() - 2; at = at.next())
         position += 2;  // the mark and the line break
     QTextCursor cursor(document());
     cursor.setPosition(std::min(position, starts[index] - 1));
@@ -158,7 +158,8 @@ void LongLineEdit::stepBeforeMark() {
     QTextCursor cursor = textCursor();
     const auto beforeMark = [this](int position) {
         const QTextBlock block = document()->findBlock(position);
-        return position == block.position() + block.length() - 1 && goesOn(block) ? position - 1 : position;
+        return position == block.position() + block.length() - 1 && continuesInNextBlock(block) ? position - 1
+                                                                                                : position;
     };
     const int anchor = beforeMark(cursor.anchor());
     const int position = beforeMark(cursor.position());
@@ -173,21 +174,22 @@ void LongLineEdit::keyPressEvent(QKeyEvent* event) {
     if (!event->text().isEmpty() || event->key() == Qt::Key_Delete) stepBeforeMark();
     QTextCursor cursor = textCursor();
     const QTextBlock at = cursor.block();
-    const bool isAtStart = cursor.atBlockStart() && goesOn(at.previous());
-    const bool isAtEnd = goesOn(at) && cursor.positionInBlock() >= at.length() - 2;
+    const bool isAtStart = cursor.atBlockStart() && continuesInNextBlock(at.previous());
+    const bool isAtEnd = continuesInNextBlock(at) && cursor.positionInBlock() >= at.length() - 2;
     if (event->key() == Qt::Key_Backspace && isAtStart) cursor.setPosition(at.position() - 2);
     if (event->key() == Qt::Key_Delete && isAtEnd) cursor.setPosition(at.next().position());
     if (!textCursor().hasSelection()) setTextCursor(cursor);
-    if (event->matches(QKeySequence::DeleteEndOfLine) && !isReadOnly() && (goesOn(at) || at.text().contains(LineEnd))) {
+    if (event->matches(QKeySequence::DeleteEndOfLine) && !isReadOnly() &&
+        (continuesInNextBlock(at) || at.text().contains(LineEnd))) {
         QTextCursor end = textCursor();
-        while (goesOn(end.block()) && end.movePosition(QTextCursor::NextBlock)) {
+        while (continuesInNextBlock(end.block()) && end.movePosition(QTextCursor::NextBlock)) {
         }
         QTextCursor rest = textCursor();
         rest.clearSelection();
         rest.setPosition(restOfLine(end, false).position(), QTextCursor::KeepAnchor);
         return rest.deleteChar();
     }
-    // In an empty block Qt would drop the format, which holds mark(), instead of beginning a line.
+    // In an empty block Qt would drop the format, which holds tag(), instead of beginning a line.
     if (event->matches(QKeySequence::InsertParagraphSeparator) && !isReadOnly()) {
         textCursor().insertBlock();
         return ensureCursorVisible();
@@ -216,7 +218,7 @@ void LongLineEdit::mousePressEvent(QMouseEvent* event) {
 
 QMimeData* LongLineEdit::createMimeDataFromSelection() const {
     auto* out = new QMimeData;
-    out->setText(joined(textCursor().selectedText()));
+    out->setText(joinChunks(textCursor().selectedText()));
     return out;
 }
 
@@ -225,7 +227,7 @@ void LongLineEdit::insertFromMimeData(const QMimeData* source) {
     stepBeforeMark();
     // A paste is a step of its own for undo. Qt joins neighbouring insertions only in a modified document.
     document()->setModified(false);
-    textCursor().insertText(inPieces(source->text().remove(Mark)));
+    textCursor().insertText(splitIntoChunks(source->text().remove(ContinuationMark)));
     document()->setModified(false);
     ensureCursorVisible();
 }
@@ -236,7 +238,7 @@ void LongLineEdit::paintEvent(QPaintEvent* event) {
     p.setPen(palette().color(QPalette::PlaceholderText));
     for (QTextBlock at = firstVisibleBlock(); at.isValid(); at = at.next()) {
         if (blockBoundingGeometry(at).translated(contentOffset()).top() > viewport()->height()) return;
-        if (!goesOn(at)) continue;
+        if (!continuesInNextBlock(at)) continue;
         QTextCursor end(at);
         end.movePosition(QTextCursor::EndOfBlock);
         const QRect caret = cursorRect(end);

@@ -16,9 +16,9 @@ namespace qs::app {
 class LongLineEdit : public QPlainTextEdit {
     Q_OBJECT
 public:
-    static constexpr QChar Mark = LinePieceMark;
-    static constexpr qsizetype Piece = 1'000;  ///< length of a piece when it is made; typing makes it longer
-    static constexpr qsizetype Long = 20'000;  ///< characters above which a text is long
+    static constexpr QChar ContinuationMark = LinePieceMark;
+    static constexpr qsizetype ChunkLength = 1'000;  ///< length of a piece when it is made; typing makes it longer
+    static constexpr qsizetype LargeTextThreshold = 20'000;  ///< characters above which a text is long
 
     explicit LongLineEdit(QWidget* parent = nullptr);
 
@@ -26,11 +26,11 @@ public:
     QString text() const;
     void setText(const QString& text);
     void appendText(const QString& text);
-    /// Like setText(), as an edit that the user can undo. `mark`: the number that mark() returns for this text, for a
+    /// Like setText(), as an edit that the user can undo. `mark`: the number that tag() returns for this text, for a
     /// caller who must know which of several texts undo and redo have brought back.
-    void replaceText(const QString& text, int mark = 0);
+    void replaceText(const QString& text, int tag = 0);
     /// 0 after setText().
-    int mark() const;
+    int tag() const;
     /// For each line of the text its first position in the document, and at last the position behind the document's
     /// end.
     std::vector<int> lineStarts() const;
@@ -46,7 +46,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    void countLines(int position, int removed, int added);
+    void updateLineCounts(int position, int removed, int added);
     void stepBeforeMark();
 };
 

@@ -6,8 +6,8 @@
 #include <QtMath>
 
 #include "app/ui/style/flat_style.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/style/type.h"
 
 namespace qs::app {
 
@@ -16,11 +16,11 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int ButtonHeight = 44;
-constexpr int LowButtonHeight = 32;
+constexpr int CompactButtonHeight = 32;
 constexpr int ButtonPadding = 16;
 constexpr int MinPadding = 6;  ///< beside a text in the middle that needs the room
 constexpr int ButtonGap = 8;   ///< between icon, text and note
-constexpr int ButtonIconSide = 18;
+constexpr int ButtonIconSize = 18;
 
 int widthOf(const QFont& font, const QString& text) {
     return qCeil(QFontMetricsF(font).horizontalAdvance(text));
@@ -30,7 +30,7 @@ int widthOf(const QFont& font, const QString& text) {
 
 PageButton::PageButton(const QString& plainText, QWidget* parent) : QPushButton(parent) {
     setPlainText(plainText);
-    setFont(typeFont(Type::Button));
+    setFont(uiFont(FontSize::Button));
     setAutoDefault(true);  // Enter presses the button
     setAttribute(Qt::WA_Hover);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
@@ -56,48 +56,48 @@ void PageButton::setPrimary(bool primary) {
     update();
 }
 
-void PageButton::setLow(bool low) {
-    if (low == m_low) return;
-    m_low = low;
+void PageButton::setCompact(bool compact) {
+    if (compact == m_compact) return;
+    m_compact = compact;
     updateGeometry();
 }
 
-int PageButton::usualHeight() const {
-    return scaled(m_low ? LowButtonHeight : ButtonHeight);
+int PageButton::baseHeight() const {
+    return scaled(m_compact ? CompactButtonHeight : ButtonHeight);
 }
 
 void PageButton::setNote(const QString& note) {
     if (note == m_note) return;
     m_note = note;
     update();
-    setFont(typeFont(note.isEmpty() ? Type::Button : Type::Text));
+    setFont(uiFont(note.isEmpty() ? FontSize::Button : FontSize::Body));
     updateGeometry();
 }
 
 /// Width of all but the text.
-int PageButton::besideText() const {
-    const int icon = m_icon ? scaled(ButtonIconSide + ButtonGap) : 0;
-    const int note = m_note.isEmpty() ? 0 : scaled(ButtonGap) + widthOf(typeFont(Type::Small), m_note);
+int PageButton::nonTextWidth() const {
+    const int icon = m_icon ? scaled(ButtonIconSize + ButtonGap) : 0;
+    const int note = m_note.isEmpty() ? 0 : scaled(ButtonGap) + widthOf(uiFont(FontSize::Small), m_note);
     return 2 * scaled(ButtonPadding) + icon + note;
 }
 
 /// Greatest width of the text.
-int PageButton::room() const {
-    return width() - besideText() + (m_note.isEmpty() ? 2 * scaled(ButtonPadding - MinPadding) : 0);
+int PageButton::availableTextWidth() const {
+    return width() - nonTextWidth() + (m_note.isEmpty() ? 2 * scaled(ButtonPadding - MinPadding) : 0);
 }
 
 bool PageButton::isElided() const {
-    return widthOf(font(), plainText()) > room();
+    return widthOf(font(), plainText()) > availableTextWidth();
 }
 
 /// A button with a note has the name of a file, which may have any length.
 QSize PageButton::sizeHint() const {
     if (!m_note.isEmpty()) return minimumSizeHint();
-    return {besideText() + widthOf(font(), plainText()), usualHeight()};
+    return {nonTextWidth() + widthOf(font(), plainText()), baseHeight()};
 }
 
 QSize PageButton::minimumSizeHint() const {
-    return {besideText() + widthOf(font(), u"…"_s), usualHeight()};
+    return {nonTextWidth() + widthOf(font(), u"…"_s), baseHeight()};
 }
 
 bool PageButton::event(QEvent* event) {
@@ -119,21 +119,22 @@ void PageButton::paintEvent(QPaintEvent*) {
     if (filled) fill = isDown() || underMouse() ? theme.accent.darker(106) : theme.accent;
     if (!isEnabled()) fill = theme.background;
     const QColor line = isEnabled() ? theme.edge : theme.border;
-    paintPlate(painter, rect(), fill, filled ? fill : hasFocus() ? theme.accent : line, hasFocus() ? 2 : 1);
-    if (filled && hasFocus()) paintPlate(painter, rect().adjusted(3, 3, -3, -3), Qt::transparent, ink, 2);
+    paintRoundedBox(painter, rect(), fill, filled ? fill : hasFocus() ? theme.accent : line, hasFocus() ? 2 : 1);
+    if (filled && hasFocus()) paintRoundedBox(painter, rect().adjusted(3, 3, -3, -3), Qt::transparent, ink, 2);
 
-    const int above = height() - usualHeight();
+    const int above = height() - baseHeight();
     if (above > 0) paintIllustration(painter, QRectF(0, scaled(ButtonGap), width(), above));
     QRect inside = rect().adjusted(scaled(ButtonPadding), above, -scaled(ButtonPadding), 0);
     if (!m_note.isEmpty()) {
-        painter.setFont(typeFont(Type::Small));
+        painter.setFont(uiFont(FontSize::Small));
         painter.setPen(theme.muted);
         painter.drawText(inside, Qt::AlignRight | Qt::AlignVCenter, m_note);
     }
-    const QString shown = isElided() ? fontMetrics().elidedText(plainText(), Qt::ElideMiddle, room()) : plainText();
-    if (m_note.isEmpty()) inside.adjust((width() - besideText() - widthOf(font(), shown)) / 2, 0, 0, 0);
+    const QString shown =
+        isElided() ? fontMetrics().elidedText(plainText(), Qt::ElideMiddle, availableTextWidth()) : plainText();
+    if (m_note.isEmpty()) inside.adjust((width() - nonTextWidth() - widthOf(font(), shown)) / 2, 0, 0, 0);
     if (m_icon) {
-        const int side = scaled(ButtonIconSide);
+        const int side = scaled(ButtonIconSize);
         paintIcon(painter, *m_icon, QRect(inside.left(), inside.center().y() - side / 2, side, side), ink);
         inside.adjust(side + scaled(ButtonGap), 0, 0, 0);
     }

@@ -25,7 +25,7 @@ public:
     /// `primary`: while it is enabled, the button is filled with the accent, as the one that leads on.
     void setPrimary(bool primary);
     /// `low`: the button is 32 pixels high.
-    void setLow(bool low);
+    void setCompact(bool compact);
     bool isElided() const;
 
     QSize sizeHint() const override;
@@ -38,14 +38,14 @@ protected:
     virtual void paintIllustration(QPainter& /*painter*/, const QRectF& /*area*/) const {}
 
 private:
-    int besideText() const;
-    int room() const;
-    int usualHeight() const;
+    int nonTextWidth() const;
+    int availableTextWidth() const;
+    int baseHeight() const;
 
     std::optional<Icon> m_icon;
     QString m_note;
     bool m_primary = false;
-    bool m_low = false;
+    bool m_compact = false;
 };
 
 }  // namespace qs::app

@@ -15,8 +15,8 @@ public:
 
     bool eventFilter(QObject*, QEvent* event) override {
         if (event->type() != QEvent::MouseButtonPress && event->type() != QEvent::MouseButtonDblClick) return false;
-        const QPoint way = static_cast<QMouseEvent*>(event)->globalPosition().toPoint() - m_position;
-        return way.manhattanLength() < QApplication::startDragDistance();
+        const QPoint offset = static_cast<QMouseEvent*>(event)->globalPosition().toPoint() - m_position;
+        return offset.manhattanLength() < QApplication::startDragDistance();
     }
 
 private:

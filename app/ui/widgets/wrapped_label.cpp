@@ -12,15 +12,15 @@ WrappedLabel::WrappedLabel(QWidget* parent) : Label(parent) {
 void WrappedLabel::setWrappedText(const QString& newText) {
     if (newText == text()) return;
     setText(newText);
-    fit();
+    updateMinimumHeight();
 }
 
 void WrappedLabel::resizeEvent(QResizeEvent* event) {
     Label::resizeEvent(event);
-    fit();
+    updateMinimumHeight();
 }
 
-void WrappedLabel::fit() {
+void WrappedLabel::updateMinimumHeight() {
     setMinimumHeight(0);                                     // heightForWidth never answers less than the minimum
     setMinimumHeight(std::max(0, heightForWidth(width())));  // heightForWidth answers -1 before the first text
 }

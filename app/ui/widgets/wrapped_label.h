@@ -16,7 +16,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void fit();
+    void updateMinimumHeight();
 };
 
 }  // namespace qs::app

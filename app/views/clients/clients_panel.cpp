@@ -3,7 +3,7 @@
 #include <QSettings>
 #include <algorithm>
 
-#include "app/ui/widgets/steady_scroll_area.h"
+#include "app/ui/widgets/stable_scroll_area.h"
 #include "app/views/clients/connection_panel.h"
 #include "app/views/clients/session_view.h"
 
@@ -15,7 +15,7 @@ namespace {
 
 constexpr int RefreshMs = 120;
 /// Key of the page that the user saw last; the panel of the next run begins with it.
-const QString Page = u"clients/page"_s;
+const QString CurrentTabKey = u"clients/page"_s;
 
 }  // namespace
 
@@ -24,13 +24,13 @@ ClientsPanel::ClientsPanel(const Context& context, const QString& host, QWidget*
       m_context(context),
       m_client(context.sink, context.run.clients.requests),
       m_sessions(new SessionView(context.run.index, context.run.clients, context.run.state, m_client)),
-      m_connect(new ConnectionPanel(host)),
+      m_connectionPanel(new ConnectionPanel(host)),
       m_replica(context.run.index.nodes().begin()->first) {
     setObjectName(u"clientTabs"_s);
     setDocumentMode(true);
     setUsesScrollButtons(false);
-    auto* scroll = new SteadyScrollArea(this);
-    scroll->setWidget(m_connect);
+    auto* scroll = new StableScrollArea(this);
+    scroll->setWidget(m_connectionPanel);
     addTab(m_sessions, tr("&Sessions"));
     addTab(scroll, tr("Connect a &client"));
     m_timer.setSingleShot(true);
@@ -42,21 +42,21 @@ ClientsPanel::ClientsPanel(const Context& context, const QString& host, QWidget*
     connect(&context.run.index, &TraceIndex::cursorChanged, this, &ClientsPanel::refreshNow);
     connect(&context.live, &LiveStatus::connectionsChanged, this, &ClientsPanel::refreshNow);
     connect(&context.live, &LiveStatus::refreshRequested, this, &ClientsPanel::refreshNow);
-    connect(m_sessions, &SessionView::znodeChosen, this, &ClientsPanel::znodeChosen);
+    connect(m_sessions, &SessionView::znodeSelected, this, &ClientsPanel::znodeSelected);
     refreshNow();
     const bool hasSessions = !context.run.index.node(m_replica).tree.sessions().empty();
-    setCurrentIndex(QSettings().value(Page, hasSessions ? 0 : 1).toInt());
-    const auto keepPage = [](int page) { QSettings().setValue(Page, page); };
-    if (hasSessions) keepPage(currentIndex());
-    connect(this, &QTabWidget::currentChanged, this, keepPage);
+    setCurrentIndex(QSettings().value(CurrentTabKey, hasSessions ? 0 : 1).toInt());
+    const auto saveCurrentTab = [](int page) { QSettings().setValue(CurrentTabKey, page); };
+    if (hasSessions) saveCurrentTab(currentIndex());
+    connect(this, &QTabWidget::currentChanged, this, saveCurrentTab);
 }
 
 void ClientsPanel::refreshNow() {
     const TraceIndex& index = m_context.run.index;
-    m_replica = replicaToList(index, m_replica);
-    m_sessions->setReadOnly(m_context.sink.whyNot(command::ClientRequest{}));
+    m_replica = replicaToShow(index, m_replica);
+    m_sessions->setReadOnly(m_context.sink.disabledReason(command::ClientRequest{}));
     m_sessions->refresh(m_replica);
-    m_connect->setEndpoints(m_context.live.endpoints());
+    m_connectionPanel->setEndpoints(m_context.live.endpoints());
     QList<ExternalClient> clients = m_context.live.clients();
     std::map<ConnectionId, SessionId> sessions;
     std::map<ConnectionId, QString> names;
@@ -68,7 +68,7 @@ void ClientsPanel::refreshNow() {
         const std::string& name = m_context.run.clients.requests.externalName(client.session);
         if (!name.empty()) names.emplace(connection, QString::fromStdString(name));
     }
-    m_connect->setClients(clients, sessions, names);
+    m_connectionPanel->setClients(clients, sessions, names);
 }
 
 void ClientsPanel::showSession(SessionId session) {

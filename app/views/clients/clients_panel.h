@@ -4,7 +4,7 @@
 #include <QTabWidget>
 #include <QTimer>
 
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "app/model/run/context.h"
 
 namespace qs::app {
@@ -23,7 +23,7 @@ public:
 
 signals:
     /// The user chose a znode that belongs to a session.
-    void znodeChosen(const std::string& path);
+    void znodeSelected(const std::string& path);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -32,9 +32,9 @@ private:
     void refreshNow();
 
     const Context m_context;
-    WindowClient m_client;
+    GuiClient m_client;
     SessionView* m_sessions;
-    ConnectionPanel* m_connect;
+    ConnectionPanel* m_connectionPanel;
     NodeId m_replica;  ///< replica whose sessions are shown: the leader, or the last one
     QTimer m_timer;
 };

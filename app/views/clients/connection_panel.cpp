@@ -17,13 +17,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct ClientLine {
+struct ClientSnippet {
     QString library;  ///< The name of the client library or tool, such as "zkCli.sh".
-    QString line;     ///< Code or a shell command that is ready to paste.
+    QString code;     ///< Code or a shell command that is ready to paste.
 };
 
 /// Returns one line per client library, with `connect` as the connect string.
-QList<ClientLine> clientLines(const QString& connect) {
+QList<ClientSnippet> clientSnippets(const QString& connect) {
     return {
         {u"zkCli.sh"_s, u"zkCli.sh -server %1"_s.arg(connect)},
         {u"Python kazoo"_s,
@@ -48,7 +48,7 @@ ConnectionPanel::ConnectionPanel(const QString& host, QWidget* parent)
       m_host(host),
       m_connect(named(new CodeText(this), u"connectString"_s)),
       m_library(named(new QComboBox(this), u"clientLibrary"_s)),
-      m_line(named(new CodeText(this), u"clientLine"_s)),
+      m_snippet(named(new CodeText(this), u"clientLine"_s)),
       m_noClients(named(wrappingLabel(this), u"noClients"_s)),
       m_list(named(new QTreeWidget(this), u"clientList"_s)) {
     auto* column = new QVBoxLayout(this);
@@ -57,13 +57,13 @@ ConnectionPanel::ConnectionPanel(const QString& host, QWidget* parent)
     auto* name = new Label(tr("Connect string"), this);
     name->setForegroundRole(QPalette::PlaceholderText);
     m_connect->setAccessibleName(name->text());
-    addText(*column, name, m_connect, tr("Copy the connect string"));
+    addCopyableText(*column, name, m_connect, tr("Copy the connect string"));
     m_library->setAccessibleName(tr("Client library"));
-    for (const ClientLine& line : clientLines(QString()))
+    for (const ClientSnippet& line : clientSnippets(QString()))
         m_library->addItem(line.library);
-    m_line->setAccessibleName(tr("Connection snippet"));
-    addText(*column, m_library, m_line, tr("Copy the snippet"));
-    connect(m_library, &QComboBox::currentIndexChanged, this, &ConnectionPanel::fillLines);
+    m_snippet->setAccessibleName(tr("Connection snippet"));
+    addCopyableText(*column, m_library, m_snippet, tr("Copy the snippet"));
+    connect(m_library, &QComboBox::currentIndexChanged, this, &ConnectionPanel::updateSnippets);
 
     m_noClients->setText(
         tr("No external clients are connected. Run the zkCli.sh or C client command in a terminal, or paste another "
@@ -77,12 +77,12 @@ ConnectionPanel::ConnectionPanel(const QString& host, QWidget* parent)
     column->addWidget(m_noClients);
     column->addWidget(m_list, 1);
     column->addStretch();
-    fillLines();
-    fillClients();
+    updateSnippets();
+    updateClientList();
 }
 
 /// Adds the text below its head, at whose right a button copies it.
-void ConnectionPanel::addText(QBoxLayout& column, QWidget* head, CodeText* text, const QString& tip) {
+void ConnectionPanel::addCopyableText(QBoxLayout& column, QWidget* head, CodeText* text, const QString& tip) {
     column.addLayout(hbox({{head, 1}, text->makeCopyButton(tip)}));
     text->setPlaceholderText(tr("not listening yet"));
     column.addWidget(text);
@@ -90,7 +90,7 @@ void ConnectionPanel::addText(QBoxLayout& column, QWidget* head, CodeText* text,
 
 void ConnectionPanel::setEndpoints(const QList<Endpoint>& endpoints) {
     const QList<Endpoint> known = withEarlierPorts(endpoints, m_endpoints);
-    if (std::exchange(m_endpoints, known) != known) fillLines();
+    if (std::exchange(m_endpoints, known) != known) updateSnippets();
 }
 
 void ConnectionPanel::setClients(const QList<ExternalClient>& clients,
@@ -100,16 +100,16 @@ void ConnectionPanel::setClients(const QList<ExternalClient>& clients,
     m_clients = clients;
     m_sessions = sessions;
     m_names = names;
-    fillClients();
+    updateClientList();
 }
 
-void ConnectionPanel::fillLines() {
+void ConnectionPanel::updateSnippets() {
     const QString connect = connectString(m_endpoints, m_host);
     m_connect->setPlainText(connect);
-    m_line->setPlainText(connect.isEmpty() ? QString() : clientLines(connect).at(m_library->currentIndex()).line);
+    m_snippet->setPlainText(connect.isEmpty() ? QString() : clientSnippets(connect).at(m_library->currentIndex()).code);
 }
 
-void ConnectionPanel::fillClients() {
+void ConnectionPanel::updateClientList() {
     m_list->clear();
     for (const ExternalClient& client : m_clients) {
         const QString node = QString::fromStdString(toString(client.node));

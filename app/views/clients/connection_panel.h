@@ -30,9 +30,9 @@ public:
                     const std::map<ConnectionId, QString>& names = {});
 
 private:
-    void addText(QBoxLayout& column, QWidget* head, CodeText* text, const QString& tip);
-    void fillLines();
-    void fillClients();
+    void addCopyableText(QBoxLayout& column, QWidget* head, CodeText* text, const QString& tip);
+    void updateSnippets();
+    void updateClientList();
 
     const QString m_host;
     QList<Endpoint> m_endpoints;  ///< port 0: the node has never listened
@@ -41,7 +41,7 @@ private:
     std::map<ConnectionId, QString> m_names;
     CodeText* m_connect;
     QComboBox* m_library;
-    CodeText* m_line;
+    CodeText* m_snippet;
     QLabel* m_noClients;
     QTreeWidget* m_list;
 };

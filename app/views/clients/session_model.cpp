@@ -25,13 +25,13 @@ SessionId sessionOf(const QModelIndex& detail) {
 SessionModel::SessionModel(const TraceIndex& index, const ClientInfo& clientState, QObject* parent)
     : QAbstractItemModel(parent), m_index(index), m_clientState(clientState) {}
 
-SessionModel::Session SessionModel::sessionNow(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree,
-                                               const Connections& connections) const {
+SessionModel::Session SessionModel::makeSession(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree,
+                                                const Connections& connections) const {
     Session out;
     out.id = id;
-    out.name = listedName(id, m_clientState.requests);
+    out.name = clientListName(id, m_clientState.requests);
     out.timeoutMs = timeoutMs;
-    out.life = lifeOf(id, timeoutMs, m_index, m_clientState);
+    out.life = sessionLifetime(id, timeoutMs, m_index, m_clientState);
     const std::string client = m_clientState.requests.nameAt(m_clientState.requests.nameOf(id), m_index.shown().seq());
     const VirtualTime now = m_index.now();
     for (auto [each, end] = connections.equal_range(id); each != end; ++each) {
@@ -53,18 +53,18 @@ SessionModel::Session SessionModel::sessionNow(SessionId id, std::int32_t timeou
 }
 
 /// Adds the session that expired last of each client that is cut off and has none in `sessions`.
-void SessionModel::addCutOff(std::vector<Session>& sessions) const {
+void SessionModel::addIsolatedClients(std::vector<Session>& sessions) const {
     const RequestTracker& requests = m_clientState.requests;
     for (const auto& [then, fault] : m_index.shown().clientFaults()) {
-        const std::string client = requests.presentName(then, m_index.shown().seq());
-        const auto isIts = [&](SessionId session) { return requests.nameOf(session) == client; };
-        if (fault.cutFrom == 0 || std::ranges::any_of(sessions, isIts, &Session::id)) continue;
+        const std::string client = requests.currentName(then, m_index.shown().seq());
+        const auto belongsToClient = [&](SessionId session) { return requests.nameOf(session) == client; };
+        if (fault.cutFrom == 0 || std::ranges::any_of(sessions, belongsToClient, &Session::id)) continue;
         std::pair<VirtualTime, SessionId> last;
         for (const auto& [session, at] : m_clientState.sessions.expired())
-            if (at <= m_index.now() && isIts(session)) last = std::max(last, {at, session});
+            if (at <= m_index.now() && belongsToClient(session)) last = std::max(last, {at, session});
         if (!last.second) continue;
-        const SessionLife life{SessionLife::State::Expired, {}, true};
-        sessions.push_back({last.second, listedName(client), 0, life, ClientLink::Cut, {}});
+        const SessionLifetime life{SessionLifetime::State::Expired, {}, true};
+        sessions.push_back({last.second, clientListName(client), 0, life, ClientLink::Cut, {}});
     }
 }
 
@@ -73,16 +73,16 @@ void SessionModel::sortSessions(std::vector<Session>& sessions) const {
     using Age = std::tuple<VirtualTime, bool, SessionId>;  // its expiry, whether it is its program's newest, its id
     const RequestTracker& requests = m_clientState.requests;
     std::map<std::string, Age> firsts;
-    const auto note = [&](SessionId session, VirtualTime expired) {
+    const auto consider = [&](SessionId session, VirtualTime expired) {
         const std::string& name = requests.nameOf(session);
         const Age age{expired, programOf(name) == name, session};
         Age& first = firsts.try_emplace(programOf(name), age).first->second;
         first = std::min(first, age);
     };
     for (const auto& [session, at] : m_clientState.sessions.expired())
-        note(session, at);
+        consider(session, at);
     for (const Session& each : sessions)
-        note(each.id, VirtualTime::never());
+        consider(each.id, VirtualTime::never());
     for (Session& each : sessions) {
         const std::string program = programOf(requests.nameOf(each.id));
         each.first = program.empty() ? each.id : std::get<SessionId>(firsts.at(program));
@@ -100,25 +100,25 @@ void SessionModel::refresh(NodeId replica) {
             connections.emplace(view.session,
                                 SessionDetail{SessionDetail::Kind::Connection, view.node, connection, {}, {}});
         tree.sessions().forEach([&](SessionId id, const tree::SessionInfo& info) {
-            fresh.push_back(sessionNow(id, info.timeoutMs, tree, connections));
+            fresh.push_back(makeSession(id, info.timeoutMs, tree, connections));
         });
     }
-    m_open = static_cast<int>(fresh.size());
-    addCutOff(fresh);
+    m_openSessionCount = static_cast<int>(fresh.size());
+    addIsolatedClients(fresh);
     sortSessions(fresh);
     if (!std::ranges::equal(m_sessions, fresh, {}, &Session::sortKey, &Session::sortKey)) {
         // Rows are removed and inserted one by one, so that the others stay expanded.
         for (std::size_t i = m_sessions.size(); i-- > 0;) {
             if (std::ranges::binary_search(fresh, m_sessions[i].sortKey(), {}, &Session::sortKey)) continue;
             beginRemoveRows({}, static_cast<int>(i), static_cast<int>(i));
-            m_firsts.erase(m_sessions[i].id);
+            m_firstSessions.erase(m_sessions[i].id);
             m_sessions.erase(m_sessions.begin() + static_cast<std::ptrdiff_t>(i));
             endRemoveRows();
         }
         for (std::size_t i = 0; i < fresh.size(); ++i) {
             if (i < m_sessions.size() && m_sessions[i].id == fresh[i].id) continue;
             beginInsertRows({}, static_cast<int>(i), static_cast<int>(i));
-            m_firsts[fresh[i].id] = fresh[i].first;
+            m_firstSessions[fresh[i].id] = fresh[i].first;
             m_sessions.insert(m_sessions.begin() + static_cast<std::ptrdiff_t>(i), fresh[i]);
             endInsertRows();
         }
@@ -157,7 +157,7 @@ SessionId SessionModel::sessionAt(const QModelIndex& index) const {
 }
 
 bool SessionModel::hasExpired(const QModelIndex& index) const {
-    return index.isValid() && m_sessions.at(rowOf(sessionAt(index))).life.state == SessionLife::State::Expired;
+    return index.isValid() && m_sessions.at(rowOf(sessionAt(index))).life.state == SessionLifetime::State::Expired;
 }
 
 ConnectionId SessionModel::externalConnectionOf(SessionId session) const {
@@ -176,8 +176,8 @@ const SessionDetail* SessionModel::detailAt(const QModelIndex& index) const {
 }
 
 std::size_t SessionModel::rowOf(SessionId session) const {
-    const auto first = m_firsts.find(session);
-    if (first == m_firsts.end()) return m_sessions.size();
+    const auto first = m_firstSessions.find(session);
+    if (first == m_firstSessions.end()) return m_sessions.size();
     const auto row = std::ranges::lower_bound(m_sessions, std::pair(first->second, session), {}, &Session::sortKey);
     return static_cast<std::size_t>(row - m_sessions.begin());
 }
@@ -213,12 +213,12 @@ QString SessionModel::detailText(const SessionDetail& detail, int column) const 
     const QString path = QString::fromStdString(detail.path);
     switch (detail.kind) {
         case SessionDetail::Kind::Connection:
-            return column == What ? tr("connection %1").arg(detail.connection.value)
-                                  : tr("on node %1").arg(detail.node.value);
+            return column == NameColumn ? tr("connection %1").arg(detail.connection.value)
+                                        : tr("on node %1").arg(detail.node.value);
         case SessionDetail::Kind::Ephemeral:
-            return column == What ? path : tr("ephemeral");
+            return column == NameColumn ? path : tr("ephemeral");
         case SessionDetail::Kind::Watch:
-            return column == What ? path : tr("watch: %1").arg(watchTypeText(detail.watch, detail.tables));
+            return column == NameColumn ? path : tr("watch: %1").arg(watchTypeText(detail.watch, detail.tables));
     }
     return {};
 }
@@ -226,9 +226,9 @@ QString SessionModel::detailText(const SessionDetail& detail, int column) const 
 /// The znodes that the session owns or watches, each once. The shortest path comes first: it often names the client,
 /// while that of a lock is a long number.
 QStringList SessionModel::pathsOf(const Session& session, int column) {
-    const auto wanted = column == Owns ? SessionDetail::Kind::Ephemeral : SessionDetail::Kind::Watch;
+    const auto wanted = column == EphemeralsColumn ? SessionDetail::Kind::Ephemeral : SessionDetail::Kind::Watch;
     QStringList out;
-    if (column != Owns && column != Watches) return out;
+    if (column != EphemeralsColumn && column != WatchesColumn) return out;
     for (const SessionDetail& detail : session.details)
         if (detail.kind == wanted) out << QString::fromStdString(detail.path);
     out.removeDuplicates();
@@ -245,23 +245,23 @@ QString SessionModel::serverText(const Session& session) {
 }
 
 QVariant SessionModel::sessionData(const Session& session, int column, int role) const {
-    const bool runsOut = session.life.state == SessionLife::State::RunningOut;
-    if (role == FractionRole && column == Life && runsOut && session.timeoutMs > 0) {
-        return static_cast<double>(session.life.left.us) / 1000.0 / session.timeoutMs;
+    const bool isExpiring = session.life.state == SessionLifetime::State::Expiring;
+    if (role == FractionRole && column == StateColumn && isExpiring && session.timeoutMs > 0) {
+        return static_cast<double>(session.life.remaining.us) / 1000.0 / session.timeoutMs;
     }
     if (role == Qt::EditRole) return QString::fromStdString(m_clientState.requests.externalName(session.id));
     if (role == PathsRole) return pathsOf(session, column);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
-    if (column == At) return serverText(session);
-    if (column == Owns || column == Watches) {
+    if (column == ServerColumn) return serverText(session);
+    if (column == EphemeralsColumn || column == WatchesColumn) {
         const QStringList paths = pathsOf(session, column);
         if (role == Qt::ToolTipRole) return paths.join(u'\n');
         const auto more = static_cast<int>(paths.size()) - 1;
         return more > 0 ? tr("%1 and %n more", nullptr, more).arg(paths.first()) : paths.value(0);
     }
-    const bool isConnected = session.life.state == SessionLife::State::Renewed;
-    if (column == Life && isConnected && session.link == ClientLink::Delayed) return tr("delayed", "a client");
-    if (column == Life) return lifetimeText(session.life);
+    const bool isConnected = session.life.state == SessionLifetime::State::Renewed;
+    if (column == StateColumn && isConnected && session.link == ClientLink::Delayed) return tr("delayed", "a client");
+    if (column == StateColumn) return lifetimeText(session.life);
     if (role == Qt::DisplayRole) return session.name;
     if (session.timeoutMs == 0)
         return tr("%1: the session has expired. The client cannot find out while it is isolated.")
@@ -274,7 +274,7 @@ QVariant SessionModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
     const SessionDetail* detail = detailAt(index);
     if (!detail) return sessionData(m_sessions.at(static_cast<std::size_t>(index.row())), index.column(), role);
-    const bool hasText = index.column() <= Life && (role == Qt::DisplayRole || role == Qt::ToolTipRole);
+    const bool hasText = index.column() <= StateColumn && (role == Qt::DisplayRole || role == Qt::ToolTipRole);
     return hasText ? detailText(*detail, index.column()) : QVariant();
 }
 
@@ -286,7 +286,7 @@ ConnectionId SessionModel::activeExternalConnection(SessionId session) const {
 
 Qt::ItemFlags SessionModel::flags(const QModelIndex& index) const {
     const Qt::ItemFlags usual = QAbstractItemModel::flags(index);
-    const bool named = index.isValid() && !detailAt(index) && index.column() == What;
+    const bool named = index.isValid() && !detailAt(index) && index.column() == NameColumn;
     return named && activeExternalConnection(sessionAt(index)) ? usual | Qt::ItemIsEditable : usual;
 }
 
@@ -294,7 +294,8 @@ bool SessionModel::setData(const QModelIndex& index, const QVariant& value, int 
     const std::string name = value.toString().trimmed().toStdString();
     if (role != Qt::EditRole || !command::isClientName(name)) return false;
     const SessionId session = sessionAt(index);
-    if (name != m_clientState.requests.externalName(session)) emit renamed(activeExternalConnection(session), name);
+    if (name != m_clientState.requests.externalName(session))
+        emit renameRequested(activeExternalConnection(session), name);
     return true;
 }
 

@@ -28,7 +28,7 @@ struct SessionDetail {
 class SessionModel : public QAbstractItemModel {
     Q_OBJECT
 public:
-    enum Column { What, Life, At, Owns, Watches, ColumnCount };
+    enum Column { NameColumn, StateColumn, ServerColumn, EphemeralsColumn, WatchesColumn, ColumnCount };
     /// FractionRole: part of the session timeout that is left, a double from 0 to 1; invalid: the session does not run
     /// out, because it has a connection, there is no leader, or it has expired. PathsRole: a QStringList of the znodes
     /// that the cell names, in the columns Owns and Watches.
@@ -40,7 +40,7 @@ public:
     void refresh(NodeId replica);
 
     /// Number of rows whose sessions the replica has.
-    int openSessions() const { return m_open; }
+    int openSessionCount() const { return m_openSessionCount; }
     /// Whether the row is that of a session which has expired.
     bool hasExpired(const QModelIndex& index) const;
     SessionId sessionAt(const QModelIndex& index) const;
@@ -65,14 +65,14 @@ public:
 
 signals:
     /// The user gives the outside client of this connection another name.
-    void renamed(qs::ConnectionId connection, const std::string& name);
+    void renameRequested(qs::ConnectionId connection, const std::string& name);
 
 private:
     struct Session {
         SessionId id;
         QString name;
         std::int32_t timeoutMs = 0;  ///< 0: the replica no longer has the session
-        SessionLife life;
+        SessionLifetime life;
         ClientLink link = ClientLink::Good;  ///< the fault between the client and its node
         std::vector<SessionDetail> details;
         SessionId first = {};  ///< the first session of its client, which gives the row its place
@@ -81,9 +81,9 @@ private:
     };
     using Connections = std::multimap<SessionId, SessionDetail>;
 
-    Session sessionNow(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree,
-                       const Connections& connections) const;
-    void addCutOff(std::vector<Session>& sessions) const;
+    Session makeSession(SessionId id, std::int32_t timeoutMs, const tree::Tree& tree,
+                        const Connections& connections) const;
+    void addIsolatedClients(std::vector<Session>& sessions) const;
     void sortSessions(std::vector<Session>& sessions) const;
     /// Row of the session; m_sessions.size() if there is none.
     std::size_t rowOf(SessionId session) const;
@@ -97,9 +97,9 @@ private:
 
     const TraceIndex& m_index;
     const ClientInfo& m_clientState;
-    std::vector<Session> m_sessions;          ///< all sessions, sorted by sortKey()
-    std::map<SessionId, SessionId> m_firsts;  ///< Session::first of each of m_sessions
-    int m_open = 0;                           ///< see openSessions()
+    std::vector<Session> m_sessions;                 ///< all sessions, sorted by sortKey()
+    std::map<SessionId, SessionId> m_firstSessions;  ///< Session::first of each of m_sessions
+    int m_openSessionCount = 0;                      ///< see openSessionCount()
 };
 
 }  // namespace qs::app

@@ -23,7 +23,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Draws the text, and below it a bar for the part of the session timeout that is left.
-class LifeDelegate : public QStyledItemDelegate {
+class SessionTimeoutDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
@@ -76,7 +76,7 @@ public:
 
 }  // namespace
 
-SessionView::SessionView(const TraceIndex& index, const ClientInfo& clientState, ViewState& state, WindowClient& client,
+SessionView::SessionView(const TraceIndex& index, const ClientInfo& clientState, ViewState& state, GuiClient& client,
                          QWidget* parent)
     : QWidget(parent),
       m_index(index),
@@ -92,51 +92,51 @@ SessionView::SessionView(const TraceIndex& index, const ClientInfo& clientState,
       m_expire(named(new QAction(tr("&Expire session"), this), u"sessionExpire"_s)) {
     m_view->setAccessibleName(tr("Sessions"));
     m_view->setModel(m_model);
-    for (const int column : {SessionModel::At, SessionModel::Owns, SessionModel::Watches})
+    for (const int column : {SessionModel::ServerColumn, SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
         m_view->hideColumn(column);
     m_view->setUniformRowHeights(true);
     m_view->setEditTriggers(QAbstractItemView::DoubleClicked);
     m_view->setExpandsOnDoubleClick(false);
-    m_view->setItemDelegateForColumn(SessionModel::Life, new LifeDelegate(m_view));
-    m_view->setItemDelegateForColumn(SessionModel::What, new NameDelegate(m_view));
+    m_view->setItemDelegateForColumn(SessionModel::StateColumn, new SessionTimeoutDelegate(m_view));
+    m_view->setItemDelegateForColumn(SessionModel::NameColumn, new NameDelegate(m_view));
     m_view->setTextElideMode(Qt::ElideMiddle);
     m_view->setContextMenuPolicy(Qt::CustomContextMenu);
     m_view->header()->setStretchLastSection(false);
-    m_view->header()->setSectionResizeMode(SessionModel::What, QHeaderView::Stretch);
+    m_view->header()->setSectionResizeMode(SessionModel::NameColumn, QHeaderView::Stretch);
     fitColumns();
-    makeActions();
+    createActions();
     vbox(this, {16, 8, 16, 16}, {m_count, {m_view, 1}});
     connect(m_model, &SessionModel::rowsInserted, this, [this](const QModelIndex& above, int first, int last) {
-        for (int row = first; m_whenEmpty.isEmpty() && !above.isValid() && row <= last; ++row)
+        for (int row = first; m_placeholder.isEmpty() && !above.isValid() && row <= last; ++row)
             m_view->expand(m_model->index(row, 0));
     });
-    connect(m_model, &SessionModel::renamed, this, [this](ConnectionId connection, const std::string& name) {
+    connect(m_model, &SessionModel::renameRequested, this, [this](ConnectionId connection, const std::string& name) {
         m_client.submit(command::NameClient{connection, name});
     });
     connect(m_view, &QTreeView::activated, this, &SessionView::activate);
     connect(m_view, &QTreeView::customContextMenuRequested, this, &SessionView::openMenu);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex& now) {
         refreshActions();
-        if (!m_refreshing && now.isValid()) m_state.selectClient(nameChosen());
+        if (!m_refreshing && now.isValid()) m_state.selectClient(currentClientName());
     });
-    connect(&m_state, &ViewState::changed, this, &SessionView::followState);
+    connect(&m_state, &ViewState::changed, this, &SessionView::syncWithViewState);
     refreshActions();
 }
 
 /// The state has room for all its words, so that the column does not move with them.
 void SessionView::fitColumns() {
-    using enum SessionLife::State;
+    using enum SessionLifetime::State;
     constexpr VirtualTime Long = VirtualTime::ofMs(39'900);
     const QFontMetrics metrics = fontMetrics();
     int widest = 0;
-    for (const SessionLife& life : std::initializer_list<SessionLife>{
-             {RunningOut, Long}, {RunningOut, Long, true}, {RunningOut, {}}, {NoLeader, {}}, {Expired, {}, true}})
+    for (const SessionLifetime& life : std::initializer_list<SessionLifetime>{
+             {Expiring, Long}, {Expiring, Long, true}, {Expiring, {}}, {NoLeader, {}}, {Expired, {}, true}})
         widest = std::max(widest, metrics.horizontalAdvance(lifetimeText(life)));
     QHeaderView& header = *m_view->header();
-    header.resizeSection(SessionModel::Life, widest + 16);
-    if (m_whenEmpty.isEmpty()) return;
-    header.resizeSection(SessionModel::What, 14 * metrics.averageCharWidth());
-    header.resizeSection(SessionModel::At, 10 * metrics.averageCharWidth());
+    header.resizeSection(SessionModel::StateColumn, widest + 16);
+    if (m_placeholder.isEmpty()) return;
+    header.resizeSection(SessionModel::NameColumn, 14 * metrics.averageCharWidth());
+    header.resizeSection(SessionModel::ServerColumn, 10 * metrics.averageCharWidth());
 }
 
 void SessionView::changeEvent(QEvent* event) {
@@ -154,22 +154,22 @@ bool SessionView::event(QEvent* event) {
     return true;
 }
 
-void SessionView::makeActions() {
+void SessionView::createActions() {
     m_rename->setShortcut(Qt::Key_F2);
     m_rename->setShortcutContext(Qt::WidgetShortcut);
     connect(m_rename, &QAction::triggered, this, [this] { m_view->edit(m_model->indexOf(currentSession())); });
     connect(m_reset, &QAction::triggered, this, [this] {
-        if (const auto wanted = breaking()) m_client.submit(*wanted);
+        if (const auto wanted = disconnectCommand()) m_client.submit(*wanted);
     });
-    connect(m_close, &QAction::triggered, this, [this] { m_client.submit(closeRequest(clientChosen())); });
-    connect(m_expire, &QAction::triggered, this, [this] { m_client.submit(expiry()); });
+    connect(m_close, &QAction::triggered, this, [this] { m_client.submit(closeRequest(currentClient())); });
+    connect(m_expire, &QAction::triggered, this, [this] { m_client.submit(expireCommand()); });
     auto* go = new QAction(tr("&Go to znode or server"), this);
     connect(go, &QAction::triggered, this, [this] { activate(m_view->currentIndex()); });
     m_view->addActions({go, m_rename, m_reset, m_close, m_expire});
 }
 
-void SessionView::showWide(const QString& whenEmpty) {
-    m_whenEmpty = whenEmpty;
+void SessionView::setWideMode(const QString& placeholder) {
+    m_placeholder = placeholder;
     layout()->setContentsMargins(10, 0, 0, 0);  // the text of the first column stands below the title
     m_count->setContentsMargins(6, 0, 16, 0);
     m_count->setAlignment(Qt::AlignTop | Qt::AlignLeft);
@@ -179,21 +179,21 @@ void SessionView::showWide(const QString& whenEmpty) {
     m_view->setFrameShape(QFrame::NoFrame);
     m_view->setAllColumnsShowFocus(true);
     QHeaderView& header = *m_view->header();
-    header.moveSection(header.visualIndex(SessionModel::Life), SessionModel::ColumnCount - 1);
-    header.setSectionResizeMode(SessionModel::What, QHeaderView::Interactive);
+    header.moveSection(header.visualIndex(SessionModel::StateColumn), SessionModel::ColumnCount - 1);
+    header.setSectionResizeMode(SessionModel::NameColumn, QHeaderView::Interactive);
     fitColumns();
-    for (const int column : {SessionModel::At, SessionModel::Owns, SessionModel::Watches})
+    for (const int column : {SessionModel::ServerColumn, SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
         m_view->showColumn(column);
-    for (const int column : {SessionModel::Owns, SessionModel::Watches})
+    for (const int column : {SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
     connect(&header, &QHeaderView::geometriesChanged, this, [this] {
-        constexpr int LettersForAll = 72;  // a narrower list leaves the room to what a session owns
-        for (const int column : {SessionModel::At, SessionModel::Watches})
-            m_view->setColumnHidden(column, width() < LettersForAll * fontMetrics().averageCharWidth());
+        constexpr int MinCharsForAllColumns = 72;  // a narrower list leaves the room to what a session owns
+        for (const int column : {SessionModel::ServerColumn, SessionModel::WatchesColumn})
+            m_view->setColumnHidden(column, width() < MinCharsForAllColumns * fontMetrics().averageCharWidth());
     });
     connect(m_view, &QTreeView::clicked, this, [this](const QModelIndex& cell) {
         const QStringList paths = cell.data(SessionModel::PathsRole).toStringList();
-        if (!paths.isEmpty()) emit znodeChosen(paths.first().toStdString());
+        if (!paths.isEmpty()) emit znodeSelected(paths.first().toStdString());
     });
 }
 
@@ -201,10 +201,10 @@ void SessionView::refresh(NodeId replica) {
     m_refreshing = true;
     m_model->refresh(replica);
     m_refreshing = false;
-    followState();
+    syncWithViewState();
     const int sessions = m_model->rowCount();
-    if (!m_whenEmpty.isEmpty()) {
-        m_count->setText(m_whenEmpty);
+    if (!m_placeholder.isEmpty()) {
+        m_count->setText(m_placeholder);
         m_count->setVisible(sessions == 0);
         if (sessions == 0 && m_view->hasFocus()) m_view->clearFocus();  // else the keyboard jumps to a text field
         m_view->setVisible(sessions > 0);
@@ -212,7 +212,7 @@ void SessionView::refresh(NodeId replica) {
     }
     m_count->setText(sessions == 0 ? tr("No sessions. Clients appear here when they connect.")
                                    : tr("%n session(s). Ephemerals are tied to the session, not to the connection.",
-                                        nullptr, m_model->openSessions()));
+                                        nullptr, m_model->openSessionCount()));
     refreshActions();
 }
 
@@ -225,68 +225,68 @@ void SessionView::select(SessionId session) {
 }
 
 /// Chooses the row of the selected client. If it has no session now, no row is chosen, so that nothing hits another.
-void SessionView::followState() {
+void SessionView::syncWithViewState() {
     const std::string& client = m_state.selectedClient();
-    if (client.empty() || client == nameChosen()) return;
+    if (client.empty() || client == currentClientName()) return;
     m_refreshing = true;
     m_view->setCurrentIndex(m_model->indexOf(client));
     m_refreshing = false;
 }
 
-void SessionView::setReadOnly(const QString& why) {
-    m_readOnly = why;
+void SessionView::setReadOnly(const QString& reason) {
+    m_readOnlyReason = reason;
     refreshActions();
 }
 
 /// The menu shows tooltips, because they say why an entry is grey.
-void SessionView::openMenu(QPoint where) {
+void SessionView::openMenu(QPoint pos) {
     QMenu menu(this);
     menu.setToolTipsVisible(true);
     menu.addActions(m_view->actions());
     const auto clientItems =
-        clientActions(nameChosen(), m_model->externalConnectionOf(currentSession()), m_index.live());
+        clientActions(currentClientName(), m_model->externalConnectionOf(currentSession()), m_index.live());
     menu.addSeparator();
     for (const ClientAction& item : clientItems) {
         // The menu has these two already, and for a session without a client, too.
         if (std::holds_alternative<command::ExpireSession>(item.command) || &item == &clientItems.front()) continue;
         QAction* action = menu.addAction(item.text, this, [this, item] { m_client.submit(item.command); });
-        action->setEnabled(m_readOnly.isEmpty());
-        action->setToolTip(m_readOnly.isEmpty() ? commandText(item.command) : m_readOnly);
+        action->setEnabled(m_readOnlyReason.isEmpty());
+        action->setToolTip(m_readOnlyReason.isEmpty() ? commandText(item.command) : m_readOnlyReason);
     }
-    addPaths(menu);
-    menu.exec(m_view->viewport()->mapToGlobal(where));
+    addPathActions(menu);
+    menu.exec(m_view->viewport()->mapToGlobal(pos));
 }
 
 /// Adds the ways to the znodes of the chosen session, in a wide view.
-void SessionView::addPaths(QMenu& menu) {
+void SessionView::addPathActions(QMenu& menu) {
     constexpr qsizetype MaxPaths = 12;
     const QModelIndex row = m_view->currentIndex();
-    if (m_whenEmpty.isEmpty() || !row.isValid()) return;
+    if (m_placeholder.isEmpty() || !row.isValid()) return;
     menu.addSeparator();
-    for (const int column : {SessionModel::Owns, SessionModel::Watches})
+    for (const int column : {SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
         for (const QString& path :
              row.siblingAtColumn(column).data(SessionModel::PathsRole).toStringList().mid(0, MaxPaths))
             menu.addAction(tr("Go to %1").arg(buttonText(path)), this,
-                           [this, path] { emit znodeChosen(path.toStdString()); });
+                           [this, path] { emit znodeSelected(path.toStdString()); });
 }
 
 /// The command that breaks the connection of the chosen session; none: it has no connection that could be broken.
-std::optional<command::Command> SessionView::breaking() const {
+std::optional<command::Command> SessionView::disconnectCommand() const {
     const ConnectionId external = m_model->externalConnectionOf(currentSession());
-    const std::string client = external ? nameChosen() : clientChosen();
-    return client.empty() && !external ? std::nullopt : std::optional(breakingOf(client, external));
+    const std::string client = external ? currentClientName() : currentClient();
+    return client.empty() && !external ? std::nullopt : std::optional(resetConnectionCommand(client, external));
 }
 
 SessionId SessionView::currentSession() const {
     return m_model->sessionAt(m_view->currentIndex());
 }
 
-std::string SessionView::clientChosen() const {
+std::string SessionView::currentClient() const {
     return m_clientState.requests.clientOf(currentSession());
 }
 
 /// The name of the chosen session's client, be it one of this program or not.
-std::string SessionView::nameChosen() const {
+std::string SessionView::currentClientName() const {
     return m_clientState.requests.nameOf(currentSession());
 }
 
@@ -295,32 +295,34 @@ void SessionView::refreshActions() {
     m_rename->setEnabled(m_model->flags(row).testFlag(Qt::ItemIsEditable));
     m_rename->setToolTip(m_rename->isEnabled() ? tr("The client keeps this name after a restart.")
                                                : tr("Only connected external clients can be renamed."));
-    const QString whyNot =
-        m_readOnly.isEmpty() && !breaking() ? tr("This session has no connected client.") : m_readOnly;
-    m_reset->setEnabled(whyNot.isEmpty());
-    m_reset->setToolTip(whyNot.isEmpty() ? commandText(*breaking()) : whyNot);
-    const std::string client = clientChosen();
+    const QString disabledReason = m_readOnlyReason.isEmpty() && !disconnectCommand()
+                                       ? tr("This session has no connected client.")
+                                       : m_readOnlyReason;
+    m_reset->setEnabled(disabledReason.isEmpty());
+    m_reset->setToolTip(disabledReason.isEmpty() ? commandText(*disconnectCommand()) : disabledReason);
+    const std::string client = currentClient();
     const bool external = client.empty() || m_model->externalConnectionOf(currentSession());
-    m_close->setEnabled(m_readOnly.isEmpty() && !external);
-    m_close->setToolTip(m_close->isEnabled()    ? commandText(closeRequest(client))
-                        : !m_readOnly.isEmpty() ? m_readOnly
-                                                : tr("Only the client that opened the session can close it."));
-    m_expire->setEnabled(m_readOnly.isEmpty() && expiry().session && !m_model->hasExpired(m_view->currentIndex()));
-    m_expire->setToolTip(m_readOnly.isEmpty() ? commandText(expiry()) : m_readOnly);
+    m_close->setEnabled(m_readOnlyReason.isEmpty() && !external);
+    m_close->setToolTip(m_close->isEnabled()          ? commandText(closeRequest(client))
+                        : !m_readOnlyReason.isEmpty() ? m_readOnlyReason
+                                                      : tr("Only the client that opened the session can close it."));
+    m_expire->setEnabled(m_readOnlyReason.isEmpty() && expireCommand().session &&
+                         !m_model->hasExpired(m_view->currentIndex()));
+    m_expire->setToolTip(m_readOnlyReason.isEmpty() ? commandText(expireCommand()) : m_readOnlyReason);
 }
 
 void SessionView::activate(const QModelIndex& index) {
     const SessionDetail* detail = m_model->detailAt(index);
-    if (!detail && !m_whenEmpty.isEmpty()) {
+    if (!detail && !m_placeholder.isEmpty()) {
         const QStringList owned =
-            index.siblingAtColumn(SessionModel::Owns).data(SessionModel::PathsRole).toStringList();
-        if (!owned.isEmpty()) emit znodeChosen(owned.first().toStdString());
+            index.siblingAtColumn(SessionModel::EphemeralsColumn).data(SessionModel::PathsRole).toStringList();
+        if (!owned.isEmpty()) emit znodeSelected(owned.first().toStdString());
     } else if (!detail) {
         m_view->setExpanded(index.siblingAtColumn(0), !m_view->isExpanded(index.siblingAtColumn(0)));
     } else if (detail->kind == SessionDetail::Kind::Connection) {
         m_state.selectNode(detail->node);
     } else {
-        emit znodeChosen(detail->path);
+        emit znodeSelected(detail->path);
     }
 }
 

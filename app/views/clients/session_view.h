@@ -5,7 +5,7 @@
 
 #include <QWidget>
 
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "app/model/store/view_state.h"
 #include "app/views/clients/session_model.h"
 
@@ -19,18 +19,18 @@ namespace qs::app {
 class SessionView : public QWidget {
     Q_OBJECT
 public:
-    SessionView(const TraceIndex& index, const ClientInfo& clientState, ViewState& state, WindowClient& client,
+    SessionView(const TraceIndex& index, const ClientInfo& clientState, ViewState& state, GuiClient& client,
                 QWidget* parent = nullptr);
 
-    /// Shows each session in one row. `whenEmpty`: the text that stands here while there is no session.
-    void showWide(const QString& whenEmpty);
+    /// Shows each session in one row. `placeholder`: the text that stands here while there is no session.
+    void setWideMode(const QString& placeholder);
     void refresh(NodeId replica);
     void select(SessionId session);
     /// `why`: reason that nothing can be written, as a sentence; empty: writing is possible.
-    void setReadOnly(const QString& why);
+    void setReadOnly(const QString& reason);
 
 signals:
-    void znodeChosen(const std::string& path);
+    void znodeSelected(const std::string& path);
 
 protected:
     bool event(QEvent* event) override;
@@ -38,23 +38,23 @@ protected:
 
 private:
     void fitColumns();
-    void makeActions();
+    void createActions();
     void activate(const QModelIndex& index);
-    void addPaths(QMenu& menu);
-    void followState();
+    void addPathActions(QMenu& menu);
+    void syncWithViewState();
     void refreshActions();
     SessionId currentSession() const;
-    std::string clientChosen() const;
-    std::string nameChosen() const;
+    std::string currentClient() const;
+    std::string currentClientName() const;
     /// The command that lets the chosen session expire; without a session, if none is chosen.
-    command::ExpireSession expiry() const { return {{}, currentSession()}; }
-    void openMenu(QPoint where);
-    std::optional<command::Command> breaking() const;
+    command::ExpireSession expireCommand() const { return {{}, currentSession()}; }
+    void openMenu(QPoint pos);
+    std::optional<command::Command> disconnectCommand() const;
 
     const TraceIndex& m_index;
     const ClientInfo& m_clientState;
     ViewState& m_state;
-    WindowClient& m_client;
+    GuiClient& m_client;
     SessionModel* m_model;
     QLabel* m_count;
     QTreeView* m_view;
@@ -62,8 +62,8 @@ private:
     QAction* m_reset;
     QAction* m_close;
     QAction* m_expire;
-    QString m_readOnly;
-    QString m_whenEmpty;        ///< not empty: the view is wide
+    QString m_readOnlyReason;
+    QString m_placeholder;      ///< not empty: the view is wide
     bool m_refreshing = false;  ///< the current row may change without the user
 };
 

@@ -3,63 +3,64 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "app/model/store/text.h"
 
 namespace qs::app {
 
 namespace {
 
-constexpr VirtualTime Delay = VirtualTime::ofMs(500);
+constexpr VirtualTime DefaultDelay = VirtualTime::ofMs(500);
 
 struct ClientActions {
     Q_DECLARE_TR_FUNCTIONS(ClientActions)
 };
 
 /// The fault between the client and the nodes; without a cut and a delay if there is none.
-trace::ClientLinkChanged faultOf(const std::string& client, const ClusterState& now) {
-    const auto known = now.clientFaults().find(client);
-    return known == now.clientFaults().end() ? trace::ClientLinkChanged{} : known->second;
+trace::ClientLinkChanged faultOf(const std::string& client, const ClusterState& state) {
+    const auto known = state.clientFaults().find(client);
+    return known == state.clientFaults().end() ? trace::ClientLinkChanged{} : known->second;
 }
 
-ClientAction connecting(const std::string& client, NodeSet cutFrom) {
+ClientAction reconnectAction(const std::string& client, NodeSet cutFrom) {
     return {Icon::Heal, ClientActions::tr("Reconnect"), command::HealClient{client, {}},
-            ClientActions::tr("cut off from %1").arg(listed(cutFrom))};
+            ClientActions::tr("cut off from %1").arg(nodeListText(cutFrom))};
 }
 
 }  // namespace
 
-std::vector<ClientAction> clientActions(const std::string& client, ConnectionId external, const ClusterState& now) {
-    std::vector<ClientAction> out{{Icon::Split, ClientActions::tr("Break connection"), breakingOf(client, external),
-                                   ClientActions::tr("will reconnect")}};
+std::vector<ClientAction> clientActions(const std::string& client, ConnectionId external, const ClusterState& state) {
+    std::vector<ClientAction> out{{Icon::Partition, ClientActions::tr("Break connection"),
+                                   resetConnectionCommand(client, external), ClientActions::tr("will reconnect")}};
     if (!command::isClientName(client)) return out;
-    const trace::ClientLinkChanged fault = faultOf(client, now);
-    out.push_back(fault.cutFrom != 0 ? connecting(client, NodeSet{fault.cutFrom}) : cutFromAll(client, now));
-    const bool isLate = fault.delay.us != 0;
-    const VirtualTime delay = isLate ? fault.delay : Delay;
-    out.push_back({Icon::Slow, isLate ? ClientActions::tr("Remove delay") : ClientActions::tr("Delay messages"),
-                   command::DelayClient{client, isLate ? VirtualTime{} : Delay},
-                   ClientActions::tr("%1 each").arg(spelt(formatDuration(delay)))});
+    const trace::ClientLinkChanged fault = faultOf(client, state);
+    out.push_back(fault.cutFrom != 0 ? reconnectAction(client, NodeSet{fault.cutFrom})
+                                     : isolateClientAction(client, state));
+    const bool isDelayed = fault.delay.us != 0;
+    const VirtualTime delay = isDelayed ? fault.delay : DefaultDelay;
+    out.push_back({Icon::Slow, isDelayed ? ClientActions::tr("Remove delay") : ClientActions::tr("Delay messages"),
+                   command::DelayClient{client, isDelayed ? VirtualTime{} : DefaultDelay},
+                   ClientActions::tr("%1 each").arg(toQString(formatDuration(delay)))});
     out.push_back({Icon::Clock, ClientActions::tr("Expire session"), command::ExpireSession{client, {}},
                    ClientActions::tr("releases locks")});
     return out;
 }
 
-bool isCutFromAll(const std::string& client, const ClusterState& now) {
-    const NodeSet cutFrom{faultOf(client, now).cutFrom};
-    return std::ranges::all_of(now.nodes(), [cutFrom](const auto& node) { return cutFrom.contains(node.first); });
+bool isClientIsolated(const std::string& client, const ClusterState& state) {
+    const NodeSet cutFrom{faultOf(client, state).cutFrom};
+    return std::ranges::all_of(state.nodes(), [cutFrom](const auto& node) { return cutFrom.contains(node.first); });
 }
 
-ClientAction cutFromAll(const std::string& client, const ClusterState& now) {
-    if (isCutFromAll(client, now)) return connecting(client, NodeSet{faultOf(client, now).cutFrom});
-    return {Icon::Split, ClientActions::tr("Isolate from all servers"), command::CutClient{client, {}},
+ClientAction isolateClientAction(const std::string& client, const ClusterState& state) {
+    if (isClientIsolated(client, state)) return reconnectAction(client, NodeSet{faultOf(client, state).cutFrom});
+    return {Icon::Partition, ClientActions::tr("Isolate from all servers"), command::CutClient{client, {}},
             ClientActions::tr("will expire", "the session of a client")};
 }
 
-ClientAction cutFromNode(const std::string& client, NodeId node, const ClusterState& now) {
-    const NodeSet cutFrom{faultOf(client, now).cutFrom};
-    if (!cutFrom.empty() && !isCutFromAll(client, now)) return connecting(client, cutFrom);
-    return {Icon::Split, ClientActions::tr("Cut off from node %1").arg(node.value),
+ClientAction cutFromNodeAction(const std::string& client, NodeId node, const ClusterState& state) {
+    const NodeSet cutFrom{faultOf(client, state).cutFrom};
+    if (!cutFrom.empty() && !isClientIsolated(client, state)) return reconnectAction(client, cutFrom);
+    return {Icon::Partition, ClientActions::tr("Cut off from node %1").arg(node.value),
             command::CutClient{client, command::selectNode(node)}, ClientActions::tr("fails over")};
 }
 

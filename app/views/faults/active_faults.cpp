@@ -20,7 +20,7 @@ struct CutSets {
 
 /// Makes sets of the cut links, so that each link is in one of them. A command cuts the links between two sets: its
 /// cuts stay together. `bidirectional`: `links` has each link in both directions.
-std::vector<CutSets> setsOf(std::set<std::pair<NodeId, NodeId>> links, bool bothWays) {
+std::vector<CutSets> groupCuts(std::set<std::pair<NodeId, NodeId>> links, bool bothWays) {
     std::vector<CutSets> out;
     while (!links.empty()) {
         std::map<NodeId, NodeSet> targets;
@@ -45,23 +45,22 @@ ActiveFault cutFault(const CutSets& sets, bool bothWays, const TraceIndex& index
                          : isPair                ? FaultPanel::tr("Link between %1 and %2 is cut: messages are queued")
                          : sets.from.size() == 1 ? FaultPanel::tr("Node %1 is isolated from %2")
                                                  : FaultPanel::tr("Nodes %1 are partitioned from %2");
-    return {text.arg(plainNames(sets.from, index.tables()), plainNames(sets.to, index.tables())),
-            FaultPanel::tr("Heal"),
+    return {text.arg(nodeNames(sets.from, index.tables()), nodeNames(sets.to, index.tables())), FaultPanel::tr("Heal"),
             command::Heal{selectionOf(sets.from.nodes()), selectionOf(sets.to.nodes()), bothWays}};
 }
 
-ActiveFault shapeFault(const FoundShape& found) {
+ActiveFault shapeFault(const DetectedShape& found) {
     const command::Selection all{command::NodeSelector::all()};
     ActiveFault out{found.shape == NetworkShape::Ring
                         ? FaultPanel::tr("Ring: each node can reach only its two neighbors")
                         : FaultPanel::tr("Chain: each node can reach only adjacent nodes"),
                     FaultPanel::tr("Heal"), command::Heal{all, all, true}, shapeName(found.shape)};
-    if (found.more == 0) return out;
-    out.label = FaultPanel::tr("%1 (%n more link(s) cut)", nullptr, found.more).arg(out.label);
+    if (found.extraCuts == 0) return out;
+    out.label = FaultPanel::tr("%1 (%n more link(s) cut)", nullptr, found.extraCuts).arg(out.label);
     return out;
 }
 
-QString diskFault(const trace::DiskChanged& fault) {
+QString diskFaultText(const trace::DiskChanged& fault) {
     switch (fault.state) {
         case trace::DiskState::Ok:
             break;
@@ -84,15 +83,15 @@ QString diskFault(const trace::DiskChanged& fault) {
 }
 
 QString holdText(const trace::HoldChanged& h, const TraceIndex& index) {
-    QString what = h.anyKind ? FaultPanel::tr("All traffic") : latin(toString(h.kind));
-    if (h.zxid != Zxid{}) what += QLatin1Char(' ') + spelt(h.zxid);
+    QString what = h.anyKind ? FaultPanel::tr("All traffic") : fromLatin1(toString(h.kind));
+    if (h.zxid != Zxid{}) what += QLatin1Char(' ') + toQString(h.zxid);
     const std::string& path = index.tables().text(h.path);
     if (!path.empty()) what += QLatin1Char(' ') + QString::fromStdString(path);
     return FaultPanel::tr("%1 from %2 to %3 is held")
         .arg(what, nameOf(h.from, index.tables()), nameOf(h.to, index.tables()));
 }
 
-QString duration(VirtualTime t) {
+QString durationText(VirtualTime t) {
     return QString::fromStdString(formatDuration(VirtualTime{t.us < 0 ? -t.us : t.us}));
 }
 
@@ -109,18 +108,18 @@ QString delayText(const trace::LinkDelayed& d) {
 }
 
 /// The cuts that divide the ensemble into `sides`, as one fault.
-ActiveFault splitFault(const std::vector<PartitionSide>& sides, const TraceIndex& index) {
+ActiveFault partitionFault(const std::vector<PartitionSide>& sides, const TraceIndex& index) {
     const command::Selection all{command::NodeSelector::all()};
     QStringList sizes;
     QStringList members;
     for (const PartitionSide& side : sides) {
         sizes << QString::number(side.nodes.size());
-        members << listed(side.nodes);
+        members << nodeListText(side.nodes);
     }
     const QString brief = FaultPanel::tr("Partition %1").arg(sizes.join(QStringLiteral(" | ")));
     if (sides.size() == 2) {
         ActiveFault out = cutFault({sides[1].nodes, sides[0].nodes}, true, index);
-        out.brief = brief;
+        out.summary = brief;
         return out;
     }
     return {
@@ -131,62 +130,63 @@ ActiveFault splitFault(const std::vector<PartitionSide>& sides, const TraceIndex
 void addCuts(const TraceIndex& index, QList<ActiveFault>& faults) {
     const std::vector<PartitionSide> sides = partitionSides(index.shown(), index.membership());
     if (!sides.empty()) {
-        faults.append(splitFault(sides, index));
+        faults.append(partitionFault(sides, index));
         return;
     }
     std::set<std::pair<NodeId, NodeId>> links;
-    std::set<std::pair<NodeId, NodeId>> ways;  // links that are cut in one direction only
+    std::set<std::pair<NodeId, NodeId>> oneWayLinks;  // links that are cut in one direction only
     for (const auto& [from, to] : index.cuts())
-        (index.linkCut(to, from) ? links : ways).insert({from, to});
-    const std::vector<CutSets> both = setsOf(links, true);
-    const auto shape = both.size() > 1 ? shapeOf(index) : std::nullopt;
-    if (shape && shape->more <= MaxExtraCuts) return faults.append(shapeFault(*shape));
+        (index.linkCut(to, from) ? links : oneWayLinks).insert({from, to});
+    const std::vector<CutSets> both = groupCuts(links, true);
+    const auto shape = both.size() > 1 ? detectShape(index) : std::nullopt;
+    if (shape && shape->extraCuts <= MaxExtraCuts) return faults.append(shapeFault(*shape));
     for (const CutSets& sets : both)
         faults.append(cutFault(sets, true, index));
-    for (const CutSets& sets : setsOf(ways, false))
+    for (const CutSets& sets : groupCuts(oneWayLinks, false))
         faults.append(cutFault(sets, false, index));
 }
 
 void addLinkFaults(const TraceIndex& index, bool manual, QList<ActiveFault>& faults) {
     addCuts(index, faults);
-    for (const HoldView& h : index.holds()) {
+    for (const ActiveHold& h : index.holds()) {
         if (h.isStaged || (manual && holdsAll(h))) continue;
         faults.append({holdText(h, index), FaultPanel::tr("Release"), command::Release{selectorOf(h, index.tables())}});
     }
     for (const auto& [link, d] : index.delays()) {
-        faults.append({delayText(d).arg(nameOf(d.from, index.tables()), nameOf(d.to, index.tables()), duration(d.by)),
-                       FaultPanel::tr("Clear"),
-                       command::Delay{command::selectNode(d.from),
-                                      command::selectNode(d.to),
-                                      false,
-                                      {},
-                                      command::LatencyDistribution::None}});
+        faults.append(
+            {delayText(d).arg(nameOf(d.from, index.tables()), nameOf(d.to, index.tables()), durationText(d.by)),
+             FaultPanel::tr("Clear"),
+             command::Delay{command::selectNode(d.from),
+                            command::selectNode(d.to),
+                            false,
+                            {},
+                            command::LatencyDistribution::None}});
     }
     for (const auto& [link, until] : index.clogs()) {
         if (until <= index.now()) continue;
         faults.append({FaultPanel::tr("Link from %1 to %2 is clogged: %3 left")
                            .arg(nameOf(link.first, index.tables()), nameOf(link.second, index.tables()),
-                                spelt(until - index.now())),
+                                toQString(until - index.now())),
                        FaultPanel::tr("Clear"),
                        command::Clog{command::selectNode(link.first), command::selectNode(link.second), false, {}}});
     }
 }
 
-void addClockFaults(const NodeView& node, const TraceIndex& index, bool manual, QList<ActiveFault>& faults) {
+void addClockFaults(const NodeState& node, const TraceIndex& index, bool manual, QList<ActiveFault>& faults) {
     if (node.timersHeld && !manual) {
         faults.append({FaultPanel::tr("Timers of node %1 are held").arg(nameOf(node.id, index.tables())),
                        FaultPanel::tr("Release"), command::ReleaseTimers{command::selectNode(node.id)}});
     }
     if (node.cost.us != 0) {
         faults.append(
-            {FaultPanel::tr("Node %1 takes %2 per event").arg(nameOf(node.id, index.tables()), duration(node.cost)),
+            {FaultPanel::tr("Node %1 takes %2 per event").arg(nameOf(node.id, index.tables()), durationText(node.cost)),
              FaultPanel::tr("Clear"), command::Slow{command::selectNode(node.id), {}}});
     }
-    if (node.ahead.us != 0) {
-        const QString text = node.ahead.us > 0 ? FaultPanel::tr("Wall clock of node %1 is %2 ahead")
-                                               : FaultPanel::tr("Wall clock of node %1 is %2 behind");
-        faults.append({text.arg(nameOf(node.id, index.tables()), duration(node.ahead)), FaultPanel::tr("Reset"),
-                       command::Skew{command::selectNode(node.id), {}}});
+    if (node.clockOffset.us != 0) {
+        const QString text = node.clockOffset.us > 0 ? FaultPanel::tr("Wall clock of node %1 is %2 ahead")
+                                                     : FaultPanel::tr("Wall clock of node %1 is %2 behind");
+        faults.append({text.arg(nameOf(node.id, index.tables()), durationText(node.clockOffset)),
+                       FaultPanel::tr("Reset"), command::Skew{command::selectNode(node.id), {}}});
     }
     if (node.clockPerMille != 1000) {
         const double percent = node.clockPerMille / 10.0;
@@ -200,13 +200,13 @@ void addClientFaults(const TraceIndex& index, QList<ActiveFault>& faults) {
     for (const auto& [name, fault] : index.shown().clientFaults()) {
         if (const NodeSet cut{fault.cutFrom}; !cut.empty()) {
             faults.append(
-                {FaultPanel::tr("Client %1 is cut off from %2").arg(spelt(name), spokenNames(cut, index.tables())),
+                {FaultPanel::tr("Client %1 is cut off from %2").arg(toQString(name), nodesPhrase(cut, index.tables())),
                  FaultPanel::tr("Heal"), command::HealClient{name, {}}});
         }
         if (fault.delay.us == 0) continue;
-        faults.append(
-            {FaultPanel::tr("Messages to and from client %1 are delayed by %2").arg(spelt(name), duration(fault.delay)),
-             FaultPanel::tr("Clear"), command::DelayClient{name, {}}});
+        faults.append({FaultPanel::tr("Messages to and from client %1 are delayed by %2")
+                           .arg(toQString(name), durationText(fault.delay)),
+                       FaultPanel::tr("Clear"), command::DelayClient{name, {}}});
     }
 }
 
@@ -214,12 +214,12 @@ void addClientFaults(const TraceIndex& index, QList<ActiveFault>& faults) {
 
 QList<ActiveFault> activeFaults(const TraceIndex& index) {
     QList<ActiveFault> faults;
-    const bool manual = isManual(index);
+    const bool manual = isManualDelivery(index);
     // Before the first record of the run, and at a moment of the past before its own first record, a replica is not
     // dead but not started yet.
-    const bool mayBeToStart = !index.isLive() || index.shown().seq() == 0;
+    const bool mayNotHaveStarted = !index.isLive() || index.shown().seq() == 0;
     for (const auto& [id, node] : index.nodes()) {
-        if (node.alive || (mayBeToStart && !node.started)) continue;
+        if (node.alive || (mayNotHaveStarted && !node.started)) continue;
         faults.append({FaultPanel::tr("Node %1 crashed").arg(nameOf(id, index.tables())), FaultPanel::tr("Restart"),
                        command::Restart{command::selectNode(id)}});
     }
@@ -230,14 +230,14 @@ QList<ActiveFault> activeFaults(const TraceIndex& index) {
     }
     for (const auto& [name, client] : index.shown().recipes().clients()) {
         if (client.state != trace::ClientProcessState::Frozen) continue;
-        faults.append({FaultPanel::tr("Client %1 is frozen").arg(spelt(name)), FaultPanel::tr("Thaw"),
+        faults.append({FaultPanel::tr("Client %1 is frozen").arg(toQString(name)), FaultPanel::tr("Thaw"),
                        command::ClientAction{command::ClientAction::Kind::Thaw, name}});
     }
     addClientFaults(index, faults);
     for (const auto& [id, node] : index.nodes()) {
         QStringList disk;
         for (const trace::DiskChanged& fault : node.disk.changes())
-            disk << diskFault(fault).arg(nameOf(id, index.tables()));
+            disk << diskFaultText(fault).arg(nameOf(id, index.tables()));
         if (disk.isEmpty()) continue;
         faults.append({disk.join(u'\n'), FaultPanel::tr("Repair"),
                        command::DiskFault{command::selectNode(id), command::DiskFault::Kind::Ok, 0, {}}});

@@ -16,7 +16,7 @@ constexpr std::size_t MaxEntries = 200;
 constexpr std::size_t MaxRunningCommands = 64;
 
 /// Whether a process ends at the next use of a disk with this fault.
-bool endsProcesses(trace::DiskState fault) {
+bool isFatal(trace::DiskState fault) {
     using enum trace::DiskState;
     return fault == Full || fault == Failing || fault == NoFiles;
 }
@@ -38,7 +38,7 @@ QString commandLabel(const QString& command) {
         {"heal", QT_TRANSLATE_NOOP("FaultHistory", "heal")}};
     const QString verb = command.section(u' ', 0, 0);
     const auto action =
-        std::ranges::find_if(ActionNames, [&verb](const auto& each) { return verb == latin(each.first); });
+        std::ranges::find_if(ActionNames, [&verb](const auto& each) { return verb == fromLatin1(each.first); });
     if (action == std::end(ActionNames)) return command;
     //: %1: the deed, %2: the command
     return QCoreApplication::translate("FaultHistory", "%1 (%2)")
@@ -66,15 +66,15 @@ void FaultHistory::submitEntry(const std::vector<command::Command>& commands, Ki
 }
 
 void FaultHistory::undo() {
-    takeBack(m_done, Kind::Undo);
+    revertLast(m_undoStack, Kind::Undo);
 }
 
 void FaultHistory::redo() {
-    takeBack(m_undone, Kind::Redo);
+    revertLast(m_redoStack, Kind::Redo);
 }
 
 /// Takes back the newest entry that still makes a difference. A clog, for example, may have ended by itself.
-void FaultHistory::takeBack(std::deque<Entry>& entries, Kind kind) {
+void FaultHistory::revertLast(std::deque<Entry>& entries, Kind kind) {
     while (!entries.empty()) {
         const Entry entry = std::move(entries.back());
         entries.pop_back();
@@ -85,29 +85,30 @@ void FaultHistory::takeBack(std::deque<Entry>& entries, Kind kind) {
     }
 }
 
-/// Tries takeBack() on a copy of the faults.
-bool FaultHistory::kills(const std::deque<Entry>& entries) const {
-    const auto isDeadly = [](const command::Command& each) {
+/// Tries revertLast() on a copy of the faults.
+bool FaultHistory::wouldKillNode(const std::deque<Entry>& entries) const {
+    const auto killsNode = [](const command::Command& each) {
         return std::holds_alternative<command::Kill>(each) || std::holds_alternative<command::PowerOff>(each);
     };
     FaultState state = m_state;
     for (auto entry = entries.rbegin(); entry != entries.rend(); ++entry)
         if (const auto commands = state.restore(entry->before); !commands.empty())
-            return std::ranges::any_of(commands, isDeadly);
+            return std::ranges::any_of(commands, killsNode);
     return false;
 }
 
-void FaultHistory::follow() {
-    while (m_read < m_records.size())
-        apply(m_records.at(++m_read));
+void FaultHistory::readNewRecords() {
+    while (m_recordsRead < m_records.size())
+        apply(m_records.at(++m_recordsRead));
 }
 
 void FaultHistory::apply(const trace::Record& record) {
     const auto* issued = trace::as<trace::CommandIssued>(record);
-    if (issued && issued->source == trace::CommandSource::User) begin(record, m_records.tables().text(issued->text));
+    if (issued && issued->source == trace::CommandSource::User)
+        beginCommand(record, m_records.tables().text(issued->text));
     if (const Renaming* named = m_requests.renamingAt(record.seq)) renameClient(programOf(named->from), named->to);
     const auto* link = trace::as<trace::ClientLinkChanged>(record);
-    if (!link || !isOfRenaming(record, m_records)) return note(record);
+    if (!link || !isCausedByRename(record, m_records)) return recordChanges(record);
     // The first record sets the faults of the new name, and the second clears those of the old one. Neither is a
     // change.
     const std::string& name = m_records.tables().text(link->client);
@@ -124,7 +125,7 @@ void FaultHistory::dropBefore(std::uint64_t seq) {
 
 /// Finds the pending command for a CommandIssued record. Commands enter the trace in the order of submission, so
 /// commands that were submitted earlier and are still pending were refused.
-void FaultHistory::begin(const trace::Record& record, const std::string& text) {
+void FaultHistory::beginCommand(const trace::Record& record, const std::string& text) {
     Running running{++m_clicks, Kind::Do, QString::fromStdString(text)};
     for (std::size_t i = 0; i < m_pending.size(); ++i) {
         if (m_pending[i].text != text) continue;
@@ -139,54 +140,56 @@ void FaultHistory::begin(const trace::Record& record, const std::string& text) {
     if (m_running.size() > MaxRunningCommands) dropBefore(m_running.begin()->first + 1);
 }
 
-void FaultHistory::note(const trace::Record& record) {
+void FaultHistory::recordChanges(const trace::Record& record) {
     const auto changes = m_state.apply(record, m_records.tables());
-    const auto isDeath = [](const FaultBefore& change) { return change.target.what == FaultTarget::What::Death; };
-    const bool isArmed = std::ranges::any_of(changes, isDeath);
-    if (trace::as<trace::DiskFailed>(record)) m_diskFailed = record.seq;
-    if (trace::as<trace::NodeKilled>(record) && record.cause == m_diskFailed && !isArmed)
-        return noteDiskDeath(record.node);
+    const auto isDiskCrash = [](const FaultSnapshot& change) {
+        return change.target.kind == FaultTarget::Kind::DiskCrash;
+    };
+    const bool isArmed = std::ranges::any_of(changes, isDiskCrash);
+    if (trace::as<trace::DiskFailed>(record)) m_lastDiskFailure = record.seq;
+    if (trace::as<trace::NodeKilled>(record) && record.cause == m_lastDiskFailure && !isArmed)
+        return recordDiskCrash(record.node);
     auto running = m_running.find(record.cause);
     if (isArmed) {
         // The command that lets a process die at its disk causes the death, too, though much may happen in between.
-        if (running == m_running.end()) running = m_running.find(m_deadly[record.node]);
-        m_deadly[record.node] = record.cause;
+        if (running == m_running.end()) running = m_running.find(m_diskCrashCommands[record.node]);
+        m_diskCrashCommands[record.node] = record.cause;
     }
     if (running == m_running.end()) return;
     const auto* disk = trace::as<trace::DiskChanged>(record);
-    if (disk && endsProcesses(disk->state) && !changes.empty() && running->second.kind != Kind::Undo)
-        m_faulty.insert_or_assign(record.node, FaultyDisk{running->second.click, m_state.processOf(record.node)});
-    for (const FaultBefore& change : changes)
+    if (disk && isFatal(disk->state) && !changes.empty() && running->second.kind != Kind::Undo)
+        m_faultyDisks.insert_or_assign(record.node, FaultyDisk{running->second.click, m_state.processOf(record.node)});
+    for (const FaultSnapshot& change : changes)
         push(running->second, change);
 }
 
 /// Lets the undo of the command that made the disk faulty bring back the process, too. An entry of its own would
 /// restart it with that disk, and come back with the next death.
-void FaultHistory::noteDiskDeath(NodeId node) {
-    const auto faulty = m_faulty.find(node);
-    if (faulty == m_faulty.end()) return;
-    const auto entry = std::ranges::find(m_done, faulty->second.click, &Entry::click);
-    if (entry != m_done.end()) add(*entry, faulty->second.process);
+void FaultHistory::recordDiskCrash(NodeId node) {
+    const auto faulty = m_faultyDisks.find(node);
+    if (faulty == m_faultyDisks.end()) return;
+    const auto entry = std::ranges::find(m_undoStack, faulty->second.click, &Entry::click);
+    if (entry != m_undoStack.end()) add(*entry, faulty->second.process);
 }
 
 void FaultHistory::renameClient(const std::string& from, const std::string& to) {
     m_state.renameClient(from, to);
-    for (auto* entries : {&m_done, &m_undone})
+    for (auto* entries : {&m_undoStack, &m_redoStack})
         for (Entry& entry : *entries)
-            for (FaultBefore& fault : entry.before)
+            for (FaultSnapshot& fault : entry.before)
                 app::renameClient(fault, from, to);
 }
 
-void FaultHistory::add(Entry& entry, const FaultBefore& change) {
-    if (std::ranges::find(entry.before, change.target, &FaultBefore::target) == entry.before.end())
+void FaultHistory::add(Entry& entry, const FaultSnapshot& change) {
+    if (std::ranges::find(entry.before, change.target, &FaultSnapshot::target) == entry.before.end())
         entry.before.push_back(change);
 }
 
-void FaultHistory::push(const Running& running, const FaultBefore& change) {
-    auto& stack = running.kind == Kind::Undo ? m_undone : m_done;
+void FaultHistory::push(const Running& running, const FaultSnapshot& change) {
+    auto& stack = running.kind == Kind::Undo ? m_redoStack : m_undoStack;
     if (stack.empty() || stack.back().click != running.click) {
         stack.push_back({running.click, running.text, {}});
-        if (running.kind == Kind::Do) m_undone.clear();
+        if (running.kind == Kind::Do) m_redoStack.clear();
         if (stack.size() > MaxEntries) stack.pop_front();
     }
     add(stack.back(), change);

@@ -28,18 +28,18 @@ public:
     void submit(const command::Command& command) override;
     /// Submits several commands that are undone together.
     void submitAll(const std::vector<command::Command>& commands) override;
-    QString whyNot(const command::Command& command) const override { return m_sink.whyNot(command); }
+    QString disabledReason(const command::Command& command) const override { return m_sink.disabledReason(command); }
     /// Reads the records that were appended to the store since the last call.
-    void follow();
+    void readNewRecords();
 
-    bool canUndo() const { return !m_done.empty(); }
-    bool canRedo() const { return !m_undone.empty(); }
+    bool canUndo() const { return !m_undoStack.empty(); }
+    bool canRedo() const { return !m_redoStack.empty(); }
     /// Name of the entry that undo() takes next, like "kill leader"; empty: there is none.
-    QString undoText() const { return canUndo() ? m_done.back().text : QString(); }
-    QString redoText() const { return canRedo() ? m_undone.back().text : QString(); }
+    QString undoText() const { return canUndo() ? m_undoStack.back().text : QString(); }
+    QString redoText() const { return canRedo() ? m_redoStack.back().text : QString(); }
     /// Whether undo() or redo() would end the process of a node now.
-    bool undoKills() const { return kills(m_done); }
-    bool redoKills() const { return kills(m_undone); }
+    bool undoKillsNode() const { return wouldKillNode(m_undoStack); }
+    bool redoKillsNode() const { return wouldKillNode(m_redoStack); }
 
 public slots:
     void undo();
@@ -54,7 +54,7 @@ private:
     struct Entry {
         quint64 click = 0;
         QString text;
-        std::vector<FaultBefore> before;  ///< each changed place once, in the order of the changes
+        std::vector<FaultSnapshot> before;  ///< each changed place once, in the order of the changes
     };
     /// A command that was submitted and is not in the trace yet.
     struct Pending {
@@ -73,37 +73,38 @@ private:
     /// The last command that gave the disk of a node a fault at which processes end.
     struct FaultyDisk {
         quint64 click = 0;
-        FaultBefore process;  ///< the node's process at that time
+        FaultSnapshot process;  ///< the node's process at that time
     };
 
     void apply(const trace::Record& record) override;
     /// Stops attributing changes to the commands before `seq`.
     void dropBefore(std::uint64_t seq) override;
     void submitEntry(const std::vector<command::Command>& commands, Kind kind, const QString& name);
-    void begin(const trace::Record& record, const std::string& text);
-    void note(const trace::Record& record);
-    void noteDiskDeath(NodeId node);
+    void beginCommand(const trace::Record& record, const std::string& text);
+    void recordChanges(const trace::Record& record);
+    void recordDiskCrash(NodeId node);
     void renameClient(const std::string& from, const std::string& to);
-    static void add(Entry& entry, const FaultBefore& change);
-    void takeBack(std::deque<Entry>& entries, Kind kind);
-    bool kills(const std::deque<Entry>& entries) const;
-    void push(const Running& running, const FaultBefore& change);
+    static void add(Entry& entry, const FaultSnapshot& change);
+    void revertLast(std::deque<Entry>& entries, Kind kind);
+    bool wouldKillNode(const std::deque<Entry>& entries) const;
+    void push(const Running& running, const FaultSnapshot& change);
 
     CommandSink& m_sink;
     const RecordStore& m_records;
     const RequestTracker& m_requests;
-    std::uint64_t m_read = 0;  ///< number of records read so far
+    std::uint64_t m_recordsRead = 0;  ///< number of records read so far
     quint64 m_clicks = 0;
     std::deque<Pending> m_pending;
     /// The user's newest MaxRunningCommands commands in the trace, by seq of their CommandIssued records.
     std::map<std::uint64_t, Running> m_running;
     FaultState m_state;
     std::string m_newName;  ///< Set between the two records by which a `name` command moves the faults of a client.
-    std::map<NodeId, std::uint64_t> m_deadly;  ///< by node: seq of the command that last let it die at its disk
-    std::map<NodeId, FaultyDisk> m_faulty;
-    std::uint64_t m_diskFailed = 0;  ///< seq of the last DiskFailed record; 0: none
-    std::deque<Entry> m_done;
-    std::deque<Entry> m_undone;
+    std::map<NodeId, std::uint64_t>
+        m_diskCrashCommands;  ///< by node: seq of the command that last let it die at its disk
+    std::map<NodeId, FaultyDisk> m_faultyDisks;
+    std::uint64_t m_lastDiskFailure = 0;  ///< seq of the last DiskFailed record; 0: none
+    std::deque<Entry> m_undoStack;
+    std::deque<Entry> m_redoStack;
 };
 
 }  // namespace qs::app

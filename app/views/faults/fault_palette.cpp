@@ -23,10 +23,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int ToolsInARow = 3;  ///< few, because a panel is narrow
+constexpr int ToolsPerRow = 3;  ///< few, because a panel is narrow
 
 /// The word of the command language for the nodes in the box: that of the chosen entry, or what was typed.
-QString nodesIn(const QComboBox* box) {
+QString nodeSelectorOf(const QComboBox* box) {
     const QString text = box->currentText().trimmed();
     const int entry = box->findText(text);
     return entry < 0 ? text : box->itemData(entry).toString();
@@ -46,45 +46,46 @@ FaultPalette::FaultPalette(const TraceIndex& index, const ViewState& view, Comma
       m_sink(sink),
       m_tools(new QButtonGroup(this)),
       m_form(new QFormLayout),
-      m_nodes(makeNodes(u"faultNodes"_s, tr("Nodes"), u"leader"_s)),
-      m_from(makeNodes(u"faultFrom"_s, tr("From"), u"leader"_s)),
-      m_to(makeNodes(u"faultTo"_s, tr("To"), u"followers"_s)),
+      m_nodes(makeNodeComboBox(u"faultNodes"_s, tr("Nodes"), u"leader"_s)),
+      m_from(makeNodeComboBox(u"faultFrom"_s, tr("From"), u"leader"_s)),
+      m_to(makeNodeComboBox(u"faultTo"_s, tr("To"), u"followers"_s)),
       m_bothWays(named(new QCheckBox(tr("&Both ways"), this), u"faultBothWays"_s)),
-      m_end(makeChoice(u"faultEnd"_s, tr("Crash type"),
-                       {{tr("process crash"), "kill"}, {tr("power loss (silent)"), "poweroff"}})),
-      m_slow(makeChoice(u"faultSlow"_s, tr("Slowdown type"),
-                        {{tr("delay messages on a link"), "delay"},
-                         {tr("clog a link temporarily"), "clog"},
-                         {tr("slow down a node"), "slow"}})),
+      m_crashKind(makeComboBox(u"faultEnd"_s, tr("Crash type"),
+                               {{tr("process crash"), "kill"}, {tr("power loss (silent)"), "poweroff"}})),
+      m_slowKind(makeComboBox(u"faultSlow"_s, tr("Slowdown type"),
+                              {{tr("delay messages on a link"), "delay"},
+                               {tr("clog a link temporarily"), "clog"},
+                               {tr("slow down a node"), "slow"}})),
       m_time(named(new QLineEdit(u"200ms"_s, this), u"faultTime"_s)),
-      m_spread(makeChoice(u"faultSpread"_s, tr("Distribution"),
-                          {{tr("constant"), ""}, {tr("exponential"), " exp"}, {tr("long tail (Pareto)"), " pareto"}})),
-      m_disk(makeChoice(u"faultDisk"_s, tr("Disk fault"),
-                        {{tr("full"), "full"},
-                         {tr("next sync fails"), "failing"},
-                         {tr("slow syncs"), "slow"},
-                         {tr("hold syncs"), "hold"},
-                         {tr("complete the held sync"), "sync"},
-                         {tr("short writes"), "short"},
-                         {tr("out of descriptors"), "nofiles"},
-                         {tr("healthy"), "ok"}})),
+      m_distribution(
+          makeComboBox(u"faultSpread"_s, tr("Distribution"),
+                       {{tr("constant"), ""}, {tr("exponential"), " exp"}, {tr("long tail (Pareto)"), " pareto"}})),
+      m_disk(makeComboBox(u"faultDisk"_s, tr("Disk fault"),
+                          {{tr("full"), "full"},
+                           {tr("next sync fails"), "failing"},
+                           {tr("slow syncs"), "slow"},
+                           {tr("hold syncs"), "hold"},
+                           {tr("complete the held sync"), "sync"},
+                           {tr("short writes"), "short"},
+                           {tr("out of descriptors"), "nofiles"},
+                           {tr("healthy"), "ok"}})),
       m_factor(named(new QSpinBox(this), u"faultFactor"_s)),
-      m_clock(makeChoice(u"faultClock"_s, tr("Clock fault"),
-                         {{tr("skew (wrong time)"), "skew"}, {tr("drift (wrong rate)"), "drift"}})),
-      m_ahead(named(new QLineEdit(u"-3s"_s, this), u"faultAhead"_s)),
+      m_clock(makeComboBox(u"faultClock"_s, tr("Clock fault"),
+                           {{tr("skew (wrong time)"), "skew"}, {tr("drift (wrong rate)"), "drift"}})),
+      m_skew(named(new QLineEdit(u"-3s"_s, this), u"faultAhead"_s)),
       m_perMille(named(new QSpinBox(this), u"faultPerMille"_s)),
-      m_text(named(wrappingLabel(this), u"faultText"_s)),
+      m_preview(named(wrappingLabel(this), u"faultText"_s)),
       m_apply(named(new QPushButton(this), u"faultApply"_s)) {
     setObjectName(u"faultPalette"_s);
-    m_text->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_preview->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
+    m_preview->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_apply->setFocusPolicy(Qt::TabFocus);
     makeForm();
     m_form->setVerticalSpacing(8);
-    vbox(this, NoMargins, {makeTools(), m_form, m_text, m_apply, makeShapes()})->setSpacing(8);
+    vbox(this, NoMargins, {makeTools(), m_form, m_preview, m_apply, makeShapeButtons()})->setSpacing(8);
     connect(m_apply, &QPushButton::clicked, this, &FaultPalette::apply);
-    connect(&m_view, &ViewState::changed, this, &FaultPalette::followSelection);
-    choose(FaultTool::Scissors);
+    connect(&m_view, &ViewState::changed, this, &FaultPalette::syncSelection);
+    selectTool(FaultTool::Cut);
     refreshShapes();
 }
 
@@ -96,16 +97,16 @@ QWidget* FaultPalette::makeTools() {
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setSpacing(8);
     const QList<QToolButton*> tools{
-        addTool(FaultTool::Scissors, Icon::Split, tr("Cut"), tr("Cut a link. Messages are queued until it heals.")),
-        addTool(FaultTool::Hammer, Icon::Fault, tr("Crash"), tr("Crash a node")),
-        addTool(FaultTool::Ice, Icon::Freeze, tr("Freeze"), tr("Freeze a node. Its connections stay open.")),
-        addTool(FaultTool::Snail, Icon::Slow, tr("Slow"), tr("Delay messages or slow down a node")),
+        addTool(FaultTool::Cut, Icon::Partition, tr("Cut"), tr("Cut a link. Messages are queued until it heals.")),
+        addTool(FaultTool::Crash, Icon::Fault, tr("Crash"), tr("Crash a node")),
+        addTool(FaultTool::Freeze, Icon::Freeze, tr("Freeze"), tr("Freeze a node. Its connections stay open.")),
+        addTool(FaultTool::Slow, Icon::Slow, tr("Slow"), tr("Delay messages or slow down a node")),
         addTool(FaultTool::Disk, Icon::Disk, tr("Disk"), tr("Inject a disk fault")),
         addTool(FaultTool::Clock, Icon::Clock, tr("Clock"), tr("Inject clock skew or drift")),
     };
     for (int i = 0; i < tools.size(); ++i)
-        grid->addWidget(tools[i], i / ToolsInARow, i % ToolsInARow);
-    connect(m_tools, &QButtonGroup::idClicked, this, [this](int id) { choose(static_cast<FaultTool>(id)); });
+        grid->addWidget(tools[i], i / ToolsPerRow, i % ToolsPerRow);
+    connect(m_tools, &QButtonGroup::idClicked, this, [this](int id) { selectTool(static_cast<FaultTool>(id)); });
     return row;
 }
 
@@ -121,16 +122,16 @@ QToolButton* FaultPalette::addTool(FaultTool tool, Icon icon, const QString& nam
     return button;
 }
 
-void FaultPalette::choose(FaultTool tool) {
+void FaultPalette::selectTool(FaultTool tool) {
     m_tool = tool;
     m_tools->button(static_cast<int>(tool))->setChecked(true);
-    showRows();
+    updateVisibleRows();
     refresh();
 }
 
 // --- Arguments -----------------------------------------------------------------------------------------------------
 
-QComboBox* FaultPalette::makeNodes(const QString& name, const QString& accessible, const QString& first) {
+QComboBox* FaultPalette::makeNodeComboBox(const QString& name, const QString& accessible, const QString& first) {
     auto* box = named(new QComboBox(this), name);
     box->setAccessibleName(accessible);
     box->setEditable(true);
@@ -160,15 +161,15 @@ QComboBox* FaultPalette::makeNodes(const QString& name, const QString& accessibl
     return box;
 }
 
-QComboBox* FaultPalette::makeChoice(const QString& name, const QString& accessible,
-                                    std::initializer_list<std::pair<QString, const char*>> choices) {
+QComboBox* FaultPalette::makeComboBox(const QString& name, const QString& accessible,
+                                      std::initializer_list<std::pair<QString, const char*>> choices) {
     auto* box = named(new QComboBox(this), name);
     box->setAccessibleName(accessible);
     box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     for (const auto& [label, word] : choices)
-        box->addItem(label, latin(word));
+        box->addItem(label, fromLatin1(word));
     connect(box, &QComboBox::currentIndexChanged, this, [this] {
-        showRows();
+        updateVisibleRows();
         refresh();
     });
     return box;
@@ -177,7 +178,7 @@ QComboBox* FaultPalette::makeChoice(const QString& name, const QString& accessib
 void FaultPalette::makeForm() {
     m_bothWays->setChecked(true);
     m_time->setToolTip(tr("For example 40us, 200ms or 3s"));
-    m_ahead->setToolTip(tr("3s sets the clock ahead, -3s sets it back, 0ms resets it"));
+    m_skew->setToolTip(tr("3s sets the clock ahead, -3s sets it back, 0ms resets it"));
     m_factor->setRange(2, 1000);
     m_factor->setValue(10);
     m_perMille->setRange(500, 2000);
@@ -186,21 +187,21 @@ void FaultPalette::makeForm() {
         if (field->accessibleName().isEmpty()) field->setAccessibleName(QString(label).remove(u'&'));
         m_form->addRow(label, field);
     };
-    row(tr("Type"), m_slow);
+    row(tr("Type"), m_slowKind);
     row(tr("&Nodes"), m_nodes);
     row(tr("Fro&m"), m_from);
     row(tr("To"), m_to);
     m_form->addRow(QString(), m_bothWays);
-    row(tr("Mode"), m_end);
+    row(tr("Mode"), m_crashKind);
     row(tr("De&lay"), m_time);
-    row(tr("Distribution"), m_spread);
+    row(tr("Distribution"), m_distribution);
     row(tr("Disk"), m_disk);
     row(tr("Slowdown factor"), m_factor);
     row(tr("Clock"), m_clock);
-    row(tr("&Ahead by"), m_ahead);
+    row(tr("&Ahead by"), m_skew);
     row(tr("Rate (per mille)"), m_perMille);
     connect(m_bothWays, &QCheckBox::toggled, this, &FaultPalette::refresh);
-    for (QLineEdit* line : {m_time, m_ahead}) {
+    for (QLineEdit* line : {m_time, m_skew}) {
         connect(line, &QLineEdit::textChanged, this, &FaultPalette::refresh);
         connect(line, &QLineEdit::returnPressed, this, &FaultPalette::apply);
     }
@@ -209,63 +210,64 @@ void FaultPalette::makeForm() {
 }
 
 /// Shows only the arguments that the chosen tool needs.
-void FaultPalette::showRows() {
+void FaultPalette::updateVisibleRows() {
     if (!m_tools->button(0)) return;
-    const QString slow = m_slow->currentData().toString();
-    const bool snail = m_tool == FaultTool::Snail;
-    const bool link = m_tool == FaultTool::Scissors || (snail && slow != u"slow");
+    const QString slow = m_slowKind->currentData().toString();
+    const bool isSlowTool = m_tool == FaultTool::Slow;
+    const bool link = m_tool == FaultTool::Cut || (isSlowTool && slow != u"slow");
     const auto set = [this](QWidget* field, bool shown) { m_form->setRowVisible(field, shown); };
-    set(m_slow, snail);
+    set(m_slowKind, isSlowTool);
     set(m_nodes, !link);
     set(m_from, link);
     set(m_to, link);
     set(m_bothWays, link);
-    set(m_end, m_tool == FaultTool::Hammer);
-    set(m_time, snail);
-    set(m_spread, snail && slow == u"delay");
+    set(m_crashKind, m_tool == FaultTool::Crash);
+    set(m_time, isSlowTool);
+    set(m_distribution, isSlowTool && slow == u"delay");
     set(m_disk, m_tool == FaultTool::Disk);
     set(m_factor, m_tool == FaultTool::Disk && m_disk->currentData().toString() == u"slow");
     set(m_clock, m_tool == FaultTool::Clock);
     const bool skew = m_clock->currentData().toString() == u"skew";
-    set(m_ahead, m_tool == FaultTool::Clock && skew);
+    set(m_skew, m_tool == FaultTool::Clock && skew);
     set(m_perMille, m_tool == FaultTool::Clock && !skew);
 }
 
 /// Enters the replica that is selected in the window as the faulty replica and as the sender of a faulty link. Leaves
 /// fields alone in which the user types.
-void FaultPalette::followSelection() {
+void FaultPalette::syncSelection() {
     const NodeId node = m_view.selectedNode();
     const QString number = node ? nameOf(node, m_index.tables()) : QString();
-    if (!node || nodesIn(m_nodes) == number) return;
+    if (!node || nodeSelectorOf(m_nodes) == number) return;
     if (!m_nodes->lineEdit()->hasFocus()) setNodes(m_nodes, number);
     if (m_from->lineEdit()->hasFocus() || m_to->lineEdit()->hasFocus()) return;
     setNodes(m_from, number);
-    if (nodesIn(m_to) == number || nodesIn(m_to) == u"followers") setNodes(m_to, u"all"_s);
+    if (nodeSelectorOf(m_to) == number || nodeSelectorOf(m_to) == u"followers") setNodes(m_to, u"all"_s);
 }
 
 std::string FaultPalette::commandLine() const {
-    const auto text = [](const QComboBox* box) { return nodesIn(box).toStdString(); };
+    const auto text = [](const QComboBox* box) { return nodeSelectorOf(box).toStdString(); };
     const auto word = [](const QComboBox* box) { return box->currentData().toString().toStdString(); };
     const std::string nodes = text(m_nodes);
     const std::string link = text(m_from) + (m_bothWays->isChecked() ? "<->" : "->") + text(m_to);
     const std::string time = m_time->text().trimmed().toStdString();
     switch (m_tool) {
-        case FaultTool::Scissors:
+        case FaultTool::Cut:
             return "cut " + link;
-        case FaultTool::Hammer:
-            return word(m_end) + " " + nodes;
-        case FaultTool::Ice:
+        case FaultTool::Crash:
+            return word(m_crashKind) + " " + nodes;
+        case FaultTool::Freeze:
             return "freeze " + nodes;
-        case FaultTool::Snail: {
-            const std::string what = word(m_slow);
-            return what + " " + (what == "slow" ? nodes : link) + " " + time + (what == "delay" ? word(m_spread) : "");
+        case FaultTool::Slow: {
+            const std::string what = word(m_slowKind);
+            return what + " " + (what == "slow" ? nodes : link) + " " + time +
+                   (what == "delay" ? word(m_distribution) : "");
         }
         case FaultTool::Disk: {
             const std::string what = word(m_disk);
             return "disk " + nodes + " " + what + (what == "slow" ? " " + std::to_string(m_factor->value()) : "");
         }
         case FaultTool::Clock:
-            if (word(m_clock) == "skew") return "skew " + nodes + " " + m_ahead->text().trimmed().toStdString();
+            if (word(m_clock) == "skew") return "skew " + nodes + " " + m_skew->text().trimmed().toStdString();
             return "drift " + nodes + " " + std::to_string(m_perMille->value());
     }
     return {};
@@ -273,22 +275,22 @@ std::string FaultPalette::commandLine() const {
 
 void FaultPalette::refresh() {
     if (!m_tools->button(0)) return;
-    const auto wanted = command::parse(commandLine());
-    m_text->setText(QString::fromStdString(wanted ? command::format(*wanted) : commandLine()));
+    const auto parsed = command::parse(commandLine());
+    m_preview->setText(QString::fromStdString(parsed ? command::format(*parsed) : commandLine()));
     m_apply->setText(m_tools->button(static_cast<int>(m_tool))->text());
-    const QString whyNot = wanted ? m_sink.whyNot(*wanted) : inWindowLanguage(wanted.error());
-    m_apply->setEnabled(whyNot.isEmpty());
-    m_apply->setToolTip(whyNot.isEmpty() ? m_text->text() : whyNot);
+    const QString disabledReason = parsed ? m_sink.disabledReason(*parsed) : translated(parsed.error());
+    m_apply->setEnabled(disabledReason.isEmpty());
+    m_apply->setToolTip(disabledReason.isEmpty() ? m_preview->text() : disabledReason);
 }
 
 void FaultPalette::apply() {
-    const auto wanted = command::parse(commandLine());
-    if (wanted && m_sink.whyNot(*wanted).isEmpty()) m_sink.submit(*wanted);
+    const auto parsed = command::parse(commandLine());
+    if (parsed && m_sink.disabledReason(*parsed).isEmpty()) m_sink.submit(*parsed);
 }
 
 // --- Shapes --------------------------------------------------------------------------------------------------------
 
-QGridLayout* FaultPalette::makeShapes() {
+QGridLayout* FaultPalette::makeShapeButtons() {
     auto* grid = new QGridLayout;
     grid->setSpacing(8);
     for (const NetworkShape shape : NetworkShapes) {
@@ -304,7 +306,7 @@ QGridLayout* FaultPalette::makeShapes() {
         }
         m_shapes.append(button);
         connect(button, &QToolButton::clicked, this, [this, shape] {
-            const ShapePlan plan = planOf(shape, m_index, m_sink);
+            const ShapePlan plan = planShape(shape, m_index, m_sink);
             if (!plan.commands.empty()) m_sink.submitAll(plan.commands);
         });
     }
@@ -318,13 +320,13 @@ void FaultPalette::refreshNow() {
 
 void FaultPalette::refreshShapes() {
     for (std::size_t i = 0; i < NetworkShapes.size(); ++i) {
-        const ShapePlan plan = planOf(NetworkShapes[i], m_index, m_sink);
+        const ShapePlan plan = planShape(NetworkShapes[i], m_index, m_sink);
         QStringList lines{shapeDescription(NetworkShapes[i])};
         for (const command::Command& each : plan.commands)
             lines.append(commandText(each));
         QToolButton* button = m_shapes[static_cast<qsizetype>(i)];
-        if (!plan.why.isEmpty()) lines.append(plan.why);
-        button->setEnabled(plan.why.isEmpty());
+        if (!plan.disabledReason.isEmpty()) lines.append(plan.disabledReason);
+        button->setEnabled(plan.disabledReason.isEmpty());
         button->setToolTip(lines.join(u'\n'));
     }
 }

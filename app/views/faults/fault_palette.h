@@ -22,52 +22,52 @@ class QToolButton;
 
 namespace qs::app {
 
-enum class FaultTool { Scissors, Hammer, Ice, Snail, Disk, Clock };
+enum class FaultTool { Cut, Crash, Freeze, Slow, Disk, Clock };
 
 class FaultPalette : public QWidget {
     Q_OBJECT
 public:
     FaultPalette(const TraceIndex& index, const ViewState& view, CommandSink& sink, QWidget* parent = nullptr);
 
-    void choose(FaultTool tool);
+    void selectTool(FaultTool tool);
     /// Enables the fault and the shapes that are possible at the shown moment.
     void refreshNow();
 
 private:
     QWidget* makeTools();
     QToolButton* addTool(FaultTool tool, Icon icon, const QString& name, const QString& toolTipText);
-    QComboBox* makeNodes(const QString& name, const QString& accessible, const QString& first);
-    QComboBox* makeChoice(const QString& name, const QString& accessible,
-                          std::initializer_list<std::pair<QString, const char*>> choices);
+    QComboBox* makeNodeComboBox(const QString& name, const QString& accessible, const QString& first);
+    QComboBox* makeComboBox(const QString& name, const QString& accessible,
+                            std::initializer_list<std::pair<QString, const char*>> choices);
     void makeForm();
-    QGridLayout* makeShapes();
-    void showRows();
+    QGridLayout* makeShapeButtons();
+    void updateVisibleRows();
     void refresh();
     void refreshShapes();
-    void followSelection();
+    void syncSelection();
     void apply();
     std::string commandLine() const;
 
     const TraceIndex& m_index;
     const ViewState& m_view;
     CommandSink& m_sink;
-    FaultTool m_tool = FaultTool::Scissors;
+    FaultTool m_tool = FaultTool::Cut;
     QButtonGroup* m_tools;
     QFormLayout* m_form;
     QComboBox* m_nodes;
     QComboBox* m_from;
     QComboBox* m_to;
     QCheckBox* m_bothWays;
-    QComboBox* m_end;     ///< Hammer: the way in which the replica ends
-    QComboBox* m_slow;    ///< Snail: the thing that takes longer, a link or a replica
-    QLineEdit* m_time;    ///< Snail: the extra time; for a clog, the time in which nothing arrives
-    QComboBox* m_spread;  ///< Snail: spread of a delay
+    QComboBox* m_crashKind;     ///< Hammer: the way in which the replica ends
+    QComboBox* m_slowKind;      ///< Snail: the thing that takes longer, a link or a replica
+    QLineEdit* m_time;          ///< Snail: the extra time; for a clog, the time in which nothing arrives
+    QComboBox* m_distribution;  ///< Snail: spread of a delay
     QComboBox* m_disk;
     QSpinBox* m_factor;  ///< Disk: factor by which a slow sync takes longer
     QComboBox* m_clock;
-    QLineEdit* m_ahead;  ///< Clock: time by which the wall clock is ahead
+    QLineEdit* m_skew;  ///< Clock: time by which the wall clock is ahead
     QSpinBox* m_perMille;
-    QLabel* m_text;
+    QLabel* m_preview;
     QPushButton* m_apply;
     QList<QToolButton*> m_shapes;
 };

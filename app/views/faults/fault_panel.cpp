@@ -13,63 +13,66 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Height of one fault in lines. The panel is never lower, so that the first fault moves nothing below it.
-constexpr int LinesOfOne = 3;
+constexpr int LinesPerFault = 3;
 
 /// Returns true if the command that ends the fault has one of these types.
-template <class... Remedies>
-bool isEndedBy(const ActiveFault& fault) {
-    return (std::holds_alternative<Remedies>(fault.remedy) || ...);
+template <class... Commands>
+bool isClearedBy(const ActiveFault& fault) {
+    return (std::holds_alternative<Commands>(fault.recoveryCommand) || ...);
 }
 
 /// Whether `heal all` ends the fault.
-bool isHealedByAll(const ActiveFault& fault) {
-    return isEndedBy<command::Heal, command::Release, command::Delay, command::Clog, command::ReleaseTimers,
-                     command::ReleaseAll>(fault);
+bool isClearedByHealAll(const ActiveFault& fault) {
+    return isClearedBy<command::Heal, command::Release, command::Delay, command::Clog, command::ReleaseTimers,
+                       command::ReleaseAll>(fault);
 }
 
 }  // namespace
 
-std::vector<command::Command> remediesOf(const QList<ActiveFault>& faults) {
+std::vector<command::Command> recoveryCommandsFor(const QList<ActiveFault>& faults) {
     const command::Selection all{command::NodeSelector::all()};
     std::vector<command::Command> out;
-    if (std::ranges::any_of(faults, isEndedBy<command::Restart>)) out.emplace_back(command::Restart{all});
-    if (std::ranges::any_of(faults, isEndedBy<command::Thaw>)) out.emplace_back(command::Thaw{all});
-    if (std::ranges::any_of(faults, isHealedByAll)) out.emplace_back(command::HealAll{});
+    if (std::ranges::any_of(faults, isClearedBy<command::Restart>)) out.emplace_back(command::Restart{all});
+    if (std::ranges::any_of(faults, isClearedBy<command::Thaw>)) out.emplace_back(command::Thaw{all});
+    if (std::ranges::any_of(faults, isClearedByHealAll)) out.emplace_back(command::HealAll{});
     for (const ActiveFault& fault : faults) {
-        if (!isEndedBy<command::Restart, command::Thaw>(fault) && !isHealedByAll(fault)) out.push_back(fault.remedy);
+        if (!isClearedBy<command::Restart, command::Thaw>(fault) && !isClearedByHealAll(fault))
+            out.push_back(fault.recoveryCommand);
     }
     return out;
 }
 
 void healEverything(const Context& context) {
-    if (!context.live.trap().isEmpty()) emit context.live.disarmRequested();
-    const auto remedies = remediesOf(activeFaults(context.run.index));
-    if (!remedies.empty()) context.sink.submitAll(remedies);
+    if (!context.live.armedTrigger().isEmpty()) emit context.live.disarmRequested();
+    const auto recovery = recoveryCommandsFor(activeFaults(context.run.index));
+    if (!recovery.empty()) context.sink.submitAll(recovery);
 }
 
 FaultPanel::FaultPanel(CommandSink& sink, QWidget* parent)
     : QWidget(parent),
       m_sink(sink),
       m_rows(new QVBoxLayout),
-      m_trap(named(new QWidget(this), u"trap"_s)),
-      m_triggerLabel(wrappingLabel(m_trap)),
-      m_none(named(wrappingLabel(this), u"noFaults"_s)),
+      m_triggerRow(named(new QWidget(this), u"trap"_s)),
+      m_triggerLabel(wrappingLabel(m_triggerRow)),
+      m_placeholder(named(wrappingLabel(this), u"noFaults"_s)),
       m_healAll(named(new QPushButton(tr("Heal all links"), this), u"healAll"_s)),
       m_restartAll(named(new QPushButton(tr("Restart crashed nodes"), this), u"restartAll"_s)) {
-    m_none->setText(tr("No active faults. Select one below, or right-click a node or link in the topology view."));
+    m_placeholder->setText(
+        tr("No active faults. Select one below, or right-click a node or link in the topology view."));
     m_healAll->setToolTip(commandText(command::HealAll{}));
     const command::Command restartAll = command::Restart{{command::NodeSelector::all()}};
     m_restartAll->setToolTip(commandText(restartAll));
     m_rows->setSpacing(8);
-    setMinimumHeight(LinesOfOne * fontMetrics().lineSpacing());
+    setMinimumHeight(LinesPerFault * fontMetrics().lineSpacing());
 
-    auto* disarm = new QPushButton(tr("Disarm"), m_trap);
+    auto* disarm = new QPushButton(tr("Disarm"), m_triggerRow);
     disarm->setFocusPolicy(Qt::TabFocus);
-    hbox(m_trap, NoMargins, {{m_triggerLabel, 1}, disarm});
-    m_trap->hide();
+    hbox(m_triggerRow, NoMargins, {{m_triggerLabel, 1}, disarm});
+    m_triggerRow->hide();
     connect(disarm, &QPushButton::clicked, this, &FaultPanel::disarmRequested);
 
-    vbox(this, NoMargins, {m_none, m_trap, m_rows, hbox({m_healAll, m_restartAll, Spacer{}})})->setSpacing(8);
+    vbox(this, NoMargins, {m_placeholder, m_triggerRow, m_rows, hbox({m_healAll, m_restartAll, Spacer{}})})
+        ->setSpacing(8);
     connect(m_healAll, &QPushButton::clicked, this, [this] { m_sink.submit(command::HealAll{}); });
     connect(m_restartAll, &QPushButton::clicked, this, [this, restartAll] { m_sink.submit(restartAll); });
     for (QPushButton* button : {m_healAll, m_restartAll}) {
@@ -78,34 +81,36 @@ FaultPanel::FaultPanel(CommandSink& sink, QWidget* parent)
     }
 }
 
-void FaultPanel::setTrap(const QString& text) {
+void FaultPanel::setArmedTrigger(const QString& text) {
     m_triggerLabel->setText(text);
-    m_trap->setVisible(!text.isEmpty());
-    showWhetherNone();
+    m_triggerRow->setVisible(!text.isEmpty());
+    updatePlaceholder();
 }
 
-void FaultPanel::showWhetherNone() {
-    m_none->setVisible(m_faults.isEmpty() && m_trap->isHidden());
+void FaultPanel::updatePlaceholder() {
+    m_placeholder->setVisible(m_faults.isEmpty() && m_triggerRow->isHidden());
 }
 
 QWidget* FaultPanel::makeRow(const ActiveFault& fault) {
     auto* row = named(new QWidget(this), u"fault"_s);
     auto* label = wrappingLabel(fault.label, row);
-    auto* end = new QPushButton(fault.verb, row);
+    auto* end = new QPushButton(fault.buttonLabel, row);
     end->setFocusPolicy(Qt::TabFocus);
-    end->setToolTip(commandText(fault.remedy));
-    end->setAccessibleName(tr("%1: %2").arg(fault.verb, fault.label));
+    end->setToolTip(commandText(fault.recoveryCommand));
+    end->setAccessibleName(tr("%1: %2").arg(fault.buttonLabel, fault.label));
     hbox(row, NoMargins, {{label, 1}, end});
     m_labels.append(label);
-    connect(end, &QPushButton::clicked, this, [this, remedy = fault.remedy] { m_sink.submit(remedy); });
+    connect(end, &QPushButton::clicked, this,
+            [this, recoveryCommand = fault.recoveryCommand] { m_sink.submit(recoveryCommand); });
     return row;
 }
 
 void FaultPanel::setFaults(const QList<ActiveFault>& faults) {
     if (faults == m_faults) return;
-    const bool sameFaults =
-        std::equal(faults.begin(), faults.end(), m_faults.begin(), m_faults.end(),
-                   [](const ActiveFault& a, const ActiveFault& b) { return a.verb == b.verb && a.remedy == b.remedy; });
+    const bool sameFaults = std::equal(
+        faults.begin(), faults.end(), m_faults.begin(), m_faults.end(), [](const ActiveFault& a, const ActiveFault& b) {
+            return a.buttonLabel == b.buttonLabel && a.recoveryCommand == b.recoveryCommand;
+        });
     m_faults = faults;
     if (sameFaults) {  // only words have changed, such as a remaining time: buttons and focus stay
         for (qsizetype i = 0; i < faults.size(); ++i)
@@ -121,11 +126,11 @@ void FaultPanel::setFaults(const QList<ActiveFault>& faults) {
     for (const ActiveFault& fault : faults) {
         m_rows->addWidget(makeRow(fault));
     }
-    showWhetherNone();
+    updatePlaceholder();
     // A single fault has its own button.
     const bool several = faults.size() > 1;
-    m_healAll->setVisible(several && std::ranges::any_of(faults, isHealedByAll));
-    m_restartAll->setVisible(several && std::ranges::any_of(faults, isEndedBy<command::Restart>));
+    m_healAll->setVisible(several && std::ranges::any_of(faults, isClearedByHealAll));
+    m_restartAll->setVisible(several && std::ranges::any_of(faults, isClearedBy<command::Restart>));
 }
 
 }  // namespace qs::app

@@ -13,10 +13,10 @@ class QVBoxLayout;
 namespace qs::app {
 
 struct ActiveFault {
-    QString label;            ///< the fault as text, like "Replica 2 is frozen"
-    QString verb;             ///< text of the button: "Heal", "Restart", "Thaw"
-    command::Command remedy;  ///< the command that ends the fault
-    QString brief = {};       ///< the fault in a few words, like "Split 2 | 2 | 1"; empty: `words` are brief enough
+    QString label;                     ///< the fault as text, like "Replica 2 is frozen"
+    QString buttonLabel;               ///< text of the button: "Heal", "Restart", "Thaw"
+    command::Command recoveryCommand;  ///< the command that ends the fault
+    QString summary = {};  ///< the fault in a few words, like "Split 2 | 2 | 1"; empty: `words` are brief enough
     bool operator==(const ActiveFault&) const = default;
 };
 /// The active faults, in this order: dead nodes, frozen nodes, disk faults, held timers with slow nodes and wrong
@@ -24,7 +24,7 @@ struct ActiveFault {
 /// make a ring or a chain, are one fault. So are the cuts between two groups of nodes.
 QList<ActiveFault> activeFaults(const TraceIndex& index);
 /// The commands that end all these faults, as few as possible.
-std::vector<command::Command> remediesOf(const QList<ActiveFault>& faults);
+std::vector<command::Command> recoveryCommandsFor(const QList<ActiveFault>& faults);
 /// Ends everything that is broken, and takes back what is armed.
 void healEverything(const Context& context);
 
@@ -35,22 +35,22 @@ public:
 
     void setFaults(const QList<ActiveFault>& faults);
     /// `words`: the fault that is armed for a later moment; empty: there is none.
-    void setTrap(const QString& text);
+    void setArmedTrigger(const QString& text);
 
 signals:
     void disarmRequested();
 
 private:
-    void showWhetherNone();
+    void updatePlaceholder();
     QWidget* makeRow(const ActiveFault& fault);
 
     CommandSink& m_sink;
     QList<ActiveFault> m_faults;
     QList<QLabel*> m_labels;  ///< label of each fault
     QVBoxLayout* m_rows;
-    QWidget* m_trap;
+    QWidget* m_triggerRow;
     QLabel* m_triggerLabel;
-    QLabel* m_none;
+    QLabel* m_placeholder;
     QPushButton* m_healAll;
     QPushButton* m_restartAll;
 };

@@ -7,13 +7,13 @@
 
 namespace qs::app {
 
-using What = FaultTarget::What;
+using Kind = FaultTarget::Kind;
 
 namespace {
 
 command::DiskFault diskCommand(NodeId node, const trace::DiskChanged& disk) {
     using Disk = command::DiskFault::Kind;
-    const auto what = [&] {
+    const auto kind = [&] {
         switch (disk.state) {
             case trace::DiskState::Ok:
                 return Disk::Ok;
@@ -34,7 +34,7 @@ command::DiskFault diskCommand(NodeId node, const trace::DiskChanged& disk) {
         }
         return Disk::Ok;
     }();
-    return {command::selectNode(node), what, what == Disk::Slow ? disk.factor : 0, {}};
+    return {command::selectNode(node), kind, kind == Disk::Slow ? disk.factor : 0, {}};
 }
 
 /// The clog with the time that is left of it, in place of the time of its end.
@@ -46,31 +46,33 @@ command::Command withTimeLeft(command::Command fault, VirtualTime now) {
 /// If `there` is the command `added` for the opposite direction of a link, makes it one for both directions. Returns
 /// false otherwise.
 template <class L>
-bool joins(const command::Command& added, command::Command& there) {
-    const auto* way = std::get_if<L>(&added);
-    const auto* back = std::get_if<L>(&there);
-    if (!way || !back || back->bidirectional || way->from != back->to || way->to != back->from) return false;
-    there = L{way->from, way->to, true};
+bool mergeLinkCommand(const command::Command& added, command::Command& existing) {
+    const auto* forward = std::get_if<L>(&added);
+    const auto* back = std::get_if<L>(&existing);
+    if (!forward || !back || back->bidirectional || forward->from != back->to || forward->to != back->from)
+        return false;
+    existing = L{forward->from, forward->to, true};
     return true;
 }
 
 /// If `there` is the command `added` for another node, makes it one for both nodes. Returns false otherwise.
 template <class C>
-bool joinsClient(const command::Command& added, command::Command& there) {
+bool mergeClientCommand(const command::Command& added, command::Command& existing) {
     const auto* one = std::get_if<C>(&added);
-    auto* other = std::get_if<C>(&there);
+    auto* other = std::get_if<C>(&existing);
     if (!one || !other || one->client != other->client) return false;
     other->nodes.set.insert(other->nodes.set.end(), one->nodes.set.begin(), one->nodes.set.end());
     return true;
 }
 
-bool joinsAny(const command::Command& added, command::Command& there) {
-    return joins<command::Heal>(added, there) || joins<command::Cut>(added, there) ||
-           joinsClient<command::CutClient>(added, there) || joinsClient<command::HealClient>(added, there);
+bool mergeCommand(const command::Command& added, command::Command& existing) {
+    return mergeLinkCommand<command::Heal>(added, existing) || mergeLinkCommand<command::Cut>(added, existing) ||
+           mergeClientCommand<command::CutClient>(added, existing) ||
+           mergeClientCommand<command::HealClient>(added, existing);
 }
 
-bool isOfDisk(const FaultTarget& target, NodeId node) {
-    return (target.what == What::Disk || target.what == What::Death) && target.from == node;
+bool isDiskTarget(const FaultTarget& target, NodeId node) {
+    return (target.kind == Kind::Disk || target.kind == Kind::DiskCrash) && target.from == node;
 }
 
 /// Whether the state of a client is that of a dead one, which no command brings back.
@@ -79,20 +81,20 @@ bool isDeadClient(const command::Command& state) {
     return act && act->kind == command::ClientAction::Kind::Kill;
 }
 
-bool runs(const command::Command& process) {
+bool isAlive(const command::Command& process) {
     return std::holds_alternative<command::Restart>(process) || std::holds_alternative<command::Freeze>(process);
 }
 
 /// Appends what turns a process that is as `now` says into one that is as `wanted` says.
-void turn(const command::Command& now, const command::Command& wanted, NodeId node,
-          std::vector<command::Command>& out) {
+void appendTransition(const command::Command& now, const command::Command& wanted, NodeId node,
+                      std::vector<command::Command>& out) {
     const command::Selection only = command::selectNode(node);
-    if (!runs(wanted)) {
-        if (!runs(now)) out.push_back(command::Restart{only});  // it died in another way
+    if (!isAlive(wanted)) {
+        if (!isAlive(now)) out.push_back(command::Restart{only});  // it died in another way
         out.push_back(wanted);
         return;
     }
-    if (!runs(now)) out.push_back(command::Restart{only});
+    if (!isAlive(now)) out.push_back(command::Restart{only});
     if (std::holds_alternative<command::Freeze>(wanted)) {
         out.push_back(wanted);
     } else if (std::holds_alternative<command::Freeze>(now)) {
@@ -106,37 +108,37 @@ void FaultState::onNode(const trace::Record& r, Changes& out) const {
     const command::Selection node = command::selectNode(r.node);
     const command::DiskFault diskOk{node, command::DiskFault::Kind::Ok, 0, {}};
     const auto process = [&](command::Command fault) {
-        out.push_back({{What::Process, r.node}, {std::move(fault), command::Restart{node}}});
+        out.push_back({{Kind::Process, r.node}, {std::move(fault), command::Restart{node}}});
     };
-    const auto noDeath = [&] { out.push_back({{What::Death, r.node}, {diskOk, diskOk}}); };
+    const auto clearDiskCrash = [&] { out.push_back({{Kind::DiskCrash, r.node}, {diskOk, diskOk}}); };
     if (const auto* killed = trace::as<trace::NodeKilled>(r)) {
         process(killed->powerFailure ? command::Command(command::PowerOff{node}) : command::Kill{node});
-        noDeath();
+        clearDiskCrash();
     } else if (trace::as<trace::NodeStarted>(r) || trace::as<trace::NodeThawed>(r)) {
         process(command::Restart{node});
     } else if (trace::as<trace::NodeFrozen>(r)) {
         process(command::Freeze{node});
     } else if (const auto* disk = trace::as<trace::DiskChanged>(r)) {
         if (disk->state != trace::DiskState::Ok) {
-            const std::string which(toString(disk->state));
-            out.push_back({{What::Disk, r.node, {}, which}, {diskCommand(r.node, *disk), diskOk}});
+            const std::string detail(toString(disk->state));
+            out.push_back({{Kind::Disk, r.node, {}, detail}, {diskCommand(r.node, *disk), diskOk}});
             return;
         }
         for (const auto& [target, fault] : m_faults)
-            if (isOfDisk(target, r.node)) out.push_back({target, {diskOk, diskOk}});
-    } else if (trace::as<trace::Notice>(r) && m_deadly && r.cause == m_deadlySeq) {
-        command::DiskFault death = *m_deadly;
-        death.nodes = node;
-        out.push_back({{What::Death, r.node}, {death, diskOk}});
+            if (isDiskTarget(target, r.node)) out.push_back({target, {diskOk, diskOk}});
+    } else if (trace::as<trace::Notice>(r) && m_diskCrashCommand && r.cause == m_diskCrashSeq) {
+        command::DiskFault crash = *m_diskCrashCommand;
+        crash.nodes = node;
+        out.push_back({{Kind::DiskCrash, r.node}, {crash, diskOk}});
     } else if (const auto* slowed = trace::as<trace::NodeSlowed>(r)) {
-        out.push_back({{What::Cost, r.node}, {command::Slow{node, slowed->cost}, command::Slow{node, {}}}});
+        out.push_back({{Kind::Slowdown, r.node}, {command::Slow{node, slowed->cost}, command::Slow{node, {}}}});
     } else if (const auto* clock = trace::as<trace::ClockChanged>(r)) {
-        out.push_back({{What::Skew, r.node}, {command::Skew{node, clock->offset}, command::Skew{node, {}}}});
-        out.push_back({{What::Drift, r.node}, {command::Drift{node, clock->perMille}, command::Drift{node, 1000}}});
+        out.push_back({{Kind::Skew, r.node}, {command::Skew{node, clock->offset}, command::Skew{node, {}}}});
+        out.push_back({{Kind::Drift, r.node}, {command::Drift{node, clock->perMille}, command::Drift{node, 1000}}});
     } else if (const auto* timers = trace::as<trace::TimersHeld>(r)) {
         const command::ReleaseTimers free{node};
         out.push_back(
-            {{What::Timers, r.node}, {timers->on ? command::Command(command::HoldTimers{node}) : free, free}});
+            {{Kind::Timers, r.node}, {timers->on ? command::Command(command::HoldTimers{node}) : free, free}});
     }
 }
 
@@ -146,35 +148,35 @@ void FaultState::onLink(const trace::Record& r, const trace::Tables& tables, Cha
         const command::Heal up{selectNode(link->from), selectNode(link->to), false};
         const command::Cut cut{selectNode(link->from), selectNode(link->to), false};
         const bool isCut = link->state == trace::LinkState::Cut;
-        out.push_back({{What::Cut, link->from, link->to}, {isCut ? command::Command(cut) : up, up}});
+        out.push_back({{Kind::Cut, link->from, link->to}, {isCut ? command::Command(cut) : up, up}});
     } else if (const auto* hold = trace::as<trace::HoldChanged>(r)) {
         const command::MessageSelector messages = selectorOf(*hold, tables);
         const command::Release free{messages};
-        out.push_back({{What::Hold, hold->from, hold->to, command::format(command::Hold{messages})},
+        out.push_back({{Kind::Hold, hold->from, hold->to, command::format(command::Hold{messages})},
                        {hold->on ? command::Command(command::Hold{messages}) : free, free}});
     } else if (const auto* delay = trace::as<trace::LinkDelayed>(r)) {
         const auto by = [&](VirtualTime mean, command::LatencyDistribution spread) {
             return command::Delay{selectNode(delay->from), selectNode(delay->to), false, mean, spread};
         };
-        out.push_back({{What::Delay, delay->from, delay->to},
+        out.push_back({{Kind::Delay, delay->from, delay->to},
                        {by(delay->by, delay->by.us == 0 ? command::LatencyDistribution::None : delay->distribution),
                         by({}, command::LatencyDistribution::None)}});
     } else if (const auto* clog = trace::as<trace::LinkClogged>(r)) {
         const auto until = [&](VirtualTime time) {
             return command::Clog{selectNode(clog->from), selectNode(clog->to), false, time};
         };
-        out.push_back({{What::Clog, clog->from, clog->to}, {until(clog->until), until({})}});
+        out.push_back({{Kind::Clog, clog->from, clog->to}, {until(clog->until), until({})}});
     }
 }
 
 void FaultState::onClient(const trace::ClientChanged& changed, const trace::Tables& tables, Changes& out) {
     using enum command::ClientAction::Kind;
     const std::string& name = tables.text(changed.client);
-    const auto what = changed.state == trace::ClientProcessState::Running  ? Thaw
+    const auto kind = changed.state == trace::ClientProcessState::Running  ? Thaw
                       : changed.state == trace::ClientProcessState::Frozen ? Freeze
                                                                            : Kill;
     out.push_back(
-        {{What::Client, {}, {}, name}, {command::ClientAction{what, name}, command::ClientAction{Thaw, name}}});
+        {{Kind::Client, {}, {}, name}, {command::ClientAction{kind, name}, command::ClientAction{Thaw, name}}});
 }
 
 void FaultState::onClientLink(const trace::ClientLinkChanged& changed, const trace::Tables& tables,
@@ -182,15 +184,15 @@ void FaultState::onClientLink(const trace::ClientLinkChanged& changed, const tra
     const std::string& name = tables.text(changed.client);
     const NodeSet cut{changed.cutFrom};
     for (const auto& [target, fault] : m_faults) {
-        if (target.what != What::ClientCut || target.which != name || cut.contains(target.from)) continue;
+        if (target.kind != Kind::ClientCut || target.detail != name || cut.contains(target.from)) continue;
         const command::HealClient healed{name, command::selectNode(target.from)};
         out.push_back({target, {healed, healed}});
     }
     for (const NodeId node : cut.nodes())
-        out.push_back({{What::ClientCut, node, {}, name},
+        out.push_back({{Kind::ClientCut, node, {}, name},
                        {command::CutClient{name, command::selectNode(node)},
                         command::HealClient{name, command::selectNode(node)}}});
-    out.push_back({{What::ClientDelay, {}, {}, name},
+    out.push_back({{Kind::ClientDelay, {}, {}, name},
                    {command::DelayClient{name, changed.delay}, command::DelayClient{name, {}}}});
 }
 
@@ -199,15 +201,15 @@ command::Command FaultState::at(const FaultTarget& target, const command::Comman
     return withTimeLeft(it == m_faults.end() ? none : it->second, m_now);
 }
 
-FaultBefore FaultState::processOf(NodeId node) const {
-    const FaultTarget target{What::Process, node};
+FaultSnapshot FaultState::processOf(NodeId node) const {
+    const FaultTarget target{Kind::Process, node};
     return {target, at(target, command::Restart{command::selectNode(node)})};
 }
 
-void renameClient(FaultBefore& fault, const std::string& from, const std::string& to) {
-    const bool isOfClient = fault.target.what == What::ClientCut || fault.target.what == What::ClientDelay;
-    if (!isOfClient || fault.target.which != from) return;
-    fault.target.which = to;
+void renameClient(FaultSnapshot& fault, const std::string& from, const std::string& to) {
+    const bool isOfClient = fault.target.kind == Kind::ClientCut || fault.target.kind == Kind::ClientDelay;
+    if (!isOfClient || fault.target.detail != from) return;
+    fault.target.detail = to;
     std::visit(
         [&](auto& command) {
             if constexpr (requires { command.client = to; }) command.client = to;
@@ -216,10 +218,10 @@ void renameClient(FaultBefore& fault, const std::string& from, const std::string
 }
 
 void FaultState::renameClient(const std::string& from, const std::string& to) {
-    for (auto* known : {&m_faults, &m_supposed}) {
+    for (auto* known : {&m_faults, &m_assumed}) {
         std::map<FaultTarget, command::Command> renamed;
         for (const auto& [target, fault] : *known) {
-            FaultBefore each{target, fault};
+            FaultSnapshot each{target, fault};
             app::renameClient(each, from, to);
             renamed.insert_or_assign(each.target, each.fault);
         }
@@ -227,14 +229,14 @@ void FaultState::renameClient(const std::string& from, const std::string& to) {
     }
 }
 
-std::vector<FaultBefore> FaultState::apply(const trace::Record& r, const trace::Tables& tables) {
+std::vector<FaultSnapshot> FaultState::apply(const trace::Record& r, const trace::Tables& tables) {
     m_now = r.at;
     if (const auto* issued = trace::as<trace::CommandIssued>(r)) {
-        m_deadly.reset();
-        m_deadlySeq = r.seq;
+        m_diskCrashCommand.reset();
+        m_diskCrashSeq = r.seq;
         const std::string& text = tables.text(issued->text);
         if (!text.starts_with("disk ")) return {};
-        if (const auto command = command::parse(text)) m_deadly = std::get<command::DiskFault>(*command);
+        if (const auto command = command::parse(text)) m_diskCrashCommand = std::get<command::DiskFault>(*command);
         return {};
     }
     Changes changes;
@@ -247,9 +249,9 @@ std::vector<FaultBefore> FaultState::apply(const trace::Record& r, const trace::
     } else {
         onLink(r, tables, changes);
     }
-    std::vector<FaultBefore> out;
+    std::vector<FaultSnapshot> out;
     for (auto& [target, change] : changes) {
-        m_supposed.erase(target);
+        m_assumed.erase(target);
         command::Command before = at(target, change.none);
         if (before != withTimeLeft(change.fault, m_now) && !isDeadClient(change.fault))
             out.push_back({target, std::move(before)});
@@ -260,48 +262,48 @@ std::vector<FaultBefore> FaultState::apply(const trace::Record& r, const trace::
 
 /// Appends what gives the disk the wanted faults. Only `disk N ok` ends one of them, and it ends all, so that those
 /// which must stay are ordered again. `deaths`: the commands that let the process die at the disk.
-void FaultState::restoreDisk(NodeId node, const std::vector<FaultBefore>& wanted, Commands& out,
-                             Commands& deaths) const {
+void FaultState::restoreDisk(NodeId node, const std::vector<FaultSnapshot>& wanted, Commands& out,
+                             Commands& crashes) const {
     const command::Command none = command::DiskFault{command::selectNode(node), command::DiskFault::Kind::Ok, 0, {}};
     std::map<FaultTarget, command::Command> now;
-    for (const auto* known : {&m_faults, &m_supposed})
+    for (const auto* known : {&m_faults, &m_assumed})
         for (const auto& [target, fault] : *known)
-            if (isOfDisk(target, node)) now.insert_or_assign(target, fault);
+            if (isDiskTarget(target, node)) now.insert_or_assign(target, fault);
     auto then = now;
-    for (const FaultBefore& each : wanted)
-        if (isOfDisk(each.target, node)) then.insert_or_assign(each.target, each.fault);
+    for (const FaultSnapshot& each : wanted)
+        if (isDiskTarget(each.target, node)) then.insert_or_assign(each.target, each.fault);
     const bool ends =
         std::ranges::any_of(now, [&](const auto& each) { return each.second != none && then[each.first] == none; });
     if (ends) out.push_back(none);
     for (const auto& [target, fault] : then) {
         const auto before = now.find(target);
         const bool stays = !ends && before != now.end() && before->second == fault;
-        if (fault != none && !stays) (target.what == What::Death ? deaths : out).push_back(fault);
+        if (fault != none && !stays) (target.kind == Kind::DiskCrash ? crashes : out).push_back(fault);
     }
 }
 
-std::vector<command::Command> FaultState::restore(const std::vector<FaultBefore>& wanted) {
+std::vector<command::Command> FaultState::restore(const std::vector<FaultSnapshot>& wanted) {
     Commands out;
     Commands starts;         // after everything that could keep a process from starting
-    Commands deaths;         // only a process that runs can be told to die at its disk
+    Commands crashes;        // only a process that runs can be told to die at its disk
     std::set<NodeId> disks;  // nodes whose disks are restored
     for (auto it = wanted.rbegin(); it != wanted.rend(); ++it) {
         const auto& [target, fault] = *it;
-        const auto supposed = m_supposed.find(target);
-        const command::Command now = supposed == m_supposed.end() ? at(target, fault) : supposed->second;
+        const auto assumed = m_assumed.find(target);
+        const command::Command now = assumed == m_assumed.end() ? at(target, fault) : assumed->second;
         if (now == fault || isDeadClient(at(target, fault))) continue;
-        if (target.what == What::Process) {
-            turn(now, fault, target.from, runs(now) ? out : starts);
-        } else if (isOfDisk(target, target.from)) {
-            if (disks.insert(target.from).second) restoreDisk(target.from, wanted, out, deaths);
-        } else if (out.empty() || !joinsAny(fault, out.back())) {
+        if (target.kind == Kind::Process) {
+            appendTransition(now, fault, target.from, isAlive(now) ? out : starts);
+        } else if (isDiskTarget(target, target.from)) {
+            if (disks.insert(target.from).second) restoreDisk(target.from, wanted, out, crashes);
+        } else if (out.empty() || !mergeCommand(fault, out.back())) {
             out.push_back(fault);
         }
     }
     for (const auto& [target, fault] : wanted)
-        m_supposed.insert_or_assign(target, fault);
+        m_assumed.insert_or_assign(target, fault);
     out.insert(out.end(), starts.begin(), starts.end());
-    out.insert(out.end(), deaths.begin(), deaths.end());
+    out.insert(out.end(), crashes.begin(), crashes.end());
     return out;
 }
 

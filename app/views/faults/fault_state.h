@@ -16,14 +16,14 @@ namespace qs::app {
 
 /// One thing that can be faulty, such as the disk of a node.
 struct FaultTarget {
-    enum class What : std::uint8_t {
+    enum class Kind : std::uint8_t {
         Cut,
         Delay,
         Clog,
         Hold,
         Disk,
-        Death,
-        Cost,
+        DiskCrash,
+        Slowdown,
         Skew,
         Drift,
         Timers,
@@ -32,17 +32,17 @@ struct FaultTarget {
         ClientCut,
         ClientDelay
     };
-    What what = What::Process;
+    Kind kind = Kind::Process;
     NodeId from;     ///< the node, or the sender of a link; Client, ClientDelay: none
     NodeId to = {};  ///< the receiver of a link; none: the place concerns a node or a client
     /// Hold: the messages, as text of the command `hold`. Disk: the fault, as trace::toString() names it. Client,
     /// ClientCut, ClientDelay: the client's name
-    std::string which = {};
+    std::string detail = {};
     auto operator<=>(const FaultTarget&) const = default;
 };
 
 /// The fault, or the absence of one, that a place had.
-struct FaultBefore {
+struct FaultSnapshot {
     FaultTarget target;
     /// The command that sets it. Clog: the time is what was left of the clog. Process: Restart if the process ran,
     /// Freeze, Kill or PowerOff. Client: Thaw if it ran, or Freeze.
@@ -50,21 +50,21 @@ struct FaultBefore {
 };
 
 /// Changes the client that the fault refers to from `from` to `to`. Other faults are left unchanged.
-void renameClient(FaultBefore& fault, const std::string& from, const std::string& to);
+void renameClient(FaultSnapshot& fault, const std::string& from, const std::string& to);
 
 class FaultState {
 public:
     /// Applies a record. Returns the places that it changed, with what they had before. The death of a client is left
     /// out, because nothing undoes it.
-    std::vector<FaultBefore> apply(const trace::Record& record, const trace::Tables& tables);
+    std::vector<FaultSnapshot> apply(const trace::Record& record, const trace::Tables& tables);
     /// Moves the faults of a client to its new name.
     void renameClient(const std::string& from, const std::string& to);
     /// The process of the node as it is now.
-    FaultBefore processOf(NodeId node) const;
+    FaultSnapshot processOf(NodeId node) const;
     /// The commands that give these places back what they had, in the order in which they are possible. Leaves out
     /// places that have it already. Supposes that the commands are carried out, for each place until a record tells of
     /// it.
-    std::vector<command::Command> restore(const std::vector<FaultBefore>& wanted);
+    std::vector<command::Command> restore(const std::vector<FaultSnapshot>& wanted);
 
 private:
     using Commands = std::vector<command::Command>;
@@ -80,15 +80,15 @@ private:
     void onLink(const trace::Record& record, const trace::Tables& tables, Changes& out) const;
     static void onClient(const trace::ClientChanged& changed, const trace::Tables& tables, Changes& out);
     void onClientLink(const trace::ClientLinkChanged& changed, const trace::Tables& tables, Changes& out) const;
-    void restoreDisk(NodeId node, const std::vector<FaultBefore>& wanted, Commands& out, Commands& deaths) const;
+    void restoreDisk(NodeId node, const std::vector<FaultSnapshot>& wanted, Commands& out, Commands& crashes) const;
     /// The fault at the place now; `none` if the trace has told nothing about it.
     command::Command at(const FaultTarget& target, const command::Command& none) const;
 
-    std::map<FaultTarget, command::Command> m_faults;    ///< Clog: the time is that of the clog's end
-    std::map<FaultTarget, command::Command> m_supposed;  ///< what restore() ordered, and no record has told yet
+    std::map<FaultTarget, command::Command> m_faults;   ///< Clog: the time is that of the clog's end
+    std::map<FaultTarget, command::Command> m_assumed;  ///< what restore() ordered, and no record has told yet
     /// A command that lets processes die at their disks; the Noted records that it causes name the nodes.
-    std::optional<command::DiskFault> m_deadly;
-    std::uint64_t m_deadlySeq = 0;
+    std::optional<command::DiskFault> m_diskCrashCommand;
+    std::uint64_t m_diskCrashSeq = 0;
     VirtualTime m_now;
 };
 

@@ -7,7 +7,7 @@
 namespace qs::app {
 
 FaultsPanel::FaultsPanel(const Context& context, QWidget* parent)
-    : SteadyScrollArea(parent),
+    : StableScrollArea(parent),
       m_index(context.run.index),
       m_palette(new FaultPalette(context.run.index, context.run.state, context.sink)),
       m_active(new FaultPanel(context.sink)) {
@@ -19,10 +19,10 @@ FaultsPanel::FaultsPanel(const Context& context, QWidget* parent)
     };
     connect(&m_index, &TraceIndex::updated, this, refresh);
     connect(&m_index, &TraceIndex::cursorChanged, this, refresh);
-    const auto refreshTrap = [this, &live = context.live] { m_active->setTrap(live.trap()); };
-    connect(&context.live, &LiveStatus::trapChanged, m_active, refreshTrap);
+    const auto refreshTrigger = [this, &live = context.live] { m_active->setArmedTrigger(live.armedTrigger()); };
+    connect(&context.live, &LiveStatus::armedTriggerChanged, m_active, refreshTrigger);
     connect(m_active, &FaultPanel::disarmRequested, &context.live, &LiveStatus::disarmRequested);
-    refreshTrap();
+    refreshTrigger();
     refreshNow();
 }
 
@@ -32,7 +32,7 @@ void FaultsPanel::refreshNow() {
 }
 
 void FaultsPanel::showEvent(QShowEvent* event) {
-    SteadyScrollArea::showEvent(event);
+    StableScrollArea::showEvent(event);
     refreshNow();
 }
 

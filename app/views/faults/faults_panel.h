@@ -2,14 +2,14 @@
 #pragma once
 
 #include "app/model/run/context.h"
-#include "app/ui/widgets/steady_scroll_area.h"
+#include "app/ui/widgets/stable_scroll_area.h"
 
 namespace qs::app {
 
 class FaultPalette;
 class FaultPanel;
 
-class FaultsPanel : public SteadyScrollArea {
+class FaultsPanel : public StableScrollArea {
     Q_OBJECT
 public:
     explicit FaultsPanel(const Context& context, QWidget* parent = nullptr);

@@ -12,7 +12,7 @@ class Shapes {
 
 using command::NodeSelector;
 
-command::Cut apart(const command::Selection& a, const command::Selection& b) {
+command::Cut cutBetween(const command::Selection& a, const command::Selection& b) {
     return {a, b, true};
 }
 
@@ -24,7 +24,7 @@ std::vector<NodeId> nodesOf(const TraceIndex& index) {
 }
 
 /// Whether two of `n` nodes are neighbours in a ring or a chain. Requires: i < j; both are indices.
-bool linked(NetworkShape shape, std::size_t i, std::size_t j, std::size_t n) {
+bool areNeighbors(NetworkShape shape, std::size_t i, std::size_t j, std::size_t n) {
     return j == i + 1 || (shape == NetworkShape::Ring && i == 0 && j + 1 == n);
 }
 
@@ -34,16 +34,16 @@ std::vector<command::Command> ringOrChain(NetworkShape shape, const std::vector<
     for (std::size_t i = 0; i < nodes.size(); ++i) {
         std::vector<NodeId> far;
         for (std::size_t j = i + 1; j < nodes.size(); ++j)
-            if (!linked(shape, i, j, nodes.size())) far.push_back(nodes[j]);
-        if (!far.empty()) out.emplace_back(apart(selectionOf({nodes[i]}), selectionOf(far)));
+            if (!areNeighbors(shape, i, j, nodes.size())) far.push_back(nodes[j]);
+        if (!far.empty()) out.emplace_back(cutBetween(selectionOf({nodes[i]}), selectionOf(far)));
     }
     return out;
 }
 
 std::vector<command::Command> bridge(const std::vector<NodeId>& nodes) {
     const auto middle = nodes.begin() + static_cast<std::ptrdiff_t>(nodes.size() / 2);
-    return {apart(selectionOf(std::vector<NodeId>(nodes.begin(), middle)),
-                  selectionOf(std::vector<NodeId>(middle + 1, nodes.end())))};
+    return {cutBetween(selectionOf(std::vector<NodeId>(nodes.begin(), middle)),
+                       selectionOf(std::vector<NodeId>(middle + 1, nodes.end())))};
 }
 
 }  // namespace
@@ -57,9 +57,9 @@ command::Selection selectionOf(const std::vector<NodeId>& nodes) {
 
 QString shapeName(NetworkShape shape) {
     switch (shape) {
-        case NetworkShape::LeaderAlone:
+        case NetworkShape::IsolatedLeader:
             return Shapes::tr("Isolate leader");
-        case NetworkShape::Split:
+        case NetworkShape::Partition:
             return Shapes::tr("Partition");
         case NetworkShape::Bridge:
             return Shapes::tr("Bridge");
@@ -73,9 +73,9 @@ QString shapeName(NetworkShape shape) {
 
 QString shapeDescription(NetworkShape shape) {
     switch (shape) {
-        case NetworkShape::LeaderAlone:
+        case NetworkShape::IsolatedLeader:
             return Shapes::tr("The leader is isolated from all other nodes.");
-        case NetworkShape::Split:
+        case NetworkShape::Partition:
             return Shapes::tr(
                 "A minority is partitioned from the majority. The leader, if any, is on the minority side.");
         case NetworkShape::Bridge:
@@ -88,14 +88,14 @@ QString shapeDescription(NetworkShape shape) {
     return {};
 }
 
-ShapePlan planOf(NetworkShape shape, const TraceIndex& index, const CommandSink& sink) {
+ShapePlan planShape(NetworkShape shape, const TraceIndex& index, const CommandSink& sink) {
     const std::vector<NodeId> nodes = nodesOf(index);
     const std::size_t n = nodes.size();
     const std::size_t minNodes = shape == NetworkShape::Ring                                     ? 4
                                  : shape == NetworkShape::Bridge || shape == NetworkShape::Chain ? 3
                                                                                                  : 2;
     if (n < minNodes) return {{}, Shapes::tr("Requires at least %n node(s).", nullptr, static_cast<int>(minNodes))};
-    if (shape == NetworkShape::LeaderAlone && !index.leader()) return {{}, Shapes::tr("There is no leader.")};
+    if (shape == NetworkShape::IsolatedLeader && !index.leader()) return {{}, Shapes::tr("There is no leader.")};
     ShapePlan out;
     const command::Selection all{NodeSelector::all()};
     if (!index.cuts().empty()) out.commands.emplace_back(command::Heal{all, all, true});
@@ -103,13 +103,13 @@ ShapePlan planOf(NetworkShape shape, const TraceIndex& index, const CommandSink&
         out.commands.insert(out.commands.end(), cuts.begin(), cuts.end());
     };
     switch (shape) {
-        case NetworkShape::LeaderAlone:
-            add({apart({NodeSelector::leader()}, {NodeSelector::all()})});
+        case NetworkShape::IsolatedLeader:
+            add({cutBetween({NodeSelector::leader()}, {NodeSelector::all()})});
             break;
-        case NetworkShape::Split:
+        case NetworkShape::Partition:
             if (index.membership().voters.size() < 3) return {{}, Shapes::tr("Requires at least three voters.")};
-            add({apart({NodeSelector{NodeSelector::Kind::Minority, {}}},
-                       {NodeSelector{NodeSelector::Kind::Majority, {}}})});
+            add({cutBetween({NodeSelector{NodeSelector::Kind::Minority, {}}},
+                            {NodeSelector{NodeSelector::Kind::Majority, {}}})});
             break;
         case NetworkShape::Bridge:
             add(bridge(nodes));
@@ -119,20 +119,20 @@ ShapePlan planOf(NetworkShape shape, const TraceIndex& index, const CommandSink&
             add(ringOrChain(shape, nodes));
             break;
     }
-    const QString refusal = sink.whyNot(out.commands.front());
+    const QString refusal = sink.disabledReason(out.commands.front());
     return refusal.isEmpty() ? out : ShapePlan{{}, refusal};
 }
 
-std::optional<FoundShape> shapeOf(const TraceIndex& index) {
+std::optional<DetectedShape> detectShape(const TraceIndex& index) {
     const std::vector<NodeId> nodes = nodesOf(index);
     const std::size_t n = nodes.size();
-    const auto find = [&](NetworkShape shape) -> std::optional<FoundShape> {
-        FoundShape out{shape, 0};
+    const auto find = [&](NetworkShape shape) -> std::optional<DetectedShape> {
+        DetectedShape out{shape, 0};
         for (std::size_t i = 0; i < n; ++i)
             for (std::size_t j = i + 1; j < n; ++j) {
                 const int cuts = index.linkCut(nodes[i], nodes[j]) + index.linkCut(nodes[j], nodes[i]);
-                if (linked(shape, i, j, n)) {
-                    out.more += cuts > 0 ? 1 : 0;
+                if (areNeighbors(shape, i, j, n)) {
+                    out.extraCuts += cuts > 0 ? 1 : 0;
                 } else if (cuts < 2) {
                     return {};
                 }

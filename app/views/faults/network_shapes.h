@@ -12,8 +12,8 @@
 
 namespace qs::app {
 
-enum class NetworkShape { LeaderAlone, Split, Bridge, Ring, Chain };
-inline constexpr std::array NetworkShapes{NetworkShape::LeaderAlone, NetworkShape::Split, NetworkShape::Bridge,
+enum class NetworkShape { IsolatedLeader, Partition, Bridge, Ring, Chain };
+inline constexpr std::array NetworkShapes{NetworkShape::IsolatedLeader, NetworkShape::Partition, NetworkShape::Bridge,
                                           NetworkShape::Ring, NetworkShape::Chain};
 
 command::Selection selectionOf(const std::vector<NodeId>& nodes);
@@ -23,15 +23,15 @@ QString shapeDescription(NetworkShape shape);  ///< the shape described in a sen
 
 struct ShapePlan {
     std::vector<command::Command> commands;  ///< commands that make the shape; empty: it is impossible
-    QString why;                             ///< the reason for which the shape is impossible
+    QString disabledReason;                  ///< the reason for which the shape is impossible
 };
 /// `sink`: refuses what is impossible in this world or at this moment.
-ShapePlan planOf(NetworkShape shape, const TraceIndex& index, const CommandSink& sink);
-struct FoundShape {
+ShapePlan planShape(NetworkShape shape, const TraceIndex& index, const CommandSink& sink);
+struct DetectedShape {
     NetworkShape shape = NetworkShape::Ring;
-    int more = 0;  ///< number of further links that are cut, in one direction or both
+    int extraCuts = 0;  ///< number of further links that are cut, in one direction or both
 };
 /// The ring or the chain that the cut links make; none: they make neither.
-std::optional<FoundShape> shapeOf(const TraceIndex& index);
+std::optional<DetectedShape> detectShape(const TraceIndex& index);
 
 }  // namespace qs::app

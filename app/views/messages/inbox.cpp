@@ -5,7 +5,7 @@
 #include <set>
 #include <tuple>
 
-#include "app/model/run/arrival.h"
+#include "app/model/run/manual_delivery.h"
 #include "app/model/state/role_timers.h"
 #include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
@@ -24,7 +24,7 @@ bool carriesTxnAbout(const trace::MessageSent& message, const std::string& patte
     return message.txn() && tree::affectsPath(index.tables().txn(message.txn())->body, pattern);
 }
 
-bool concerns(const trace::HoldChanged& hold, const InboxItem& item, const TraceIndex& index) {
+bool holdMatches(const trace::HoldChanged& hold, const InboxItem& item, const TraceIndex& index) {
     const std::string& path = index.tables().text(hold.path);
     return hold.from == item.from && hold.to == item.node && (hold.anyKind || hold.kind == item.message.kind) &&
            (hold.zxid == Zxid{} || hold.zxid == item.message.zxid()) &&
@@ -33,8 +33,8 @@ bool concerns(const trace::HoldChanged& hold, const InboxItem& item, const Trace
 
 const trace::HoldChanged* holdOf(const InboxItem& item, const TraceIndex& index) {
     const auto& holds = index.holds();
-    const auto it =
-        std::find_if(holds.begin(), holds.end(), [&](const trace::HoldChanged& h) { return concerns(h, item, index); });
+    const auto it = std::find_if(holds.begin(), holds.end(),
+                                 [&](const trace::HoldChanged& h) { return holdMatches(h, item, index); });
     return it == holds.end() ? nullptr : &*it;
 }
 
@@ -47,44 +47,45 @@ command::MessageSelector selectorOf(const InboxItem& item) {
 }
 
 /// Selects messages with the item's sender, receiver and kind, and with its zxid if it has one.
-command::MessageSelector byContent(const InboxItem& item) {
+command::MessageSelector selectorByContent(const InboxItem& item) {
     command::MessageSelector out = selectorOf(item);
     if (item.message.zxid() != Zxid{}) out.zxid = item.message.zxid();
     return out;
 }
 
 /// Whether messages of the kind recur with the same content: a vote is sent again until an election ends.
-bool recurs(MessageKind kind) {
+bool isRepeated(MessageKind kind) {
     return kind == MessageKind::Notification || trace::isHeartbeat(kind);
 }
 
 /// Selects the message of `item` alone. If another message may have the same sender, receiver, kind and zxid, the
 /// selector also names the MessageSent record of the item.
-command::MessageSelector thisOne(const InboxItem& item, const TraceIndex& index) {
-    command::MessageSelector out = byContent(item);
-    const auto isTwin = [&item](const auto& f) {
-        const FlightView& flight = f.second;
+command::MessageSelector uniqueSelector(const InboxItem& item, const TraceIndex& index) {
+    command::MessageSelector out = selectorByContent(item);
+    const auto isIdentical = [&item](const auto& f) {
+        const InFlightMessage& flight = f.second;
         return f.first != item.sent && flight.from == item.from && flight.message.to == item.node &&
                flight.message.kind == item.message.kind && flight.message.zxid() == item.message.zxid();
     };
     // Messages without a zxid, such as forwarded requests, recur, too. Of messages that recur, another may be under way
     // when the command runs.
-    const bool unique =
-        out.zxid && !recurs(item.message.kind) && std::none_of(index.flights().begin(), index.flights().end(), isTwin);
+    const bool unique = out.zxid && !isRepeated(item.message.kind) &&
+                        std::none_of(index.inFlightMessages().begin(), index.inFlightMessages().end(), isIdentical);
     if (!unique) out.sentSeq = item.sent;
     return out;
 }
 
 /// Selects the message of `item`, the first that waits in its connection. If another connection of the same link holds
 /// a message of the same kind, the selector also names the MessageSent record of the item.
-command::MessageSelector thisFirst(const InboxItem& item, const TraceIndex& index) {
+command::MessageSelector queueHeadSelector(const InboxItem& item, const TraceIndex& index) {
     command::MessageSelector out = selectorOf(item);
-    const bool twins = std::any_of(index.flights().begin(), index.flights().end(), [&item](const auto& f) {
-        const FlightView& flight = f.second;
-        return flight.held && flight.from == item.from && flight.message.to == item.node &&
-               flight.message.kind == item.message.kind && flight.message.connection != item.message.connection;
-    });
-    if (twins) out.sentSeq = item.sent;
+    const bool isAmbiguous =
+        std::any_of(index.inFlightMessages().begin(), index.inFlightMessages().end(), [&item](const auto& f) {
+            const InFlightMessage& flight = f.second;
+            return flight.held && flight.from == item.from && flight.message.to == item.node &&
+                   flight.message.kind == item.message.kind && flight.message.connection != item.message.connection;
+        });
+    if (isAmbiguous) out.sentSeq = item.sent;
     return out;
 }
 
@@ -94,7 +95,7 @@ QString outOfModelReason() {
         "first.");
 }
 
-QString noTimer() {
+QString messagesOnlyReason() {
     return Inbox::tr("Only messages can be dropped or duplicated.");
 }
 
@@ -103,24 +104,24 @@ using Lane = std::tuple<NodeId, trace::Channel, std::uint64_t>;
 
 /// Whether a timer of Paxos was cancelled, which the trace does not record: its time is over, or a quorum has accepted
 /// in the ballot whose messages it would repeat.
-bool wasCancelled(TimerKind kind, const TimerView& timer, NodeId node, const TraceIndex& index) {
+bool wasCancelled(TimerKind kind, const TimerState& timer, NodeId node, const TraceIndex& index) {
     if (kind != TimerKind::Retransmit && kind != TimerKind::Backoff && kind != TimerKind::Ask) return false;
     if (timer.due < index.now()) return true;
     const PaxosState& paxos = index.shown().paxos();
-    const PaxosNodeView& view = paxos.node(node);
+    const PaxosNodeState& view = paxos.node(node);
     const auto ballot = paxos.ballots().find(view.ballot);
     return kind == TimerKind::Retransmit && view.learned.index != 0 && ballot != paxos.ballots().end() &&
            paxos.rules().isQuorum(ballot->second.accepted);
 }
 
-InboxItem::State stateOf(const FlightView& flight, const InboxItem& item, bool first, const TraceIndex& index) {
+InboxItem::State stateOf(const InFlightMessage& flight, const InboxItem& item, bool first, const TraceIndex& index) {
     using enum InboxItem::State;
     if (!flight.held) {
-        if (index.node(item.node).frozen && flight.endAt <= index.now()) return AtFrozen;
-        return first ? OnItsWay : After;
+        if (index.node(item.node).frozen && flight.endAt <= index.now()) return ArrivedAtFrozenNode;
+        return first ? InFlight : InFlightQueued;
     }
     if (index.linkCut(item.from, item.node)) return Cut;
-    return first ? Held : Behind;
+    return first ? Held : BehindHeld;
 }
 
 }  // namespace
@@ -128,7 +129,7 @@ InboxItem::State stateOf(const FlightView& flight, const InboxItem& item, bool f
 std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewState& view) {
     std::vector<InboxItem> out;
     std::set<Lane> begun;
-    for (const auto& [sent, flight] : index.flights()) {
+    for (const auto& [sent, flight] : index.inFlightMessages()) {
         if (flight.message.to != node) continue;
         InboxItem item;
         item.node = node;
@@ -140,15 +141,15 @@ std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewS
         const std::uint64_t lane = channel == trace::Channel::Datagram ? sent : flight.message.connection;
         const bool first = begun.insert({flight.from, channel, lane}).second;
         item.state = stateOf(flight, item, first, index);
-        if (view.shows(item.message.kind) || flight.held) out.push_back(item);
+        if (view.isShown(item.message.kind) || flight.held) out.push_back(item);
     }
-    const NodeView& self = index.node(node);
+    const NodeState& self = index.node(node);
     for (const auto& [kind, timer] : self.timers) {
-        if (!runsInRole(kind, self) || wasCancelled(kind, timer, node, index)) continue;
+        if (!isTimerActiveInRole(kind, self) || wasCancelled(kind, timer, node, index)) continue;
         InboxItem item;
         item.node = node;
         item.timer = kind;
-        item.state = self.timersHeld ? InboxItem::State::WaitsToBe : InboxItem::State::Running;
+        item.state = self.timersHeld ? InboxItem::State::TimerHeld : InboxItem::State::TimerRunning;
         item.due = timer.due;
         out.push_back(item);
     }
@@ -157,44 +158,47 @@ std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewS
 
 // --- Offers --------------------------------------------------------------------------------------------------------
 
-Offer deliverOffer(const InboxItem& item, const TraceIndex& index) {
+InboxAction deliverAction(const InboxItem& item, const TraceIndex& index) {
     using enum InboxItem::State;
     switch (item.state) {
         case Held:
-            return {command::Deliver{thisFirst(item, index)}};
-        case OnItsWay:
-            return {arrivalOf(item.from, item.message, item.sent)};
-        case AtFrozen:
+            return {command::Deliver{queueHeadSelector(item, index)}};
+        case InFlight:
+            return {deliverCommand(item.from, item.message, item.sent)};
+        case ArrivedAtFrozenNode:
             return {{}, Inbox::tr("The message has arrived, but the frozen process cannot read it.")};
-        case After:
-        case Behind:
+        case InFlightQueued:
+        case BehindHeld:
             return {{}, Inbox::tr("Connections are FIFO. Deliver the earlier messages on this connection first.")};
         case Cut:
             return {{}, Inbox::tr("The link is cut. Heal it first.")};
-        case Running:
-        case WaitsToBe:
+        case TimerRunning:
+        case TimerHeld:
             if (index.node(item.node).frozen) return {{}, Inbox::tr("The process is frozen.")};
             return {command::FireTimer{item.timer, command::selectNode(item.node)}};
     }
     return {};
 }
 
-Offer holdOffer(const InboxItem& item) {
+InboxAction holdAction(const InboxItem& item) {
     using enum InboxItem::State;
-    if (item.state == Running) return {command::HoldTimers{command::selectNode(item.node)}};
-    if (item.state == WaitsToBe) return {{}, Inbox::tr("This node's timers are already held.")};
-    if (item.state == AtFrozen) return {{}, Inbox::tr("The message has already arrived and cannot be held.")};
-    if (item.state != OnItsWay && item.state != After) return {{}, Inbox::tr("The message is already blocked.")};
-    return {command::Hold{byContent(item)}};
+    if (item.state == TimerRunning) return {command::HoldTimers{command::selectNode(item.node)}};
+    if (item.state == TimerHeld) return {{}, Inbox::tr("This node's timers are already held.")};
+    if (item.state == ArrivedAtFrozenNode)
+        return {{}, Inbox::tr("The message has already arrived and cannot be held.")};
+    if (item.state != InFlight && item.state != InFlightQueued)
+        return {{}, Inbox::tr("The message is already blocked.")};
+    return {command::Hold{selectorByContent(item)}};
 }
 
-Offer releaseOffer(const InboxItem& item, const TraceIndex& index) {
+InboxAction releaseAction(const InboxItem& item, const TraceIndex& index) {
     using enum InboxItem::State;
-    if (item.state == WaitsToBe) return {command::ReleaseTimers{command::selectNode(item.node)}};
+    if (item.state == TimerHeld) return {command::ReleaseTimers{command::selectNode(item.node)}};
     if (item.state == Cut)
         return {command::Heal{command::selectNode(item.from), command::selectNode(item.node), false}};
     const trace::HoldChanged* hold = item.isTimer() ? nullptr : holdOf(item, index);
-    if (!hold && item.state == Behind) return {{}, Inbox::tr("This message is not held. It is queued behind another.")};
+    if (!hold && item.state == BehindHeld)
+        return {{}, Inbox::tr("This message is not held. It is queued behind another.")};
     if (!hold) return {{}, Inbox::tr("This item is not held.")};
     return {command::Release{selectorOf(*hold, index.tables())}};
 }
@@ -203,25 +207,25 @@ bool isOutsideModel(const InboxItem& item) {
     return !trace::isLossy(item.message.channel);
 }
 
-Offer dropOffer(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel) {
-    if (item.isTimer()) return {{}, noTimer()};
-    if (item.state == InboxItem::State::AtFrozen)
+InboxAction dropAction(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel) {
+    if (item.isTimer()) return {{}, messagesOnlyReason()};
+    if (item.state == InboxItem::State::ArrivedAtFrozenNode)
         return {{}, Inbox::tr("The message has already arrived and cannot be dropped.")};
     if (isOutsideModel(item) && !allowOutOfModel) return {{}, outOfModelReason()};
-    return {command::Drop{thisOne(item, index)}};
+    return {command::Drop{uniqueSelector(item, index)}};
 }
 
-Offer duplicateOffer(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel) {
-    if (item.isTimer()) return {{}, noTimer()};
-    if (item.state == InboxItem::State::AtFrozen) return {{}, Inbox::tr("The message has already arrived.")};
+InboxAction duplicateAction(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel) {
+    if (item.isTimer()) return {{}, messagesOnlyReason()};
+    if (item.state == InboxItem::State::ArrivedAtFrozenNode) return {{}, Inbox::tr("The message has already arrived.")};
     if (isOutsideModel(item) && !allowOutOfModel) return {{}, outOfModelReason()};
-    return {command::Duplicate{thisOne(item, index)}};
+    return {command::Duplicate{uniqueSelector(item, index)}};
 }
 
-Offer permitted(const Offer& offer, const TraceIndex& index, const CommandSink& sink) {
+InboxAction ifPermitted(const InboxAction& action, const TraceIndex& index, const CommandSink& sink) {
     if (!index.isLive()) return {{}, Inbox::tr("You are viewing history. Go to live to make changes.")};
-    const QString whyNot = offer.command ? sink.whyNot(*offer.command) : QString();
-    return whyNot.isEmpty() ? offer : Offer{{}, whyNot};
+    const QString reason = action.command ? sink.disabledReason(*action.command) : QString();
+    return reason.isEmpty() ? action : InboxAction{{}, reason};
 }
 
 // --- Words ---------------------------------------------------------------------------------------------------------
@@ -229,16 +233,16 @@ Offer permitted(const Offer& offer, const TraceIndex& index, const CommandSink& 
 namespace {
 
 QString ballotText(MessageKind kind, const trace::SentBallot& content, const trace::Tables& tables) {
-    QString out = latin(toString(kind));
-    if (content.ballot) out += u' ' + spelt(content.ballot);
-    const QString value = spelt(tables.text(content.value));
+    QString out = fromLatin1(toString(kind));
+    if (content.ballot) out += u' ' + toQString(content.ballot);
+    const QString value = toQString(tables.text(content.value));
     if (content.isFaulty) return Inbox::tr("%1, vote unreadable").arg(out);
     if (content.requestsBallot) return Inbox::tr("%1 for a new ballot").arg(out);
     if (kind == MessageKind::Promise && content.other)
         return Inbox::tr("%1: %2 in %3, for %4", "an acceptor has accepted a value in a ballot")
-            .arg(latin(toString(kind)), value, spelt(content.other), spelt(content.ballot));
+            .arg(fromLatin1(toString(kind)), value, toQString(content.other), toQString(content.ballot));
     if (kind == MessageKind::Promise) return Inbox::tr("%1: nothing", "an acceptor has accepted nothing").arg(out);
-    if (kind == MessageKind::Reject) return Inbox::tr("%1, promised %2").arg(out, spelt(content.other));
+    if (kind == MessageKind::Reject) return Inbox::tr("%1, promised %2").arg(out, toQString(content.other));
     return value.isEmpty() ? out : out + u' ' + value;
 }
 
@@ -247,43 +251,43 @@ QString ballotText(MessageKind kind, const trace::SentBallot& content, const tra
 QString inboxItemText(const InboxItem& item, const TraceIndex& index) {
     if (item.isTimer())
         return item.timer == TimerKind::Retransmit ? Inbox::tr("timer: resend")
-                                                   : Inbox::tr("timer %1").arg(latin(toString(item.timer)));
+                                                   : Inbox::tr("timer %1").arg(fromLatin1(toString(item.timer)));
     const trace::MessageSent& m = item.message;
     if (const auto* vote = m.vote()) {
-        return vote->voteFor ? Inbox::tr("vote for %1, round %2").arg(spelt(vote->voteFor)).arg(vote->round)
+        return vote->voteFor ? Inbox::tr("vote for %1, round %2").arg(toQString(vote->voteFor)).arg(vote->round)
                              : Inbox::tr("leader query");
     }
     if (const auto* ballot = m.ballot()) return ballotText(m.kind, *ballot, index.tables());
-    QString out = latin(toString(m.kind));
-    if (m.zxid() != Zxid{}) out += u' ' + spelt(m.zxid());
+    QString out = fromLatin1(toString(m.kind));
+    if (m.zxid() != Zxid{}) out += u' ' + toQString(m.zxid());
     if (m.txn()) out += u' ' + TxnText::describe(index.tables().txn(m.txn())->body);
     return out;
 }
 
-QString inboxRoute(const InboxItem& item, const TraceIndex& index) {
-    const QString node = spokenName(item.node, index.tables());
-    return item.isTimer() ? node : Inbox::tr("%1 to %2", "a message").arg(spokenName(item.from, index.tables()), node);
+QString inboxRouteText(const InboxItem& item, const TraceIndex& index) {
+    const QString node = nodePhrase(item.node, index.tables());
+    return item.isTimer() ? node : Inbox::tr("%1 to %2", "a message").arg(nodePhrase(item.from, index.tables()), node);
 }
 
-QString inboxState(const InboxItem& item, VirtualTime now) {
+QString inboxStateText(const InboxItem& item, VirtualTime now) {
     using enum InboxItem::State;
     const VirtualTime left{std::max<std::int64_t>(item.due.us - now.us, 0)};
     switch (item.state) {
-        case OnItsWay:
-        case After:
-            return Inbox::tr("%1 left").arg(spelt(left));
-        case AtFrozen:
+        case InFlight:
+        case InFlightQueued:
+            return Inbox::tr("%1 left").arg(toQString(left));
+        case ArrivedAtFrozenNode:
             return Inbox::tr("unread: frozen");
         case Held:
             return Inbox::tr("held, next");
-        case Behind:
+        case BehindHeld:
             return Inbox::tr("queued");
         case Cut:
             return Inbox::tr("link is cut");
-        case Running:
-            return left.us > 0 ? Inbox::tr("%1 left").arg(spelt(left)) : Inbox::tr("reset");
-        case WaitsToBe:
-            return left.us > 0 ? Inbox::tr("held, %1 left").arg(spelt(left)) : Inbox::tr("held");
+        case TimerRunning:
+            return left.us > 0 ? Inbox::tr("%1 left").arg(toQString(left)) : Inbox::tr("reset");
+        case TimerHeld:
+            return left.us > 0 ? Inbox::tr("held, %1 left").arg(toQString(left)) : Inbox::tr("held");
     }
     return {};
 }
@@ -304,7 +308,7 @@ bool holdsAll(const trace::HoldChanged& hold) {
     return hold.anyKind && hold.zxid == Zxid{} && hold.path.index == 0;
 }
 
-bool isManual(const TraceIndex& index) {
+bool isManualDelivery(const TraceIndex& index) {
     std::set<std::pair<NodeId, NodeId>> held;
     for (const trace::HoldChanged& h : index.holds()) {
         if (holdsAll(h)) held.insert({h.from, h.to});

@@ -126,19 +126,19 @@ QString InboxModel::nodeSummary(const QModelIndex& index) const {
 QVariant InboxModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || (role != Qt::DisplayRole && role != Qt::ToolTipRole)) return {};
     const InboxItem* item = itemAt(index);
-    if (!item) return index.column() == What ? nodeSummary(index) : QString();
-    if (index.column() == From) return item->isTimer() ? QString() : nameOf(item->from, m_index.tables());
-    if (index.column() == State) return inboxState(*item, m_index.now());
+    if (!item) return index.column() == ItemColumn ? nodeSummary(index) : QString();
+    if (index.column() == FromColumn) return item->isTimer() ? QString() : nameOf(item->from, m_index.tables());
+    if (index.column() == StateColumn) return inboxStateText(*item, m_index.now());
     const QString text = inboxItemText(*item, m_index);
     if (m_grouping == Grouping::None)
-        return tr("%1, %2", "a message and its route").arg(text, inboxRoute(*item, m_index));
+        return tr("%1, %2", "a message and its route").arg(text, inboxRouteText(*item, m_index));
     const int count = rowCount(index) + 1;
     return count == 1 ? text : tr("%1, %2 times", "a heartbeat").arg(text, QString::number(count));
 }
 
 QVariant InboxModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
-    return section == What ? tr("Recipient") : section == From ? tr("From") : tr("State");
+    return section == ItemColumn ? tr("Recipient") : section == FromColumn ? tr("From") : tr("State");
 }
 
 }  // namespace qs::app

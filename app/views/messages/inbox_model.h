@@ -12,7 +12,7 @@ namespace qs::app {
 class InboxModel : public QAbstractItemModel {
     Q_OBJECT
 public:
-    enum Column { What, From, State, ColumnCount };
+    enum Column { ItemColumn, FromColumn, StateColumn, ColumnCount };
     enum class Grouping {
         ByNode,  ///< A tree with one branch per receiver. A sender's heartbeats are children of its oldest heartbeat.
         None,    ///< A list with one column: all messages in the order they were sent, then all timers.

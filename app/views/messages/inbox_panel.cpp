@@ -10,8 +10,9 @@ InboxPanel::InboxPanel(const TraceIndex& index, const ViewState& view, LiveStatu
                        QWidget* parent)
     : QWidget(parent),
       m_model(index, view, grouping),
-      m_byHand(named(new QCheckBox(tr("&Manual delivery: hold every message"), this), QStringLiteral("inboxByHand"))),
-      m_column(vbox(this, {16, 0, 16, 16}, {m_byHand})) {
+      m_manualDelivery(
+          named(new QCheckBox(tr("&Manual delivery: hold every message"), this), QStringLiteral("inboxByHand"))),
+      m_column(vbox(this, {16, 0, 16, 16}, {m_manualDelivery})) {
     constexpr int RefreshIntervalMs = 100;
     m_refreshTimer.setSingleShot(true);
     connect(&m_refreshTimer, &QTimer::timeout, this, &InboxPanel::refreshNow);
@@ -21,8 +22,8 @@ InboxPanel::InboxPanel(const TraceIndex& index, const ViewState& view, LiveStatu
     connect(&index, &TraceIndex::cursorChanged, this, &InboxPanel::refreshNow);
     connect(&view, &ViewState::filterChanged, this, &InboxPanel::refreshNow);
     connect(&live, &LiveStatus::refreshRequested, this, &InboxPanel::refreshNow);
-    connect(&live, &LiveStatus::timeChanged, this, &InboxPanel::refreshControls);
-    connect(m_byHand, &QCheckBox::clicked, &live, &LiveStatus::manualDeliveryRequested);
+    connect(&live, &LiveStatus::playbackChanged, this, &InboxPanel::refreshControls);
+    connect(m_manualDelivery, &QCheckBox::clicked, &live, &LiveStatus::manualDeliveryRequested);
 }
 
 void InboxPanel::refreshNow() {

@@ -27,7 +27,7 @@ protected:
     void showEvent(QShowEvent* event) override;
 
     InboxModel m_model;
-    QCheckBox* const m_byHand;
+    QCheckBox* const m_manualDelivery;
     QVBoxLayout* const m_column;
 
 private:

@@ -19,8 +19,8 @@ public:
 
     const InboxModel& messages() const { return m_model; }
     /// Low rows hold a message in one line, so that more of them are in view.
-    void setLowRows(bool low);
-    bool hasLowRows() const { return m_isLow; }
+    void setCompactRows(bool compact);
+    bool hasCompactRows() const { return m_isCompact; }
     int rowHeight() const;
 
     /// The buttons of a row.
@@ -28,7 +28,7 @@ public:
         QRect deliver;
         QRect drop;
     };
-    static Buttons buttonsIn(const QRect& row);
+    static Buttons buttonRects(const QRect& row);
 
     /// A low panel has room for what stands below the list.
     QSize sizeHint() const override { return minimumSize(); }
@@ -41,17 +41,17 @@ protected:
     bool viewportEvent(QEvent* event) override;
 
 private:
-    void carryOut(const Offer& offer);
-    void click(const InboxItem& item, const Offer& offer, QPoint at);
+    void submitAction(const InboxAction& action);
+    void handleButtonClick(const InboxItem& item, const InboxAction& action, QPoint at);
     void select(const QModelIndex& row);
-    void followSelection();
+    void syncSelection();
 
     const Context m_context;
     const InboxModel& m_model;
-    bool m_isLow = false;
-    QElapsedTimer m_clicked;          ///< since a click on a button of a message; not valid: there was none
+    bool m_isCompact = false;
+    QElapsedTimer m_clickTimer;       ///< since a click on a button of a message; not valid: there was none
     std::uint64_t m_clickedSent = 0;  ///< InboxItem::sent of that message
-    QPoint m_clickedAt;               ///< place of that click, in the viewport
+    QPoint m_clickPos;                ///< place of that click, in the viewport
 };
 
 }  // namespace qs::app

@@ -49,10 +49,10 @@ void NodeInbox::setUpTree() {
     m_tree->setContextMenuPolicy(Qt::CustomContextMenu);
     m_tree->setToolTip(tr("Press Enter to deliver or fire the selected item, or Delete to drop it."));
     m_tree->header()->setStretchLastSection(true);
-    const int letter = fontMetrics().averageCharWidth();
-    m_tree->header()->resizeSection(InboxModel::What, letter * 23);
-    m_tree->header()->resizeSection(InboxModel::From, letter * 7);
-    m_tree->setIndentation(letter * 2);
+    const int charWidth = fontMetrics().averageCharWidth();
+    m_tree->header()->resizeSection(InboxModel::ItemColumn, charWidth * 23);
+    m_tree->header()->resizeSection(InboxModel::FromColumn, charWidth * 7);
+    m_tree->setIndentation(charWidth * 2);
     m_tree->expandToDepth(0);  // Heartbeats stay collapsed.
     for (int node = 0; node < m_model.rowCount(); ++node)
         m_tree->setFirstColumnSpanned(node, {}, true);
@@ -94,37 +94,37 @@ void NodeInbox::onCurrentChanged(const QModelIndex& index) {
 }
 
 void NodeInbox::refreshControls() {
-    const bool byHand = m_live.speedSetting().byHand;
-    m_byHand->setChecked(byHand);
-    m_byHand->setEnabled(m_live.capabilities().timeControl);
-    m_hint->setText(byHand ? tr("Time is paused and no timers fire. Select a message to deliver only that message.")
-                           : tr("Messages and timers run normally. You can deliver or hold any of them."));
+    const bool isManual = m_live.speedSetting().manualDelivery;
+    m_manualDelivery->setChecked(isManual);
+    m_manualDelivery->setEnabled(m_live.capabilities().timeControl);
+    m_hint->setText(isManual ? tr("Time is paused and no timers fire. Select a message to deliver only that message.")
+                             : tr("Messages and timers run normally. You can deliver or hold any of them."));
     const InboxItem* item = m_model.itemAt(m_tree->currentIndex());
     m_buttons[Deliver]->setText(item && item->isTimer() ? tr("&Fire") : tr("&Deliver"));
     if (!item) {
         for (std::size_t action = 0; action < ActionCount; ++action)
-            setOffer(action, {{}, tr("Select a message or timer above.")});
+            setButtonAction(action, {{}, tr("Select a message or timer above.")});
         return;
     }
     const bool outOfModel = m_outOfModel->isChecked();
     const bool badge = outOfModel && !item->isTimer() && isOutsideModel(*item);
     m_buttons[Drop]->setText(badge ? tr("Dro&p (outside model)") : tr("Dro&p"));
     m_buttons[Duplicate]->setText(badge ? tr("D&uplicate (outside model)") : tr("D&uplicate"));
-    setOffer(Deliver, deliverOffer(*item, m_index));
-    setOffer(Hold, holdOffer(*item));
-    setOffer(Release, releaseOffer(*item, m_index));
-    setOffer(Drop, dropOffer(*item, m_index, outOfModel));
-    setOffer(Duplicate, duplicateOffer(*item, m_index, outOfModel));
+    setButtonAction(Deliver, deliverAction(*item, m_index));
+    setButtonAction(Hold, holdAction(*item));
+    setButtonAction(Release, releaseAction(*item, m_index));
+    setButtonAction(Drop, dropAction(*item, m_index, outOfModel));
+    setButtonAction(Duplicate, duplicateAction(*item, m_index, outOfModel));
 }
 
-void NodeInbox::setOffer(std::size_t action, const Offer& offer) {
-    const Offer& allowed = m_offers[action] = permitted(offer, m_index, m_sink);
+void NodeInbox::setButtonAction(std::size_t action, const InboxAction& inboxAction) {
+    const InboxAction& allowed = m_buttonActions[action] = ifPermitted(inboxAction, m_index, m_sink);
     m_buttons[action]->setEnabled(allowed.command.has_value());
-    m_buttons[action]->setToolTip(allowed.command ? commandText(*allowed.command) : allowed.why);
+    m_buttons[action]->setToolTip(allowed.command ? commandText(*allowed.command) : allowed.disabledReason);
 }
 
 void NodeInbox::submit(std::size_t action) {
-    if (m_offers[action].command) m_sink.submit(*m_offers[action].command);
+    if (m_buttonActions[action].command) m_sink.submit(*m_buttonActions[action].command);
 }
 
 void NodeInbox::openMenu(QPoint position) {

@@ -27,7 +27,7 @@ private:
     void setUpTree();
     void addButtons();
     void onCurrentChanged(const QModelIndex& index);
-    void setOffer(std::size_t action, const Offer& offer);
+    void setButtonAction(std::size_t action, const InboxAction& inboxAction);
     void submit(std::size_t action);
     void openMenu(QPoint position);
 
@@ -39,7 +39,7 @@ private:
     QLabel* m_hint;
     QTreeView* m_tree;
     std::array<QPushButton*, ActionCount> m_buttons{};
-    std::array<Offer, ActionCount> m_offers;  ///< What each button does with the current item.
+    std::array<InboxAction, ActionCount> m_buttonActions;  ///< What each button does with the current item.
 };
 
 }  // namespace qs::app

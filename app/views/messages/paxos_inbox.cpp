@@ -2,7 +2,7 @@
 
 #include <QCheckBox>
 
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int LowInbox = 560;  ///< below this height, the messages and a part below them need low rows
+constexpr int CompactBelowHeight = 560;  ///< below this height, the messages and a part below them need low rows
 
 }  // namespace
 
@@ -29,33 +29,33 @@ PaxosInbox::PaxosInbox(const Context& context, QWidget* parent)
 }
 
 void PaxosInbox::refreshControls() {
-    const bool byHand = m_live.speedSetting().byHand;
-    m_byHand->setChecked(byHand);
+    const bool isManual = m_live.speedSetting().manualDelivery;
+    m_manualDelivery->setChecked(isManual);
     // A challenge uses manual delivery, so it needs the switch only to turn manual delivery back on.
-    m_byHand->setVisible(!m_isPlayed && !(m_hasPart && byHand));
+    m_manualDelivery->setVisible(!m_isAutoPlay && !(m_hasFooter && isManual));
     const int messages = m_model.messageCount();
     m_count->setText(messages == 0 ? tr("No messages in flight.") : tr("%n message(s) in flight", nullptr, messages));
 }
 
-void PaxosInbox::addBelow(QWidget* part) {
-    m_column->addWidget(part);
-    m_hasPart = true;
+void PaxosInbox::addFooter(QWidget* footer) {
+    m_column->addWidget(footer);
+    m_hasFooter = true;
     refreshControls();
 }
 
-void PaxosInbox::showMessages(bool on) {
+void PaxosInbox::setMessagesVisible(bool on) {
     m_count->setVisible(on);
     m_list->setVisible(on);
     m_column->setStretchFactor(m_list, on ? 1 : 0);
 }
 
-void PaxosInbox::hideByHand() {
-    m_isPlayed = true;
+void PaxosInbox::hideManualDelivery() {
+    m_isAutoPlay = true;
     refreshControls();
 }
 
 void PaxosInbox::resizeEvent(QResizeEvent* event) {
-    m_list->setLowRows(m_hasPart && height() < scaled(LowInbox));
+    m_list->setCompactRows(m_hasFooter && height() < scaled(CompactBelowHeight));
     QWidget::resizeEvent(event);
 }
 

@@ -14,11 +14,11 @@ class PaxosInbox : public InboxPanel {
 public:
     explicit PaxosInbox(const Context& context, QWidget* parent = nullptr);
 
-    void addBelow(QWidget* part);
+    void addFooter(QWidget* footer);
     /// Without the messages, the part below has their room.
-    void showMessages(bool on);
+    void setMessagesVisible(bool on);
     /// The program plays, so that no message waits for the user.
-    void hideByHand();
+    void hideManualDelivery();
 
 protected:
     void refreshControls() override;
@@ -26,8 +26,8 @@ protected:
 
 private:
     const LiveStatus& m_live;
-    bool m_hasPart = false;
-    bool m_isPlayed = false;  ///< see hideByHand()
+    bool m_hasFooter = false;
+    bool m_isAutoPlay = false;  ///< see hideManualDelivery()
     QLabel* m_count;
     MessageList* m_list;
 };

@@ -24,11 +24,11 @@ namespace {
 constexpr int CaptionRefreshMs = 400;
 /// A notice stands at least so long, so that it can be read: a time, and more for each sign.
 constexpr int MinNoticeMs = 4000;
-constexpr int NoticeSignMs = 100;
+constexpr int NoticeMsPerChar = 100;
 /// An event stands at least so long, so that it can be read: a time, and more for each sign, Chinese ones more.
 constexpr int MinEventMs = 800;
-constexpr int EventSignMs = 30;
-constexpr int HanziMs = 90;
+constexpr int EventMsPerChar = 30;
+constexpr int EventMsPerCjkChar = 90;
 constexpr int MaxEventMs = 8000;
 constexpr int SameActionMs = 500;  ///< answers to commands that were given together arrive within this time
 
@@ -40,39 +40,41 @@ Narrator::Narrator(const Context& context, QObject* parent)
       m_requests(context.run.clients.requests),
       m_state(context.run.state),
       m_live(context.live),
-      m_back(makeAction(tr("&Back to previous caption"), tr("Back"), QKeySequence(u"Alt+Left"_s), &Narrator::goBack)),
-      m_forward(makeAction(tr("&Forward to next caption"), tr("Forward"), QKeySequence(u"Alt+Right"_s),
-                           &Narrator::goForward)),
-      m_why(makeAction(tr("&Why? Go to cause"), tr("Why?"), QKeySequence(u"Ctrl+Left"_s), &Narrator::goToCause)),
-      m_present(makeAction(tr("&Go to live"), tr("Go to live"), QKeySequence(u"Ctrl+End"_s), &Narrator::goToPresent)),
+      m_backAction(
+          makeAction(tr("&Back to previous caption"), tr("Back"), QKeySequence(u"Alt+Left"_s), &Narrator::goBack)),
+      m_forwardAction(makeAction(tr("&Forward to next caption"), tr("Forward"), QKeySequence(u"Alt+Right"_s),
+                                 &Narrator::goForward)),
+      m_whyAction(makeAction(tr("&Why? Go to cause"), tr("Why?"), QKeySequence(u"Ctrl+Left"_s), &Narrator::goToCause)),
+      m_goToLiveAction(
+          makeAction(tr("&Go to live"), tr("Go to live"), QKeySequence(u"Ctrl+End"_s), &Narrator::goToLive)),
       m_wasPaused(context.live.speedSetting().paused) {
-    m_back->setIcon(lineIcon(Icon::Back));
-    m_forward->setIcon(lineIcon(Icon::Forward));
-    m_why->setIcon(lineIcon(Icon::Cause));
-    m_back->setToolTip(tr("Go to the previous caption (Alt+Left)"));
-    m_present->setToolTip(tr("Return to the live state and follow it (Ctrl+End)"));
+    m_backAction->setIcon(lineIcon(Icon::Back));
+    m_forwardAction->setIcon(lineIcon(Icon::Forward));
+    m_whyAction->setIcon(lineIcon(Icon::Cause));
+    m_backAction->setToolTip(tr("Go to the previous caption (Alt+Left)"));
+    m_goToLiveAction->setToolTip(tr("Return to the live state and follow it (Ctrl+End)"));
     m_timer.setSingleShot(true);
     m_noticeTimer.setSingleShot(true);
     m_noticeTimer.setTimerType(Qt::PreciseTimer);  // its remaining time tells how old the notice is
-    connect(&m_timer, &QTimer::timeout, this, &Narrator::refreshInTime);
+    connect(&m_timer, &QTimer::timeout, this, &Narrator::refreshWhenRead);
     connect(&m_noticeTimer, &QTimer::timeout, this, &Narrator::refreshNow);
     connect(&m_index, &TraceIndex::updated, this, &Narrator::refreshLater);
     connect(&m_index, &TraceIndex::cursorChanged, this, &Narrator::refreshNow);
-    connect(&context.live, &LiveStatus::noticed, this, &Narrator::takeNotice);
+    connect(&context.live, &LiveStatus::noticePosted, this, &Narrator::showNotice);
     connect(&context.live, &LiveStatus::commandFinished, this, &Narrator::onCommandFinished);
-    connect(&context.live, &LiveStatus::timeChanged, this, &Narrator::dropWithPause);
-    connect(&context.live, &LiveStatus::timeChanged, this, &Narrator::refreshForward);
+    connect(&context.live, &LiveStatus::playbackChanged, this, &Narrator::dismissOnPauseChange);
+    connect(&context.live, &LiveStatus::playbackChanged, this, &Narrator::refreshForward);
     connect(&context.live, &LiveStatus::failed, this, &Narrator::refreshNow);
     connect(&context.live, &LiveStatus::refreshRequested, this, &Narrator::refreshNow);
     refreshNow();
 }
 
 QAction* Narrator::makeAction(const QString& text, const QString& shortText, const QKeySequence& keys,
-                              void (Narrator::*act)()) {
+                              void (Narrator::*handler)()) {
     auto* action = new QAction(text, this);
     action->setIconText(shortText);
     action->setShortcut(keys);
-    connect(action, &QAction::triggered, this, act);
+    connect(action, &QAction::triggered, this, handler);
     return action;
 }
 
@@ -83,20 +85,22 @@ void Narrator::refreshLater() {
 /// The reason often stays the same from event to event, and is read once.
 int Narrator::readingMs(const Text& newText, const Text& before) {
     int out = MinEventMs;
-    for (const QChar sign : newText.title + newText.what + (newText.why == before.why ? QString() : newText.why))
-        out += sign.unicode() > 0x2E80 ? HanziMs : EventSignMs;
+    for (const QChar character : newText.title + newText.description +
+                                     (newText.explanation == before.explanation ? QString() : newText.explanation))
+        out += character.unicode() > 0x2E80 ? EventMsPerCjkChar : EventMsPerChar;
     return std::min(out, MaxEventMs);
 }
 
 /// Lets the words stand until they can be read. Of the events that come meanwhile, only the newest is told. What a
 /// scenario says, and what follows a command of the user, is told at once, and so is the value that a proposer takes
 /// over: time stands for that sentence.
-void Narrator::refreshInTime() {
+void Narrator::refreshWhenRead() {
     const quint64 seq = m_index.shown().seq();
     const Caption* caption = m_index.captions().at(seq);
-    const bool isUrgent = m_index.captions().saying(seq) || (caption && slow_motion::isTakenOver(caption->record));
+    const bool isUrgent =
+        m_index.captions().narration(seq) || (caption && slow_motion::isValueAdopted(caption->record));
     const qint64 left =
-        m_said.isValid() && !isUrgent && !m_live.speedSetting().paused ? m_readingMs - m_said.elapsed() : 0;
+        m_textAge.isValid() && !isUrgent && !m_live.speedSetting().paused ? m_readingMs - m_textAge.elapsed() : 0;
     if (left > 0) return m_timer.start(static_cast<int>(std::min<qint64>(left, CaptionRefreshMs)));
     refreshNow();
 }
@@ -105,23 +109,23 @@ void Narrator::refreshNow() {
     const CaptionLog& log = m_index.captions();
     const quint64 seq = m_index.shown().seq();
     const Caption* caption = log.at(seq);
-    const bool isNews = caption && caption->record.seq != m_noticedAt;
-    if (isNews && !m_noticeTimer.isActive()) dropNotice();
-    m_back->setEnabled(log.before(seq).has_value());
+    const bool isNewCaption = caption && caption->record.seq != m_noticeCaptionSeq;
+    if (isNewCaption && !m_noticeTimer.isActive()) dismissNotice();
+    m_backAction->setEnabled(log.before(seq).has_value());
     refreshForward();
-    m_present->setEnabled(!m_index.isLive());
-    const bool caused = causeShown() != 0;
-    m_why->setEnabled(caused);
-    m_why->setToolTip(caused ? tr("Go to the event that caused this one (Ctrl+Left)")
-                             : tr("No earlier event caused this one."));
+    m_goToLiveAction->setEnabled(!m_index.isLive());
+    const bool caused = displayedCause() != 0;
+    m_whyAction->setEnabled(caused);
+    m_whyAction->setToolTip(caused ? tr("Go to the event that caused this one (Ctrl+Left)")
+                                   : tr("No earlier event caused this one."));
     const Text newText = currentText();
     if (newText == m_captionText) return;
     m_readingMs = readingMs(newText, m_captionText);
     m_captionText = newText;
-    if (caption || commandShown()) {
-        m_said.start();
+    if (caption || displayedCommand()) {
+        m_textAge.start();
     } else {
-        m_said.invalidate();  // that nothing has happened need not stand until it is read
+        m_textAge.invalidate();  // that nothing has happened need not stand until it is read
     }
     emit changed();
 }
@@ -129,9 +133,9 @@ void Narrator::refreshNow() {
 /// In the present, the run itself goes on to the next sentence.
 void Narrator::refreshForward() {
     const bool live = m_index.isLive();
-    m_forward->setEnabled(!live || (m_live.capabilities().timeControl && m_live.failure().isEmpty()));
-    m_forward->setToolTip(live ? tr("Run until the next caption, then pause (Alt+Right)")
-                               : tr("Go to the next caption, or to live after the last one (Alt+Right)"));
+    m_forwardAction->setEnabled(!live || (m_live.capabilities().timeControl && m_live.failure().isEmpty()));
+    m_forwardAction->setToolTip(live ? tr("Run until the next caption, then pause (Alt+Right)")
+                                     : tr("Go to the next caption, or to live after the last one (Alt+Right)"));
 }
 
 Narrator::Text Narrator::currentText() const {
@@ -139,26 +143,28 @@ Narrator::Text Narrator::currentText() const {
     if (m_index.isLive() && !m_live.failure().isEmpty())
         return {tr("The ensemble has stopped."), asSentence(m_live.failure()), {}};
     Text event = eventText(seq);
-    const QString brief = (event.title + u' ' + event.what).trimmed();
-    if (const trace::Narration* saying = m_index.captions().saying(seq))
-        return {{}, tr("\u201c%1\u201d").arg(inWindowLanguage(saying->message)), brief};
+    const QString brief = (event.title + u' ' + event.description).trimmed();
+    if (const trace::Narration* narration = m_index.captions().narration(seq))
+        return {{}, tr("\u201c%1\u201d").arg(translated(narration->message)), brief};
     return event;
 }
 
 Narrator::Text Narrator::eventText(quint64 seq) const {
-    if (const auto* command = commandShown()) return describeCommand(*command);
+    if (const auto* command = displayedCommand()) return describeCommand(*command);
     const Caption* caption = m_index.captions().at(seq);
     if (!caption) return {{}, tr("Nothing has happened yet."), {}};
     const CaptionText text = captionText(*caption, m_index, m_requests);
-    const QString broken = brokenPromise(seq);
+    const QString violationText = latestViolationText(seq);
     // The picture of Paxos has that sentence as its headline.
-    const bool isHeadline = m_index.setting().protocol == Protocol::Paxos && text.why == standingSentence(m_index);
-    const QString why = isHeadline ? QString() : text.why;
-    return {tr("%1.", "a title before its sentence").arg(text.title), text.what, broken.isEmpty() ? why : broken};
+    const bool isHeadline =
+        m_index.setting().protocol == Protocol::Paxos && text.explanation == ensembleStatusText(m_index);
+    const QString why = isHeadline ? QString() : text.explanation;
+    return {tr("%1.", "a title before its sentence").arg(text.title), text.summary,
+            violationText.isEmpty() ? why : violationText};
 }
 
 /// The newest promise that was broken up to the record `seq`; empty: all hold.
-QString Narrator::brokenPromise(quint64 seq) const {
+QString Narrator::latestViolationText(quint64 seq) const {
     const std::vector<trace::Violation>& all = m_index.violations();
     const auto newest =
         std::find_if(all.rbegin(), all.rend(), [seq](const trace::Violation& each) { return each.record <= seq; });
@@ -166,7 +172,7 @@ QString Narrator::brokenPromise(quint64 seq) const {
     // In Paxos, a promise is a message of an acceptor.
     const bool isPaxos = m_index.setting().protocol == Protocol::Paxos;
     return asSentence(
-        (isPaxos ? tr("Safety violated: %1") : tr("Invariant violated: %1")).arg(inWindowLanguage(newest->text)));
+        (isPaxos ? tr("Safety violated: %1") : tr("Invariant violated: %1")).arg(translated(newest->text)));
 }
 
 /// The words for a command, at which the causes of most events end.
@@ -186,7 +192,7 @@ Narrator::Text Narrator::describeCommand(const trace::CommandIssued& command) co
     };
     const std::string& text = m_index.tables().text(command.text);
     const QString effect = effectOf(text);
-    const QString brief = briefCommand(spelt(text));
+    const QString brief = briefCommand(toQString(text));
     if (effect.isEmpty()) return {title(), brief, tr("It was not caused by any event in the ensemble.")};
     return {title(), effect, tr("Command: %1").arg(brief)};
 }
@@ -196,7 +202,7 @@ Narrator::Text Narrator::describeCommand(const trace::CommandIssued& command) co
 QString Narrator::effectOf(const std::string& text) const {
     const Result<command::Command> parsed = command::parse(text);
     const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
-    if (request) return tr("Client %1 sent this request.").arg(spelt(request->client));
+    if (request) return tr("Client %1 sent this request.").arg(toQString(request->client));
     constexpr int MaxLookahead = 8;  // a command shows its effect soon
     const CaptionLog& log = m_index.captions();
     const quint64 seq = m_index.shown().seq();
@@ -207,16 +213,16 @@ QString Narrator::effectOf(const std::string& text) const {
     return {};
 }
 
-void Narrator::takeNotice(const QString& notice) {
+void Narrator::showNotice(const QString& notice) {
     const Caption* caption = m_index.captions().at(m_index.shown().seq());
     m_notice = asSentence(notice);
-    m_noticedAt = caption ? caption->record.seq : 0;
-    m_noticeTimer.start(MinNoticeMs + NoticeSignMs * static_cast<int>(m_notice.size()));
+    m_noticeCaptionSeq = caption ? caption->record.seq : 0;
+    m_noticeTimer.start(MinNoticeMs + NoticeMsPerChar * static_cast<int>(m_notice.size()));
     QCoreApplication::instance()->installEventFilter(this);
     emit noticeChanged();
 }
 
-void Narrator::dropNotice() {
+void Narrator::dismissNotice() {
     if (m_notice.isEmpty()) return;
     m_notice.clear();
     QCoreApplication::instance()->removeEventFilter(this);
@@ -225,71 +231,71 @@ void Narrator::dropNotice() {
 
 /// A command that was given together with the refused one does not take its refusal away.
 void Narrator::onCommandFinished() {
-    m_said.invalidate();
-    dropOlderNotice();
+    m_textAge.invalidate();
+    dismissStaleNotice();
 }
 
-void Narrator::dropOlderNotice() {
-    if (m_noticeTimer.interval() - m_noticeTimer.remainingTime() > SameActionMs) dropNotice();
+void Narrator::dismissStaleNotice() {
+    if (m_noticeTimer.interval() - m_noticeTimer.remainingTime() > SameActionMs) dismissNotice();
 }
 
 /// A notice ends when the user pauses or continues, having read it.
-void Narrator::dropWithPause() {
+void Narrator::dismissOnPauseChange() {
     const bool paused = m_live.speedSetting().paused;
-    if (std::exchange(m_wasPaused, paused) != paused) dropNotice();
+    if (std::exchange(m_wasPaused, paused) != paused) dismissNotice();
 }
 
 /// Installed while a notice stands. Esc keeps its meaning for the view that has the keyboard.
 bool Narrator::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::KeyPress && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Escape) dropNotice();
+    if (event->type() == QEvent::KeyPress && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Escape) dismissNotice();
     return QObject::eventFilter(watched, event);
 }
 
-const trace::CommandIssued* Narrator::commandShown() const {
+const trace::CommandIssued* Narrator::displayedCommand() const {
     const quint64 seq = m_index.shown().seq();
     if (m_index.isLive() || !m_index.records().contains(seq)) return nullptr;
     return trace::as<trace::CommandIssued>(m_index.records().at(seq));
 }
 
-quint64 Narrator::causeShown() const {
-    const Caption* shown = commandShown() ? nullptr : m_index.captions().at(m_index.shown().seq());
+quint64 Narrator::displayedCause() const {
+    const Caption* shown = displayedCommand() ? nullptr : m_index.captions().at(m_index.shown().seq());
     return shown ? causeOf(*shown, m_index.captions(), m_index.records()) : 0;
 }
 
 /// Selects the event of which the sentence tells, not the messages that left after it.
-void Narrator::go(const Cursor& cursor) {
-    dropNotice();
+void Narrator::goTo(const Cursor& cursor) {
+    dismissNotice();
     const Caption* caption = m_index.captions().at(cursor.record);
     m_state.selectRecord(caption && caption->last == cursor.record ? caption->record.seq : cursor.record);
     m_state.setCursor(cursor);
 }
 
 void Narrator::goBack() {
-    if (const auto cursor = m_index.captions().before(m_index.shown().seq())) go(*cursor);
+    if (const auto cursor = m_index.captions().before(m_index.shown().seq())) goTo(*cursor);
 }
 
 void Narrator::goForward() {
     if (m_index.isLive()) {
-        dropNotice();
+        dismissNotice();
         return emit m_live.nextCaptionRequested();
     }
     if (const auto cursor = m_index.captions().after(m_index.shown().seq())) {
-        go(*cursor);
+        goTo(*cursor);
     } else {
-        goToPresent();
+        goToLive();
     }
 }
 
 void Narrator::goToCause() {
-    const quint64 cause = causeShown();
+    const quint64 cause = displayedCause();
     if (cause == 0) return;
     const Caption* caption = m_index.captions().at(cause);
-    const bool isTold = caption && caption->record.seq == cause;
-    go(isTold ? m_index.captions().cursorFor(*caption) : Cursor{m_index.records().at(cause).at, cause});
+    const bool hasCaption = caption && caption->record.seq == cause;
+    goTo(hasCaption ? m_index.captions().cursorFor(*caption) : Cursor{m_index.records().at(cause).at, cause});
 }
 
-void Narrator::goToPresent() {
-    dropNotice();
+void Narrator::goToLive() {
+    dismissNotice();
     m_state.setCursor({});
 }
 

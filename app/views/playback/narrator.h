@@ -20,8 +20,8 @@ public:
     /// Three parts of what there is to say: the event in a few words, in a sentence, and the reason. Each may be empty.
     struct Text {
         QString title;
-        QString what;
-        QString why;
+        QString description;
+        QString explanation;
         bool operator==(const Text&) const = default;
     };
 
@@ -33,14 +33,14 @@ public:
     const Text& captionText() const { return m_captionText; }
     /// A sentence that is about no event of the run; empty: there is none.
     const QString& notice() const { return m_notice; }
-    QAction* back() const { return m_back; }
-    QAction* forward() const { return m_forward; }
-    QAction* why() const { return m_why; }
-    QAction* present() const { return m_present; }
+    QAction* backAction() const { return m_backAction; }
+    QAction* forwardAction() const { return m_forwardAction; }
+    QAction* whyAction() const { return m_whyAction; }
+    QAction* goToLiveAction() const { return m_goToLiveAction; }
     void refreshNow();
-    void dropNotice();
+    void dismissNotice();
     /// Drops a notice that is not about the deed just done.
-    void dropOlderNotice();
+    void dismissStaleNotice();
 
 signals:
     void changed();
@@ -51,42 +51,42 @@ protected:
 
 private:
     QAction* makeAction(const QString& text, const QString& shortText, const QKeySequence& keys,
-                        void (Narrator::*act)());
+                        void (Narrator::*handler)());
     void refreshLater();
-    void refreshInTime();
+    void refreshWhenRead();
     void refreshForward();
     Text currentText() const;
     Text eventText(quint64 seq) const;
-    QString brokenPromise(quint64 seq) const;
+    QString latestViolationText(quint64 seq) const;
     Text describeCommand(const trace::CommandIssued& command) const;
     QString effectOf(const std::string& text) const;
     /// The command, if the past is shown right after one; else null.
-    const trace::CommandIssued* commandShown() const;
+    const trace::CommandIssued* displayedCommand() const;
     /// Seq of the record that caused the shown event; 0: there is none.
-    quint64 causeShown() const;
-    void takeNotice(const QString& notice);
+    quint64 displayedCause() const;
+    void showNotice(const QString& notice);
     void onCommandFinished();
-    void dropWithPause();
-    void go(const Cursor& cursor);
+    void dismissOnPauseChange();
+    void goTo(const Cursor& cursor);
     void goBack();
     void goForward();
     void goToCause();
-    void goToPresent();
+    void goToLive();
 
     const TraceIndex& m_index;
     const RequestTracker& m_requests;
     ViewState& m_state;
     LiveStatus& m_live;
-    QAction* m_back;
-    QAction* m_forward;
-    QAction* m_why;
-    QAction* m_present;
+    QAction* m_backAction;
+    QAction* m_forwardAction;
+    QAction* m_whyAction;
+    QAction* m_goToLiveAction;
     Text m_captionText;
-    int m_readingMs = 0;   ///< time that it takes to read m_captionText
-    QElapsedTimer m_said;  ///< since m_captionText changed; not valid: they may change at once
+    int m_readingMs = 0;      ///< time that it takes to read m_captionText
+    QElapsedTimer m_textAge;  ///< since m_captionText changed; not valid: they may change at once
     QString m_notice;
-    quint64 m_noticedAt = 0;  ///< record of the caption at which the notice came
-    QTimer m_noticeTimer;     ///< runs while the notice is too new to give way to an event that the user did not cause
+    quint64 m_noticeCaptionSeq = 0;  ///< record of the caption at which the notice came
+    QTimer m_noticeTimer;  ///< runs while the notice is too new to give way to an event that the user did not cause
     bool m_wasPaused;
     QTimer m_timer;
 };

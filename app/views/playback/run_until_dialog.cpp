@@ -18,49 +18,49 @@ using namespace Qt::StringLiterals;
 namespace {
 
 template <class E>
-WaitedEvent waited(const QString& label) {
+GoalEvent goalEvent(const QString& label) {
     return {label, trace::Event(E{}).index()};
 }
 
 }  // namespace
 
-QList<WaitedEvent> waitedEvents() {
+QList<GoalEvent> goalEvents() {
     return {
-        waited<trace::EpochEstablished>(RunUntilDialog::tr("a leader establishes its epoch")),
-        waited<trace::Proposed>(RunUntilDialog::tr("a proposal is made")),
-        waited<trace::ProposalAcked>(RunUntilDialog::tr("an ACK reaches the leader")),
-        waited<trace::Committed>(RunUntilDialog::tr("a proposal is committed")),
-        waited<trace::Applied>(RunUntilDialog::tr("a node applies a transaction")),
-        waited<trace::Persisted>(RunUntilDialog::tr("data is persisted")),
-        waited<trace::MessageReceived>(RunUntilDialog::tr("a message arrives")),
-        waited<trace::VoteChanged>(RunUntilDialog::tr("a vote changes")),
-        waited<trace::TimerFired>(RunUntilDialog::tr("a timer fires")),
-        waited<trace::NodeKilled>(RunUntilDialog::tr("a node crashes")),
-        waited<trace::SyncChosen>(RunUntilDialog::tr("the leader syncs a learner")),
-        waited<trace::ClientCall>(RunUntilDialog::tr("a client sends a request")),
-        waited<trace::ClientReturn>(RunUntilDialog::tr("a client receives a response")),
-        waited<trace::WatchFired>(RunUntilDialog::tr("a watch fires")),
-        waited<trace::SessionExpired>(RunUntilDialog::tr("a session expires")),
+        goalEvent<trace::EpochEstablished>(RunUntilDialog::tr("a leader establishes its epoch")),
+        goalEvent<trace::Proposed>(RunUntilDialog::tr("a proposal is made")),
+        goalEvent<trace::ProposalAcked>(RunUntilDialog::tr("an ACK reaches the leader")),
+        goalEvent<trace::Committed>(RunUntilDialog::tr("a proposal is committed")),
+        goalEvent<trace::Applied>(RunUntilDialog::tr("a node applies a transaction")),
+        goalEvent<trace::Persisted>(RunUntilDialog::tr("data is persisted")),
+        goalEvent<trace::MessageReceived>(RunUntilDialog::tr("a message arrives")),
+        goalEvent<trace::VoteChanged>(RunUntilDialog::tr("a vote changes")),
+        goalEvent<trace::TimerFired>(RunUntilDialog::tr("a timer fires")),
+        goalEvent<trace::NodeKilled>(RunUntilDialog::tr("a node crashes")),
+        goalEvent<trace::SyncChosen>(RunUntilDialog::tr("the leader syncs a learner")),
+        goalEvent<trace::ClientCall>(RunUntilDialog::tr("a client sends a request")),
+        goalEvent<trace::ClientReturn>(RunUntilDialog::tr("a client receives a response")),
+        goalEvent<trace::WatchFired>(RunUntilDialog::tr("a watch fires")),
+        goalEvent<trace::SessionExpired>(RunUntilDialog::tr("a session expires")),
     };
 }
 
 RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     : QDialog(parent),
-      m_what(new QComboBox(this)),
+      m_goalKind(new QComboBox(this)),
       m_pages(new QStackedWidget(this)),
       m_timeEdit(new QLineEdit(this)),
       m_event(new QComboBox(this)),
-      m_eventNode(makeNodes(nodes)),
-      m_roleNode(makeNodes(nodes)),
+      m_eventNode(makeNodeComboBox(nodes)),
+      m_roleNode(makeNodeComboBox(nodes)),
       m_zxid(new QLineEdit(this)),
-      m_flatOut(new QCheckBox(tr("As &fast as possible"), this)),
-      m_problem(new Label(this)),
+      m_fullSpeed(new QCheckBox(tr("As &fast as possible"), this)),
+      m_errorLabel(new Label(this)),
       m_run(nullptr),
       m_now(now) {
     setWindowTitle(tr("Run until"));
-    m_what->setObjectName(u"untilWhat"_s);
-    m_what->setAccessibleName(tr("Run until"));
-    for (const WaitedEvent& each : waitedEvents())
+    m_goalKind->setObjectName(u"untilWhat"_s);
+    m_goalKind->setAccessibleName(tr("Run until"));
+    for (const GoalEvent& each : goalEvents())
         m_event->addItem(each.label, QVariant::fromValue<qulonglong>(each.event));
     m_event->setObjectName(u"untilEvent"_s);
     m_timeEdit->setObjectName(u"untilMoment"_s);
@@ -68,7 +68,7 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     m_zxid->setObjectName(u"untilZxid"_s);
     m_zxid->setPlaceholderText(tr("epoch:counter, for example 1:5"));
     const auto page = [this](const QString& title, std::initializer_list<std::pair<QString, QWidget*>> rows) {
-        m_what->addItem(title);
+        m_goalKind->addItem(title);
         m_pages->addWidget(makePage(rows));
     };
     page(tr("an event occurs"), {{tr("&Event"), m_event}, {tr("&Node"), m_eventNode}});
@@ -76,22 +76,22 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     page(tr("a transaction is committed"), {{tr("&Zxid"), m_zxid}});
     page(tr("a virtual time is reached"), {{tr("&Time"), m_timeEdit}});
     page(tr("an invariant is violated"), {});
-    m_flatOut->setObjectName(u"untilFlatOut"_s);
-    m_flatOut->setChecked(true);
-    m_flatOut->setToolTip(tr("If unchecked, runs at the current speed"));
-    m_problem->setObjectName(u"untilProblem"_s);
-    m_problem->setWordWrap(true);
+    m_fullSpeed->setObjectName(u"untilFlatOut"_s);
+    m_fullSpeed->setChecked(true);
+    m_fullSpeed->setToolTip(tr("If unchecked, runs at the current speed"));
+    m_errorLabel->setObjectName(u"untilProblem"_s);
+    m_errorLabel->setWordWrap(true);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_run = buttons->addButton(tr("&Run"), QDialogButtonBox::AcceptRole);
     m_run->setObjectName(u"untilRun"_s);
     m_run->setDefault(true);
     auto* form = new QFormLayout;
-    form->addRow(tr("&Until"), m_what);
+    form->addRow(tr("&Until"), m_goalKind);
     auto* column = new QVBoxLayout(this);
     column->addLayout(form);
     column->addWidget(m_pages);
-    column->addWidget(m_flatOut);
-    column->addWidget(m_problem);
+    column->addWidget(m_fullSpeed);
+    column->addWidget(m_errorLabel);
     column->addWidget(buttons);
     int widest = 0;  // the fields of all forms stand below each other
     const auto labels = findChildren<QLabel*>();
@@ -99,8 +99,8 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
         if (label->buddy()) widest = std::max(widest, label->sizeHint().width());
     for (QLabel* label : labels)
         if (label->buddy()) label->setMinimumWidth(widest);
-    connect(m_what, &QComboBox::currentIndexChanged, m_pages, &QStackedWidget::setCurrentIndex);
-    connect(m_what, &QComboBox::currentIndexChanged, this, &RunUntilDialog::refresh);
+    connect(m_goalKind, &QComboBox::currentIndexChanged, m_pages, &QStackedWidget::setCurrentIndex);
+    connect(m_goalKind, &QComboBox::currentIndexChanged, this, &RunUntilDialog::refresh);
     connect(m_timeEdit, &QLineEdit::textChanged, this, &RunUntilDialog::refresh);
     connect(m_zxid, &QLineEdit::textChanged, this, &RunUntilDialog::refresh);
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
@@ -108,7 +108,7 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     refresh();
 }
 
-QComboBox* RunUntilDialog::makeNodes(NodeSet nodes) {
+QComboBox* RunUntilDialog::makeNodeComboBox(NodeSet nodes) {
     auto* box = new QComboBox(this);
     box->addItem(tr("any"), 0);
     for (const NodeId node : nodes.nodes())
@@ -127,24 +127,24 @@ QWidget* RunUntilDialog::makePage(std::initializer_list<std::pair<QString, QWidg
     return page;
 }
 
-std::optional<RunGoal> RunUntilDialog::read() const {
+std::optional<RunGoal> RunUntilDialog::parseGoal() const {
     RunGoal out;
-    out.flatOut = m_flatOut->isChecked();
+    out.fullSpeed = m_fullSpeed->isChecked();
     const auto nodeOf = [](const QComboBox* box) {
         return NodeId::fromByte(static_cast<std::uint8_t>(box->currentData().toUInt()));
     };
-    switch (m_what->currentIndex()) {
+    switch (m_goalKind->currentIndex()) {
         case 0:
-            out.what = RunGoal::What::Event;
+            out.kind = RunGoal::Kind::Event;
             out.event = static_cast<std::size_t>(m_event->currentData().toULongLong());
             out.node = nodeOf(m_eventNode);
             return out;
         case 1:
-            out.what = RunGoal::What::RoleChange;
+            out.kind = RunGoal::Kind::RoleChange;
             out.node = nodeOf(m_roleNode);
             return out;
         case 2: {
-            out.what = RunGoal::What::Committed;
+            out.kind = RunGoal::Kind::Committed;
             const auto zxid = parseZxid(m_zxid->text().trimmed().toStdString());
             out.zxid = zxid.value_or(Zxid{});
             return zxid ? std::optional(out) : std::nullopt;
@@ -155,23 +155,23 @@ std::optional<RunGoal> RunUntilDialog::read() const {
             return goalTime && *goalTime > m_now ? std::optional(out) : std::nullopt;
         }
         default:
-            out.what = RunGoal::What::Violation;
+            out.kind = RunGoal::Kind::Violation;
             return out;
     }
 }
 
 std::optional<RunGoal> RunUntilDialog::goal() const {
-    return read();
+    return parseGoal();
 }
 
 void RunUntilDialog::refresh() {
-    const bool good = read().has_value();
+    const bool good = parseGoal().has_value();
     m_run->setEnabled(good);
-    m_problem->setVisible(!good);
-    if (m_what->currentIndex() == 2) m_problem->setText(tr("Enter a zxid as epoch:counter, such as 1:5."));
-    if (m_what->currentIndex() == 3)
-        m_problem->setText(tr("Enter a time such as 12s or 2500ms that is later than the current time (%1).")
-                               .arg(QString::fromStdString(toString(m_now))));
+    m_errorLabel->setVisible(!good);
+    if (m_goalKind->currentIndex() == 2) m_errorLabel->setText(tr("Enter a zxid as epoch:counter, such as 1:5."));
+    if (m_goalKind->currentIndex() == 3)
+        m_errorLabel->setText(tr("Enter a time such as 12s or 2500ms that is later than the current time (%1).")
+                                  .arg(QString::fromStdString(toString(m_now))));
 }
 
 }  // namespace qs::app

@@ -18,11 +18,11 @@ class QStackedWidget;
 namespace qs::app {
 
 /// A kind of event that a run can wait for.
-struct WaitedEvent {
+struct GoalEvent {
     QString label;
     std::size_t event;  ///< index of the event in the variant trace::Event
 };
-QList<WaitedEvent> waitedEvents();
+QList<GoalEvent> goalEvents();
 
 class RunUntilDialog : public QDialog {
     Q_OBJECT
@@ -33,20 +33,20 @@ public:
     std::optional<RunGoal> goal() const;
 
 private:
-    QComboBox* makeNodes(NodeSet nodes);
+    QComboBox* makeNodeComboBox(NodeSet nodes);
     QWidget* makePage(std::initializer_list<std::pair<QString, QWidget*>> rows);
     void refresh();
-    std::optional<RunGoal> read() const;
+    std::optional<RunGoal> parseGoal() const;
 
-    QComboBox* m_what;
+    QComboBox* m_goalKind;
     QStackedWidget* m_pages;
     QLineEdit* m_timeEdit;
     QComboBox* m_event;
     QComboBox* m_eventNode;
     QComboBox* m_roleNode;
     QLineEdit* m_zxid;
-    QCheckBox* m_flatOut;
-    QLabel* m_problem;
+    QCheckBox* m_fullSpeed;
+    QLabel* m_errorLabel;
     QPushButton* m_run;
     VirtualTime m_now;
 };

@@ -9,7 +9,7 @@
 #include <cmath>
 
 #include "app/model/store/text.h"
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/label.h"
 
 namespace qs::app {
@@ -23,26 +23,27 @@ constexpr int SpeedWidth = 100;  ///< the widest pace has an arrow beside it
 
 }  // namespace
 
-TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, const Transport& transport, QWidget* parent)
-    : PlaybackControls(u"time"_s, transport.pauseAction(), parent),
+TimeControls::TimeControls(const TraceIndex& index, const LiveStatus& live, const PlaybackController& playback,
+                           QWidget* parent)
+    : PlaybackControls(u"time"_s, playback.pauseAction(), parent),
       m_index(index),
       m_live(live),
-      m_step(addButton(u"timeStep"_s, transport.stepAction(), 1)),
+      m_step(addButton(u"timeStep"_s, playback.stepAction(), 1)),
       m_speedButton(new QToolButton(this)),
-      m_paces(transport.speedMenu()) {
+      m_speedMenu(playback.speedMenu()) {
     m_speedButton->setObjectName(u"timePace"_s);
     m_speedButton->setAutoRaise(true);
     m_speedButton->setPopupMode(QToolButton::InstantPopup);
-    m_speedButton->setMenu(transport.speedMenu());
+    m_speedButton->setMenu(playback.speedMenu());
     m_speedButton->setFocusPolicy(Qt::TabFocus);
     m_grid->addWidget(m_speedButton, 1, 1);
     TimeControls::updateSizes();
-    connect(&m_live, &LiveStatus::timeChanged, this, &TimeControls::refreshSpeed);
-    connect(m_speedButton, &QToolButton::clicked, transport.realTimeAction(), &QAction::trigger);
-    m_second.setSingleShot(true);
-    m_second.setInterval(1000);
-    connect(&m_second, &QTimer::timeout, this, [this] {
-        if (m_isOld) refreshTimeSoon();
+    connect(&m_live, &LiveStatus::playbackChanged, this, &TimeControls::refreshSpeed);
+    connect(m_speedButton, &QToolButton::clicked, playback.realTimeAction(), &QAction::trigger);
+    m_throttleTimer.setSingleShot(true);
+    m_throttleTimer.setInterval(1000);
+    connect(&m_throttleTimer, &QTimer::timeout, this, [this] {
+        if (m_isClockStale) refreshTimeSoon();
     });
     connect(&m_index, &TraceIndex::updated, this, &TimeControls::refreshTimeSoon);
     connect(&m_live, &LiveStatus::refreshRequested, this, &TimeControls::refreshTime);
@@ -57,7 +58,7 @@ void TimeControls::updateSizes() {
 }
 
 void TimeControls::refreshSpeed() {
-    const Speed& speed = m_live.speed();
+    const SpeedStatus& speed = m_live.speed();
     const bool waits = m_live.isExternalClientWaiting();
     m_speedButton->setText(!m_live.capabilities().timeControl ? tr("real time")
                            : waits                            ? tr("use real time")
@@ -67,10 +68,10 @@ void TimeControls::refreshSpeed() {
     QStringList tip;
     if (waits) tip << tr("An external client is waiting for a response. Click to switch to real time.");
     if (m_live.capabilities().timeControl) {
-        const QString now = speedText(speed.inForce);
-        tip << (speed.why.phrase == Phrase{} ? now : tr("%1, %2").arg(now, inWindowLanguage(speed.why)));
+        const QString now = speedText(speed.current);
+        tip << (speed.reason.phrase == Phrase{} ? now : tr("%1, %2").arg(now, translated(speed.reason)));
     }
-    if (speed.inForce > 0) tip << tr("%1 events/s").arg(QLocale().toString(std::llround(speed.records)));
+    if (speed.current > 0) tip << tr("%1 events/s").arg(QLocale().toString(std::llround(speed.recordsPerSecond)));
     m_speedButton->setToolTip(tip.join(u'\n'));
     refreshTime();
 }
@@ -78,25 +79,25 @@ void TimeControls::refreshSpeed() {
 /// The menu then opens from the menu of the ensemble alone.
 void TimeControls::offerRealTime(bool offered) {
     if (offered == (m_speedButton->menu() == nullptr)) return;
-    m_speedButton->setMenu(offered ? nullptr : m_paces);
+    m_speedButton->setMenu(offered ? nullptr : m_speedMenu);
     QPalette colors;
     if (offered) colors.setColor(QPalette::ButtonText, colors.color(QPalette::Link));
     m_speedButton->setPalette(colors);
 }
 
 void TimeControls::refreshTimeSoon() {
-    m_isOld = true;
+    m_isClockStale = true;
     if (m_live.speedSetting().paused) return refreshTime();
-    if (m_second.isActive()) return;
+    if (m_throttleTimer.isActive()) return;
     refreshTime();
-    m_second.start();
+    m_throttleTimer.start();
 }
 
 /// Shows tenths while time runs, because more could not be read, and thousandths while it stands.
 void TimeControls::refreshTime() {
-    const bool stands = m_live.speedSetting().paused || !m_index.isLive();
-    m_isOld = false;
-    showTime(m_index.now().us, stands ? 3 : 1);
+    const bool isPaused = m_live.speedSetting().paused || !m_index.isLive();
+    m_isClockStale = false;
+    showTime(m_index.now().us, isPaused ? 3 : 1);
     clock().setToolTip(m_live.capabilities().timeControl ? tr("Virtual time of the ensemble")
                                                          : tr("Time since the servers started"));
 }

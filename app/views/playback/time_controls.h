@@ -6,7 +6,7 @@
 #include <QTimer>
 
 #include "app/ui/frame/playback_controls.h"
-#include "app/views/playback/transport.h"
+#include "app/views/playback/playback_controller.h"
 
 class QMenu;
 class QToolButton;
@@ -16,7 +16,7 @@ namespace qs::app {
 class TimeControls : public PlaybackControls {
     Q_OBJECT
 public:
-    TimeControls(const TraceIndex& index, const LiveStatus& live, const Transport& transport,
+    TimeControls(const TraceIndex& index, const LiveStatus& live, const PlaybackController& playback,
                  QWidget* parent = nullptr);
 
 protected:
@@ -32,9 +32,9 @@ private:
     const LiveStatus& m_live;
     QPushButton* m_step;
     QToolButton* m_speedButton;
-    QMenu* const m_paces;
-    QTimer m_second;       ///< runs for a second after each change of the time shown
-    bool m_isOld = false;  ///< the time has changed since it was shown
+    QMenu* const m_speedMenu;
+    QTimer m_throttleTimer;       ///< runs for a second after each change of the time shown
+    bool m_isClockStale = false;  ///< the time has changed since it was shown
 };
 
 }  // namespace qs::app

@@ -47,33 +47,33 @@ Writer::Writer(const Context& context, QWidget& window)
     connect(&context.run.clients, &ClientInfo::responseReceived, this, &Writer::handleResponse);
 }
 
-QString Writer::whyNot() const {
-    return m_context.sink.whyNot(command::ClientRequest{});
+QString Writer::disabledReason() const {
+    return m_context.sink.disabledReason(command::ClientRequest{});
 }
 
 /// Forgets a create that did not succeed, so that the next write creates the znode.
 void Writer::handleResponse(const RequestOutcome& response) {
-    const bool failed = !response.known || response.error != tree::ErrorCode::Ok;
+    const bool failed = !response.isOutcomeKnown || response.error != tree::ErrorCode::Ok;
     if (failed && m_created == std::pair(response.client, response.request.path)) m_created = {};
 }
 
 const tree::Znode* Writer::find(const std::string& path) const {
     const ClusterState& state = m_context.run.index.live();
-    const NodeView* newest = nullptr;
+    const NodeState* newest = nullptr;
     for (const auto& [id, node] : state.nodes())
         if (!newest || newest->applied < node.applied) newest = &node;
     return newest->tree.find(path);
 }
 
 std::string Writer::nextValue() const {
-    const tree::Znode* znode = find(UsualPath);
+    const tree::Znode* znode = find(DefaultPath);
     const std::string known = znode && znode->data ? std::string(*znode->data) : std::string();
     // A value that was written and is not committed yet counts, so that two quick clicks write two values. A text that
     // somebody typed has no successor, and counts least.
     const auto rank = [](const std::string& value) {
         return valueAfter(value) == "a" ? std::pair(std::size_t{0}, std::string()) : std::pair(value.size(), value);
     };
-    return valueAfter(std::max(known, m_last, [&](const auto& a, const auto& b) { return rank(a) < rank(b); }));
+    return valueAfter(std::max(known, m_lastValue, [&](const auto& a, const auto& b) { return rank(a) < rank(b); }));
 }
 
 void Writer::writeNext() {
@@ -82,43 +82,43 @@ void Writer::writeNext() {
 
 NodeId Writer::nextNode() const {
     const RequestTracker& requests = m_context.run.clients.requests;
-    return nodeOf(windowClient(requests), m_context.run.index.live(), requests);
+    return nodeOf(guiClientName(requests), m_context.run.index.live(), requests);
 }
 
 void Writer::writeNextAt(NodeId node) {
-    writeValueAfter(Wanted{UsualPath, {}, node});
+    writeNextValue(WriteRequest{DefaultPath, {}, node});
 }
 
-void Writer::writeValueAfter(Wanted wanted) {
-    wanted.data = nextValue();
-    write(wanted);
-    m_last = wanted.data;
+void Writer::writeNextValue(WriteRequest params) {
+    params.data = nextValue();
+    write(params);
+    m_lastValue = params.data;
 }
 
 void Writer::readAt(NodeId node) {
     command::ClientRequest request;
-    request.path = UsualPath;
+    request.path = DefaultPath;
     submitAt(node, std::move(request));
 }
 
-void Writer::putClientAt(NodeId node) {
-    m_context.sink.submit(startAt(node, newClientAt(node)));
+void Writer::addClientAt(NodeId node) {
+    m_context.sink.submit(startCommand(node, newClientAt(node)));
 }
 
-void Writer::write(const Wanted& wanted) {
-    const std::string client = !wanted.client.empty() ? wanted.client
-                               : wanted.node          ? clientAt(wanted.node)
-                                                      : windowClient(m_context.run.clients.requests);
-    const std::pair created(client, wanted.path);
-    const bool exists = find(wanted.path) || m_created == created;
-    command::ClientRequest request = exists ? setRequest(wanted.path, wanted.data, -1)
-                                            : createRequest(wanted.path, wanted.data, CreateMode::Persistent);
+void Writer::write(const WriteRequest& params) {
+    const std::string client = !params.client.empty() ? params.client
+                               : params.node          ? clientAt(params.node)
+                                                      : guiClientName(m_context.run.clients.requests);
+    const std::pair created(client, params.path);
+    const bool exists = find(params.path) || m_created == created;
+    command::ClientRequest request = exists ? setRequest(params.path, params.data, -1)
+                                            : createRequest(params.path, params.data, CreateMode::Persistent);
     m_created = created;
-    if (!wanted.client.empty()) {
-        request.client = wanted.client;
+    if (!params.client.empty()) {
+        request.client = params.client;
         m_context.sink.submit(request);
-    } else if (wanted.node) {
-        submitAt(wanted.node, std::move(request));
+    } else if (params.node) {
+        submitAt(params.node, std::move(request));
     } else {
         m_client.send(std::move(request));
     }
@@ -129,13 +129,13 @@ void Writer::write(const Wanted& wanted) {
 void Writer::submitAt(NodeId node, command::ClientRequest request) {
     request.client = clientAt(node);
     if (!m_context.run.clients.requests.hasStarted(request.client))
-        m_context.sink.submit(startAt(node, request.client));
+        m_context.sink.submit(startCommand(node, request.client));
     m_context.sink.submit(request);
 }
 
 std::string Writer::clientAt(NodeId node) const {
-    const std::string there = clientOfNode(node, m_context.run.clients.requests);
-    return there.empty() ? newClientAt(node) : there;
+    const std::string existing = pinnedClientOf(node, m_context.run.clients.requests);
+    return existing.empty() ? newClientAt(node) : existing;
 }
 
 std::string Writer::newClientAt(NodeId node) const {
@@ -146,7 +146,7 @@ std::string Writer::newClientAt(NodeId node) const {
 }
 
 /// The client withdraws a request that the node has not taken after two ticks: an election takes less.
-command::ClientStart Writer::startAt(NodeId node, const std::string& client) const {
+command::ClientStart Writer::startCommand(NodeId node, const std::string& client) const {
     command::ClientStart out{client, command::selectNode(node)};
     out.readOnly = true;
     out.sendTimeout = VirtualTime{2 * m_context.run.index.setting().limits.tick.us};
@@ -154,26 +154,26 @@ command::ClientStart Writer::startAt(NodeId node, const std::string& client) con
 }
 
 void Writer::fillMenu(QMenu& menu, NodeId node) {
-    const QString why = whyNot();
-    const auto add = [&](Icon icon, const QString& text, auto act) {
-        QAction* action = menu.addAction(lineIcon(icon), text, this, act);
-        action->setEnabled(why.isEmpty());
-        action->setToolTip(why);
+    const QString reason = disabledReason();
+    const auto add = [&](Icon icon, const QString& text, auto handler) {
+        QAction* action = menu.addAction(lineIcon(icon), text, this, handler);
+        action->setEnabled(reason.isEmpty());
+        action->setToolTip(reason);
         return action;
     };
-    const QString path = latin(UsualPath);
+    const QString path = fromLatin1(DefaultPath);
     QAction* next = add(Icon::Write, tr("Write here"), [this, node] { writeNextAt(node); });
     QAction* read = add(Icon::Watch, tr("Read here"), [this, node] { readAt(node); });
-    QAction* put = add(Icon::Client, tr("Add a client here"), [this, node] { putClientAt(node); });
+    QAction* put = add(Icon::Client, tr("Add a client here"), [this, node] { addClientAt(node); });
     add(Icon::Write, tr("Write custom data here..."), [this, node] { showWriteDialog(node); });
-    if (!why.isEmpty()) return;
+    if (!reason.isEmpty()) return;
     next->setToolTip(tr("Write the next value to %1").arg(path));
     read->setToolTip(tr("Read %1 from this node's local copy").arg(path));
-    put->setToolTip(commandText(startAt(node, newClientAt(node))));
+    put->setToolTip(commandText(startCommand(node, newClientAt(node))));
 }
 
 /// The reason for which a client of this program takes no requests at this moment; empty: it takes them.
-QString Writer::whyNoRequest(const std::string& client) const {
+QString Writer::requestDisabledReason(const std::string& client) const {
     const auto& clients = m_context.run.index.live().recipes().clients();
     const auto known = clients.find(client);
     if (known == clients.end()) return {};
@@ -182,39 +182,40 @@ QString Writer::whyNoRequest(const std::string& client) const {
     return known->second.state == trace::ClientProcessState::Frozen ? tr("This client is frozen.") : QString();
 }
 
-void Writer::fillClientMenu(QMenu& menu, const ChosenClient& client) {
-    const QString noRequest = client.externalConnection ? QString() : whyNoRequest(client.name);
-    const auto add = [&](Icon icon, const QString& text, const QString& tip, const command::Command& needed, auto act) {
-        QString why = m_context.sink.whyNot(needed);
-        if (why.isEmpty() && std::holds_alternative<command::ClientRequest>(needed)) why = noRequest;
-        QAction* action = menu.addAction(lineIcon(icon), text, this, act);
-        action->setEnabled(why.isEmpty());
-        action->setToolTip(why.isEmpty() ? tip : why);
+void Writer::fillClientMenu(QMenu& menu, const SelectedClient& client) {
+    const QString noRequest = client.externalConnection ? QString() : requestDisabledReason(client.name);
+    const auto add = [&](Icon icon, const QString& text, const QString& tip, const command::Command& needed,
+                         auto handler) {
+        QString reason = m_context.sink.disabledReason(needed);
+        if (reason.isEmpty() && std::holds_alternative<command::ClientRequest>(needed)) reason = noRequest;
+        QAction* action = menu.addAction(lineIcon(icon), text, this, handler);
+        action->setEnabled(reason.isEmpty());
+        action->setToolTip(reason.isEmpty() ? tip : reason);
     };
-    const auto offer = [&](Icon icon, const QString& text, const command::Command& command) {
+    const auto addCommand = [&](Icon icon, const QString& text, const command::Command& command) {
         add(icon, text, commandText(command), command, [this, command] { m_context.sink.submit(command); });
     };
     if (!client.externalConnection) {
         command::ClientRequest read;
         read.client = client.name;
-        read.path = UsualPath;
-        add(Icon::Write, tr("Write"), tr("Write the next value to %1").arg(latin(UsualPath)), read,
+        read.path = DefaultPath;
+        add(Icon::Write, tr("Write"), tr("Write the next value to %1").arg(fromLatin1(DefaultPath)), read,
             [this, name = client.name] {
-                writeValueAfter(Wanted{UsualPath, {}, {}, name});
+                writeNextValue(WriteRequest{DefaultPath, {}, {}, name});
             });
-        offer(Icon::Watch, tr("Read"), read);
+        addCommand(Icon::Watch, tr("Read"), read);
         menu.addSeparator();
     }
     for (const ClientAction& item : clientActions(client.name, client.externalConnection, m_context.run.index.live()))
-        offer(item.icon, item.text, item.command);
+        addCommand(item.icon, item.text, item.command);
     if (client.externalConnection) return;
     const auto& clients = m_context.run.index.live().recipes().clients();
     const auto known = clients.find(client.name);
     const bool isFrozen = known != clients.end() && known->second.state == trace::ClientProcessState::Frozen;
     using enum command::ClientAction::Kind;
-    offer(Icon::Freeze, isFrozen ? tr("Thaw") : tr("Freeze"),
-          command::ClientAction{isFrozen ? Thaw : Freeze, client.name});
-    offer(Icon::Close, tr("Close session"), closeRequest(client.name));
+    addCommand(Icon::Freeze, isFrozen ? tr("Thaw") : tr("Freeze"),
+               command::ClientAction{isFrozen ? Thaw : Freeze, client.name});
+    addCommand(Icon::Close, tr("Close session"), closeRequest(client.name));
 }
 
 void Writer::showWriteDialog(NodeId at) {
@@ -222,7 +223,7 @@ void Writer::showWriteDialog(NodeId at) {
     dialog->setObjectName(u"write"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Write"));
-    auto* path = new QLineEdit(latin(UsualPath), dialog);
+    auto* path = new QLineEdit(fromLatin1(DefaultPath), dialog);
     auto* data = new QLineEdit(QString::fromStdString(nextValue()), dialog);
     auto* node = new QComboBox(dialog);
     node->addItem(tr("any node"), 0);

@@ -7,8 +7,8 @@
 #include <string>
 #include <utility>
 
+#include "app/model/clients/gui_client.h"
 #include "app/model/clients/placed_clients.h"
-#include "app/model/clients/window_client.h"
 #include "app/model/run/context.h"
 
 class QAction;
@@ -26,7 +26,7 @@ std::string clientNameAt(NodeId node, int count);
 class Writer : public QObject {
     Q_OBJECT
 public:
-    static constexpr const char* UsualPath = "/hello";
+    static constexpr const char* DefaultPath = "/hello";
 
     /// `window` becomes the parent of this object and its dialogs.
     Writer(const Context& context, QWidget& window);
@@ -36,45 +36,45 @@ public:
     NodeId nextNode() const;
     /// Writes the next value at this node.
     void writeNextAt(NodeId node);
-    /// Reads UsualPath at this node.
+    /// Reads DefaultPath at this node.
     void readAt(NodeId node);
     /// Starts one more client that stays at this node.
-    void putClientAt(NodeId node);
+    void addClientAt(NodeId node);
     /// Asks for path, data and node, and writes. `node`: the node offered first; none: the node of writeNext().
     void showWriteDialog(NodeId node = {});
     /// Adds to the menu what clients can do at the node.
     void fillMenu(QMenu& menu, NodeId node);
     /// Adds to the menu what the client can do, and what can be done to it.
-    void fillClientMenu(QMenu& menu, const ChosenClient& client);
+    void fillClientMenu(QMenu& menu, const SelectedClient& client);
     /// The reason for which nothing can be written now; empty: there is none.
-    QString whyNot() const;
+    QString disabledReason() const;
 
 private:
-    struct Wanted {
+    struct WriteRequest {
         std::string path;
         std::string data;
         NodeId node;              ///< none: any node that serves
         std::string client = {};  ///< the client that writes; empty: one that suits the node
     };
 
-    void write(const Wanted& wanted);
-    /// Writes the next value to UsualPath. `wanted`: where, and through which client.
-    void writeValueAfter(Wanted wanted);
+    void write(const WriteRequest& params);
+    /// Writes the next value to DefaultPath. `wanted`: where, and through which client.
+    void writeNextValue(WriteRequest params);
     /// Submits the request of a client that stays at the node. Starts one if there is none.
     void submitAt(NodeId node, command::ClientRequest request);
     std::string clientAt(NodeId node) const;
     std::string newClientAt(NodeId node) const;
-    command::ClientStart startAt(NodeId node, const std::string& client) const;
+    command::ClientStart startCommand(NodeId node, const std::string& client) const;
     std::string nextValue() const;
-    QString whyNoRequest(const std::string& client) const;
+    QString requestDisabledReason(const std::string& client) const;
     void handleResponse(const RequestOutcome& response);
     /// The data at the path as the newest node knows them; null: there is no such znode.
     const tree::Znode* find(const std::string& path) const;
 
     const Context m_context;
     QWidget& m_window;
-    WindowClient m_client;
-    std::string m_last;  ///< value that was written last to UsualPath; empty: none was
+    GuiClient m_client;
+    std::string m_lastValue;  ///< value that was written last to DefaultPath; empty: none was
     /// Client and path of the last create, which may not be in any tree yet; empty: it has failed.
     std::pair<std::string, std::string> m_created;
 };

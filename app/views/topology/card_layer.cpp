@@ -13,33 +13,33 @@ namespace {
 std::vector<QRectF> cardObstacles(const Scene& scene, const Layout& layout, NodeSet withCards, bool isLeaderless) {
     Scene reserved;
     reserved.nodes = scene.nodes;
-    reserved.reach = scene.reach;
+    reserved.connectivity = scene.connectivity;
     for (std::size_t i = 0; i < layout.sides.size(); ++i) {
-        const SideStatus state = scene.sides.empty() ? SideStatus::CanWrite : scene.sides[i].state;
+        const SideStatus state = scene.sides.empty() ? SideStatus::HasQuorum : scene.sides[i].state;
         const NodeSet& members = layout.sides[i].nodes;
         const auto leader = std::ranges::find_if(scene.nodes, [&members](const NodeItem& node) {
             return members.contains(node.id) && node.alive && node.role == trace::Role::Leading;
         });
-        const bool isLed = leader != scene.nodes.end();
-        const bool mayBeLed =
-            state == SideStatus::CanWrite || state == SideStatus::Electing || state == SideStatus::LostLeader;
-        if (isLeaderless || (!isLed && !mayBeLed)) continue;  // This side makes no proposals.
+        const bool hasLeader = leader != scene.nodes.end();
+        const bool mayElectLeader =
+            state == SideStatus::HasQuorum || state == SideStatus::Electing || state == SideStatus::LostLeader;
+        if (isLeaderless || (!hasLeader && !mayElectLeader)) continue;  // This side makes no proposals.
         reserved.pies.emplace_back();
-        reserved.pies.back().leader = isLed ? leader->id : members.nodes().front();
+        reserved.pies.back().leader = hasLeader ? leader->id : members.nodes().front();
     }
-    std::vector<QRectF> taken = labelBoxes(reserved, layout);
+    std::vector<QRectF> occupied = labelBoxes(reserved, layout);
     for (const NodeItem& node : scene.nodes) {
         const qreal r = layout.nodeRadius;
-        taken.emplace_back(layout.centers.at(node.id) - QPointF(r, 1.5 * r),
-                           QSizeF(2 * r, 2.5 * r));                         // With the crown.
+        occupied.emplace_back(layout.centers.at(node.id) - QPointF(r, 1.5 * r),
+                              QSizeF(2 * r, 2.5 * r));                      // With the crown.
         if (withCards.contains(node.id) && node.clients.empty()) continue;  // The only client has the card.
         NodeItem withClients = node;
         withClients.clients.resize(
             std::clamp(node.clients.size(), std::size_t{1}, MaxSatellites));  // A client may connect later.
         for (std::size_t i = 0; i < withClients.clients.size(); ++i)
-            taken.emplace_back(satellitePoint(layout, withClients, i) - QPointF(8, 8), QSizeF(16, 16));
+            occupied.emplace_back(satellitePoint(layout, withClients, i) - QPointF(8, 8), QSizeF(16, 16));
     }
-    return taken;
+    return occupied;
 }
 
 }  // namespace
@@ -49,10 +49,11 @@ void CardLayer::reset() {
     m_attempted = {};
 }
 
-void CardLayer::place(Scene& scene, const Scene& painted, const Layout& layout, const QRectF& area, bool isLeaderless) {
+void CardLayer::placeAll(Scene& scene, const Scene& painted, const Layout& layout, const QRectF& area,
+                         bool isLeaderless) {
     // The labels of cuts and link faults take precedence over cards.
     const auto faults = [](const LinkItem& link) { return link.faults.size(); };
-    if (scene.reach.has_value() != painted.reach.has_value() ||
+    if (scene.connectivity.has_value() != painted.connectivity.has_value() ||
         !std::ranges::equal(scene.links, painted.links, {}, faults, faults))
         reset();
     if (scene.sides != painted.sides) m_attempted = {};  // Space reserved for proposals may have become free.

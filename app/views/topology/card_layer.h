@@ -12,7 +12,7 @@ public:
     void reset();
     /// Positions the new cards of `scene` within `area`. If a card does not fit, the client's symbol is added to its
     /// node instead. `painted` is the scene on the screen.
-    void place(Scene& scene, const Scene& painted, const Layout& layout, const QRectF& area, bool isLeaderless);
+    void placeAll(Scene& scene, const Scene& painted, const Layout& layout, const QRectF& area, bool isLeaderless);
     const CardPositions& positions() const { return m_positions; }
 
     /// Returns the boxes to repaint so that the screen shows `cards`.

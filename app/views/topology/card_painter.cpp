@@ -4,8 +4,8 @@
 #include <array>
 #include <cmath>
 
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
-#include "app/ui/style/type.h"
 #include "app/views/topology/client_cards.h"
 #include "app/views/topology/geometry.h"
 
@@ -15,32 +15,33 @@ namespace {
 
 // Lengths at scale 1.
 constexpr qreal CardHeight = 78;
-constexpr qreal GreatestWidth = 290;                            ///< for a request with many words
+constexpr qreal MaxCardWidth = 290;                             ///< for a request with many words
 constexpr std::array<qreal, 4> CardWidths{230, 200, 170, 150};  ///< a card has the first that finds a good place
-constexpr qreal MuchNearer = 0.6;  ///< a narrower card is better if its distance from the node is less than this part
-constexpr qreal CardGap = 10;      ///< least distance to nodes, labels, other cards and the rim of the island
-constexpr qreal CardStep = 12;     ///< distance between two places that are tried
-constexpr qreal LinkCost = 2000;   ///< a card on a link is as bad as one so much further away
-constexpr qreal LabelCost = 120;   ///< the same for a tie through a label
-constexpr qreal MessageHalf = 18;  ///< half of the width of a message with its arrow
+constexpr qreal NarrowerCardDistanceRatio =
+    0.6;                          ///< a narrower card is better if its distance from the node is less than this part
+constexpr qreal CardGap = 10;     ///< least distance to nodes, labels, other cards and the rim of the island
+constexpr qreal CardStep = 12;    ///< distance between two places that are tried
+constexpr qreal LinkCost = 2000;  ///< a card on a link is as bad as one so much further away
+constexpr qreal LabelCost = 120;  ///< the same for a tie through a label
+constexpr qreal MessageHalfWidth = 18;  ///< half of the width of a message with its arrow
 constexpr qreal CardPadding = 10;
 constexpr qreal PlugSize = 20;
-constexpr qreal SignSize = 14;
+constexpr qreal StatusIconSize = 14;
 
 /// The width at which the request can be read to its end.
-qreal widthOf(const ClientCard& card, qreal scale) {
-    const qreal textWidth = QFontMetricsF(typeFont(Type::Table)).horizontalAdvance(card.request) + 2;
-    return std::clamp(textWidth + 2 * CardPadding * scale, CardWidths.front() * scale, GreatestWidth * scale);
+qreal preferredWidth(const ClientCard& card, qreal scale) {
+    const qreal textWidth = QFontMetricsF(uiFont(FontSize::Table)).horizontalAdvance(card.request) + 2;
+    return std::clamp(textWidth + 2 * CardPadding * scale, CardWidths.front() * scale, MaxCardWidth * scale);
 }
 
 /// The least width at which the answer is not cut.
 qreal minWidthOf(const ClientCard& card, qreal scale) {
-    const qreal textWidth = QFontMetricsF(typeFont(Type::Table, true)).horizontalAdvance(card.response) + 2;
-    return textWidth + (SignSize + 5 + 2 * CardPadding) * scale;
+    const qreal textWidth = QFontMetricsF(uiFont(FontSize::Table, true)).horizontalAdvance(card.response) + 2;
+    return textWidth + (StatusIconSize + 5 + 2 * CardPadding) * scale;
 }
 
 /// Part of the scene in which a card of the node may stand.
-QRectF roomOf(NodeId node, const Layout& layout, const QRectF& area) {
+QRectF boundsFor(NodeId node, const Layout& layout, const QRectF& area) {
     const QRectF& box = layout.sideOf(node).box;
     return box.isNull() ? area.adjusted(CardGap, CardGap, -CardGap, -CardGap)
                         : box.adjusted(CardGap, SideTitleHeight * layout.scale, -CardGap, -CardGap);
@@ -49,47 +50,47 @@ QRectF roomOf(NodeId node, const Layout& layout, const QRectF& area) {
 /// Looks for the best free place for the card of one node.
 class PositionSearch {
 public:
-    PositionSearch(NodeId node, const Layout& layout, const std::vector<QRectF>& taken)
-        : m_center(layout.centers.at(node)), m_layout(layout), m_taken(taken) {
+    PositionSearch(NodeId node, const Layout& layout, const std::vector<QRectF>& occupied)
+        : m_center(layout.centers.at(node)), m_layout(layout), m_occupied(occupied) {
         const std::vector<NodeId> members = layout.sideOf(node).nodes.nodes();
         for (const NodeId a : members)
             for (const NodeId b : members)
                 if (a < b) m_links.emplace_back(layout.centers.at(a), layout.centers.at(b));
     }
 
-    struct Found {
+    struct Candidate {
         QRectF rect;
         bool isOnLink = false;  ///< the card hides messages
     };
     /// None: there is no room.
-    std::optional<Found> in(const QRectF& room, QSizeF size) {
+    std::optional<Candidate> search(const QRectF& bounds, QSizeF size) {
         const qreal step = CardStep * m_layout.scale;
-        for (qreal y = room.top(); y + size.height() <= room.bottom(); y += step)
-            for (qreal x = room.left(); x + size.width() <= room.right(); x += step)
-                attempt({{x, y}, size});
+        for (qreal y = bounds.top(); y + size.height() <= bounds.bottom(); y += step)
+            for (qreal x = bounds.left(); x + size.width() <= bounds.right(); x += step)
+                tryPosition({{x, y}, size});
         return m_best;
     }
 
 private:
-    void attempt(const QRectF& rect) {
+    void tryPosition(const QRectF& rect) {
         const qreal gap = CardGap * m_layout.scale;
         const QRectF wide = rect.adjusted(-gap, -gap, gap, gap);
-        const QPointF way = rect.center() - m_center;
-        qreal cost = std::hypot(way.x(), way.y());
+        const QPointF offset = rect.center() - m_center;
+        qreal cost = std::hypot(offset.x(), offset.y());
         if (m_best && cost >= m_cost) return;
         const auto hits = [&wide](const QRectF& box) { return box.intersects(wide); };
-        if (std::any_of(m_taken.begin(), m_taken.end(), hits)) return;
+        if (std::any_of(m_occupied.begin(), m_occupied.end(), hits)) return;
         // A tie through another node would seem to belong to that one.
-        const QLineF tie(m_center, rect.center());
+        const QLineF connector(m_center, rect.center());
         for (const auto& [id, center] : m_layout.centers)
-            if (center != m_center && distanceToSegment(center, tie) < m_layout.nodeRadius + gap / 2) return;
+            if (center != m_center && distanceToSegment(center, connector) < m_layout.nodeRadius + gap / 2) return;
         // Messages travel along the links, and the tie should not run through labels.
-        const qreal half = MessageHalf * m_layout.scale;
+        const qreal half = MessageHalfWidth * m_layout.scale;
         const QRectF near = rect.adjusted(-half, -half, half, half);
         const bool isOnLink = std::ranges::any_of(m_links, [&](const QLineF& link) { return crosses(link, near); });
         if (isOnLink) cost += LinkCost * m_layout.scale;
-        for (const QRectF& box : m_taken)
-            if (!box.contains(m_center) && crosses(tie, box)) cost += LabelCost * m_layout.scale;
+        for (const QRectF& box : m_occupied)
+            if (!box.contains(m_center) && crosses(connector, box)) cost += LabelCost * m_layout.scale;
         if (m_best && cost >= m_cost) return;
         m_best = {rect, isOnLink};
         m_cost = cost;
@@ -97,34 +98,34 @@ private:
 
     QPointF m_center;
     const Layout& m_layout;
-    const std::vector<QRectF>& m_taken;
+    const std::vector<QRectF>& m_occupied;
     std::vector<QLineF> m_links;
-    std::optional<Found> m_best;
+    std::optional<Candidate> m_best;
     qreal m_cost = 0;
 };
 
 QColor statusColor(ResponseStatus sign, const Theme& theme) {
     switch (sign) {
-        case ResponseStatus::Good:
+        case ResponseStatus::Success:
             return theme.good;
-        case ResponseStatus::Bad:
+        case ResponseStatus::Failure:
             return theme.bad;
         case ResponseStatus::Unknown:
             return theme.looking;
-        case ResponseStatus::Waits:
-        case ResponseStatus::Past:
+        case ResponseStatus::Pending:
+        case ResponseStatus::Outdated:
             break;
     }
     return theme.muted;
 }
 
 Icon iconOf(ResponseStatus sign) {
-    if (sign == ResponseStatus::Good) return Icon::Tick;
-    return sign == ResponseStatus::Bad || sign == ResponseStatus::Past ? Icon::Close : Icon::Clock;
+    if (sign == ResponseStatus::Success) return Icon::Checkmark;
+    return sign == ResponseStatus::Failure || sign == ResponseStatus::Outdated ? Icon::Close : Icon::Clock;
 }
 
 /// Writes one line of a card. Text that is too long is cut in the middle.
-void writeIn(QPainter& p, const QRectF& line, const QString& text, const QFont& font, const QColor& color) {
+void drawCardLine(QPainter& p, const QRectF& line, const QString& text, const QFont& font, const QColor& color) {
     p.setFont(font);
     p.setPen(color);
     p.drawText(line, Qt::AlignLeft | Qt::AlignVCenter,
@@ -147,36 +148,37 @@ void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal sc
     p.setBrush(theme.clientSoft);
     p.drawRoundedRect(box, 4, 4);
     paintIcon(p, Icon::Client, box.adjusted(3, 3, -3, -3), theme.request);
-    const QString more = card.others == 0 ? QString() : QStringLiteral("+%1").arg(card.others);
-    const QFont small = typeFont(Type::Small);
+    const QString more = card.otherClients == 0 ? QString() : QStringLiteral("+%1").arg(card.otherClients);
+    const QFont small = uiFont(FontSize::Small);
     const qreal moreWidth = more.isEmpty() ? 0 : QFontMetricsF(small).horizontalAdvance(more) + 6;
-    writeIn(p, line(0, plug + 7 * scale).adjusted(0, 0, -moreWidth, 0), card.client, small, theme.muted);
-    writeIn(p, line(0, inside.width() - moreWidth + 6), more, small, theme.muted);
-    writeIn(p, line(1, 0), card.request, typeFont(Type::Table), theme.text);
+    drawCardLine(p, line(0, plug + 7 * scale).adjusted(0, 0, -moreWidth, 0), card.client, small, theme.muted);
+    drawCardLine(p, line(0, inside.width() - moreWidth + 6), more, small, theme.muted);
+    drawCardLine(p, line(1, 0), card.request, uiFont(FontSize::Table), theme.text);
     if (card.response.isEmpty()) return;
-    const QColor color = statusColor(card.sign, theme);
-    const qreal sign = SignSize * scale;
-    paintIcon(p, iconOf(card.sign), {inside.left(), line(2, 0).center().y() - sign / 2, sign, sign}, color);
-    writeIn(p, line(2, sign + 5 * scale), card.response, typeFont(Type::Table, true), color);
+    const QColor color = statusColor(card.status, theme);
+    const qreal sign = StatusIconSize * scale;
+    paintIcon(p, iconOf(card.status), {inside.left(), line(2, 0).center().y() - sign / 2, sign, sign}, color);
+    drawCardLine(p, line(2, sign + 5 * scale), card.response, uiFont(FontSize::Table, true), color);
 }
 
 /// The place for a card: the widest that is on no link, unless a narrower one is much nearer to its node. No card is so
 /// narrow that its answer is cut, unless the island is. None: there is no room.
-std::optional<QRectF> findPosition(const ClientCard& card, const Layout& layout, const QRectF& room,
-                                   const std::vector<QRectF>& taken) {
+std::optional<QRectF> findPosition(const ClientCard& card, const Layout& layout, const QRectF& bounds,
+                                   const std::vector<QRectF>& occupied) {
     const QPointF node = layout.centers.at(card.node);
     const auto distance = [&node](const QRectF& rect) { return QLineF(node, rect.center()).length(); };
-    std::vector<qreal> widths{widthOf(card, layout.scale)};
+    std::vector<qreal> widths{preferredWidth(card, layout.scale)};
     const qreal minWidth = minWidthOf(card, layout.scale);
     for (const qreal width : CardWidths)
         widths.push_back(std::max(minWidth, width * layout.scale));
-    std::optional<PositionSearch::Found> best;
+    std::optional<PositionSearch::Candidate> best;
     for (const qreal width : widths) {
-        const QSizeF size(std::min(width, room.width()), CardHeight * layout.scale);
-        const auto found = PositionSearch(card.node, layout, taken).in(room, size);
+        const QSizeF size(std::min(width, bounds.width()), CardHeight * layout.scale);
+        const auto found = PositionSearch(card.node, layout, occupied).search(bounds, size);
         if (!found || (best && found->isOnLink && !best->isOnLink)) continue;
-        const bool isFreer = best && best->isOnLink && !found->isOnLink;
-        if (!best || isFreer || distance(found->rect) < MuchNearer * distance(best->rect)) best = found;
+        const bool avoidsLink = best && best->isOnLink && !found->isOnLink;
+        if (!best || avoidsLink || distance(found->rect) < NarrowerCardDistanceRatio * distance(best->rect))
+            best = found;
     }
     return best ? std::optional(best->rect) : std::nullopt;
 }
@@ -184,16 +186,16 @@ std::optional<QRectF> findPosition(const ClientCard& card, const Layout& layout,
 }  // namespace
 
 void placeCards(CardPositions& positions, const std::vector<ClientCard>& cards, const Layout& layout,
-                const QRectF& area, const std::vector<QRectF>& taken) {
+                const QRectF& area, const std::vector<QRectF>& occupied) {
     std::erase_if(positions, [&](const auto& rect) {
         return std::none_of(cards.begin(), cards.end(), [&](const auto& card) { return card.node == rect.first; });
     });
-    std::vector<QRectF> boxes = taken;
+    std::vector<QRectF> boxes = occupied;
     for (const auto& [node, rect] : positions)
         boxes.push_back(rect);
     for (const ClientCard& card : cards) {
         if (positions.contains(card.node)) continue;
-        const std::optional<QRectF> found = findPosition(card, layout, roomOf(card.node, layout, area), boxes);
+        const std::optional<QRectF> found = findPosition(card, layout, boundsFor(card.node, layout, area), boxes);
         if (!found) continue;
         positions[card.node] = *found;
         boxes.push_back(*found);
@@ -204,8 +206,8 @@ QRectF cardBox(const QRectF& rect, QPointF node) {
     return (rect | QRectF(node, QSizeF(1, 1))).adjusted(-2, -2, 2, 2);
 }
 
-void paintTies(QPainter& p, const std::vector<ClientCard>& cards, const CardPositions& positions, const Layout& layout,
-               const Theme& theme) {
+void paintConnectors(QPainter& p, const std::vector<ClientCard>& cards, const CardPositions& positions,
+                     const Layout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
     for (const ClientCard& card : cards) {
         const auto rect = positions.find(card.node);

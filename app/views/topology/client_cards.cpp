@@ -3,7 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "app/model/store/text.h"
 #include "app/model/store/znode_text.h"
 
@@ -12,13 +12,13 @@ namespace qs::app {
 namespace {
 
 /// Time for which an answer is news. After it, the card is folded into the symbol of its client.
-constexpr VirtualTime NewsFor = VirtualTime::ofMs(8000);
+constexpr VirtualTime RecentDuration = VirtualTime::ofMs(8000);
 
 struct CardText {
     Q_DECLARE_TR_FUNCTIONS(CardText)
 };
 
-VirtualTime newsAt(const PlacedClient& client) {
+VirtualTime lastActivityAt(const PlacedClient& client) {
     if (client.lostAt) return *client.lostAt;
     if (!client.last) return VirtualTime{};
     return client.last->at.isNever() ? client.last->requestedAt : client.last->at;
@@ -26,21 +26,22 @@ VirtualTime newsAt(const PlacedClient& client) {
 
 /// The command of the request without the client's name: "set /hello "c"".
 QString requestText(const RequestOutcome& response, bool external) {
-    QString text = WindowClient::text(response.request).section(QStringLiteral(": "), 1);
+    QString text = GuiClient::text(response.request).section(QStringLiteral(": "), 1);
     // The data that an outside client writes are not known.
     if (external && text.endsWith(QStringLiteral(" \"\""))) text.chop(3);
     return text;
 }
 
-/// `isOver`: the client is served again.
-QString refusalText(trace::AbandonReason reason, bool isOver) {
+/// `hasRecovered`: the client is served again.
+QString refusalText(trace::AbandonReason reason, bool hasRecovered) {
     switch (reason) {
         case trace::AbandonReason::NoServer:
-            return isOver ? CardText::tr("was refused: node unreachable") : CardText::tr("refused: node unreachable");
+            return hasRecovered ? CardText::tr("was refused: node unreachable")
+                                : CardText::tr("refused: node unreachable");
         case trace::AbandonReason::NoQuorum:
-            return isOver ? CardText::tr("was refused: no quorum") : CardText::tr("refused: no quorum");
+            return hasRecovered ? CardText::tr("was refused: no quorum") : CardText::tr("refused: no quorum");
         case trace::AbandonReason::NoLeader:
-            return isOver ? CardText::tr("was refused: no leader") : CardText::tr("refused: no leader yet");
+            return hasRecovered ? CardText::tr("was refused: no leader") : CardText::tr("refused: no leader yet");
         case trace::AbandonReason::Unknown:
             break;
     }
@@ -51,8 +52,8 @@ QString refusalText(trace::AbandonReason reason, bool isOver) {
 QString readResultText(const ReadResult& read) {
     const QString text = QString::fromStdString(read.data.value_or("")).replace(u'\n', QStringLiteral(" | ")).left(40);
     const QString data = read.data ? QStringLiteral("\"%1\"").arg(text) : CardText::tr("a value");
-    if (read.behind == 0) return CardText::tr("read %1").arg(data);
-    return CardText::tr("read %1: %n write(s) behind", nullptr, read.behind).arg(data);
+    if (read.missedWrites == 0) return CardText::tr("read %1").arg(data);
+    return CardText::tr("read %1: %n write(s) behind", nullptr, read.missedWrites).arg(data);
 }
 
 bool isWrite(command::ClientVerb verb) {
@@ -61,40 +62,40 @@ bool isWrite(command::ClientVerb verb) {
 }
 
 /// Whether the client was refused, and has found a server since.
-bool isOver(const PlacedClient& client) {
-    return client.connection && client.last->withdrawn && client.since > client.last->at;
+bool hasRecovered(const PlacedClient& client) {
+    return client.connection && client.last->canceled && client.since > client.last->at;
 }
 
-ResponseStatus signOf(const RequestOutcome& last) {
-    if (last.at.isNever()) return ResponseStatus::Waits;
-    if (!last.known) return ResponseStatus::Unknown;
-    return last.withdrawn || last.error != tree::ErrorCode::Ok ? ResponseStatus::Bad : ResponseStatus::Good;
+ResponseStatus statusOf(const RequestOutcome& last) {
+    if (last.at.isNever()) return ResponseStatus::Pending;
+    if (!last.isOutcomeKnown) return ResponseStatus::Unknown;
+    return last.canceled || last.error != tree::ErrorCode::Ok ? ResponseStatus::Failure : ResponseStatus::Success;
 }
 
-QString responseText(const PlacedClient& client, bool stands) {
+QString responseText(const PlacedClient& client, bool isPaused) {
     const RequestOutcome& last = *client.last;
     constexpr tree::ErrorCode NotReadOnly{-119};
-    switch (signOf(last)) {
-        case ResponseStatus::Waits:
-            return stands ? CardText::tr("pending: paused") : CardText::tr("pending");
+    switch (statusOf(last)) {
+        case ResponseStatus::Pending:
+            return isPaused ? CardText::tr("pending: paused") : CardText::tr("pending");
         case ResponseStatus::Unknown:
             return CardText::tr("outcome unknown");
-        case ResponseStatus::Past:
-        case ResponseStatus::Bad:
-            if (last.withdrawn) return refusalText(*last.withdrawn, isOver(client));
+        case ResponseStatus::Outdated:
+        case ResponseStatus::Failure:
+            if (last.canceled) return refusalText(*last.canceled, hasRecovered(client));
             return last.error == NotReadOnly ? CardText::tr("refused: node is read-only") : errorReasonText(last.error);
-        case ResponseStatus::Good:
+        case ResponseStatus::Success:
             break;
     }
     if (last.read) return readResultText(*last.read);
     return isWrite(last.request.verb) ? CardText::tr("committed") : CardText::tr("done");
 }
 
-QString whoAndWhere(const PlacedClient& client) {
-    const QString name = client.external                           ? spelt(client.name)
-                         : client.name == WindowClient::ClientName ? CardText::tr("you")
-                                                                   : CardText::tr("client %1").arg(spelt(client.name));
-    if (!client.connection && !client.stays) return CardText::tr("%1, not connected").arg(name);
+QString cardTitle(const PlacedClient& client) {
+    const QString name = client.external                        ? toQString(client.name)
+                         : client.name == GuiClient::ClientName ? CardText::tr("you")
+                                                                : CardText::tr("client %1").arg(toQString(client.name));
+    if (!client.connection && !client.isPinned) return CardText::tr("%1, not connected").arg(name);
     if (client.link == ClientLink::Cut)
         return CardText::tr("%1, cut off from node %2").arg(name, QString::number(client.node.value));
     if (client.link == ClientLink::Delayed)
@@ -107,19 +108,19 @@ ClientCard cardOf(const PlacedClient& client, const CardContext& context) {
     out.node = client.node;
     out.name = client.name;
     out.symbol = symbolOf(client);
-    out.client = whoAndWhere(client);
+    out.client = cardTitle(client);
     if (client.last) out.request = requestText(*client.last, client.external);
     const bool isWritten =
-        client.last && signOf(*client.last) == ResponseStatus::Good && isWrite(client.last->request.verb);
-    if (isWritten && context.isGone && context.isGone(client.last->zxid)) {
+        client.last && statusOf(*client.last) == ResponseStatus::Success && isWrite(client.last->request.verb);
+    if (isWritten && context.isLost && context.isLost(client.last->zxid)) {
         out.response = CardText::tr("acknowledged, then lost");
-        out.sign = ResponseStatus::Bad;
+        out.status = ResponseStatus::Failure;
         return out;
     }
     if (client.lostAt) {
         out.response = isWritten && !client.last->request.ephemeral ? CardText::tr("committed; session lost")
                                                                     : CardText::tr("session lost");
-        out.sign = ResponseStatus::Bad;
+        out.status = ResponseStatus::Failure;
         return out;
     }
     if (client.isFrozen) {
@@ -129,30 +130,31 @@ ClientCard cardOf(const PlacedClient& client, const CardContext& context) {
     if (!client.last) return out;
     if (isWritten && client.last->at < context.cutAt) {  // on an island it would seem to be that island's answer
         out.response = CardText::tr("committed before cut");
-        out.sign = ResponseStatus::Past;
+        out.status = ResponseStatus::Outdated;
         return out;
     }
-    out.response = responseText(client, context.stands);
-    out.sign = isOver(client) ? ResponseStatus::Past : signOf(*client.last);
+    out.response = responseText(client, context.isPaused);
+    out.status = hasRecovered(client) ? ResponseStatus::Outdated : statusOf(*client.last);
     return out;
 }
 
 /// Errors are nothing special to a program outside, which goes on by itself.
-bool hasNews(const PlacedClient& client, VirtualTime now) {
-    if (client.lostAt) return client.since <= *client.lostAt || now - client.since < NewsFor;
+bool hasRecentActivity(const PlacedClient& client, VirtualTime now) {
+    if (client.lostAt) return client.since <= *client.lostAt || now - client.since < RecentDuration;
     if (client.isFrozen || client.link != ClientLink::Good) return true;
     if (!client.last) return false;
     const VirtualTime answered = client.last->at;
-    const ResponseStatus sign = signOf(*client.last);
-    if (sign == ResponseStatus::Waits || sign == ResponseStatus::Unknown || now - answered < NewsFor) return true;
-    if (sign == ResponseStatus::Good || client.external) return false;
-    return client.since <= answered || now - client.since < NewsFor;
+    const ResponseStatus status = statusOf(*client.last);
+    if (status == ResponseStatus::Pending || status == ResponseStatus::Unknown || now - answered < RecentDuration)
+        return true;
+    if (status == ResponseStatus::Success || client.external) return false;
+    return client.since <= answered || now - client.since < RecentDuration;
 }
 
 }  // namespace
 
 ClientItem symbolOf(const PlacedClient& client) {
-    return {client.connection, client.external, isWindowClient(client.name)};
+    return {client.connection, client.external, isGuiClient(client.name)};
 }
 
 std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const CardContext& context, NodeId selected) {
@@ -160,15 +162,15 @@ std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const Card
     std::map<NodeId, int> count;
     for (std::size_t i = 0; i < clients.size(); ++i) {
         const PlacedClient& client = clients[i];
-        if (client.name.empty() || !(hasNews(client, context.now) || client.node == selected)) continue;
+        if (client.name.empty() || !(hasRecentActivity(client, context.now) || client.node == selected)) continue;
         ++count[client.node];
         const auto [best, isFirst] = chosen.try_emplace(client.node, i);
-        if (!isFirst && newsAt(clients[best->second]) < newsAt(client)) best->second = i;
+        if (!isFirst && lastActivityAt(clients[best->second]) < lastActivityAt(client)) best->second = i;
     }
     std::vector<ClientCard> out;
     for (const auto& [node, i] : chosen) {
         out.push_back(cardOf(clients[i], context));
-        out.back().others = count[node] - 1;
+        out.back().otherClients = count[node] - 1;
         clients[i].name.clear();
         clients[i].node = {};
     }

@@ -15,13 +15,13 @@
 namespace qs::app {
 
 /// Past: a refusal whose cause has ended, or a write from before a cut.
-enum class ResponseStatus { Waits, Good, Bad, Unknown, Past };
+enum class ResponseStatus { Pending, Success, Failure, Unknown, Outdated };
 
 /// The symbol of a client at its node.
 struct ClientItem {
     ConnectionId connection;  ///< none: the client is not connected
     bool external = false;
-    bool writes = false;  ///< the client through which the window writes
+    bool isGuiClient = false;  ///< the client through which the window writes
     bool operator==(const ClientItem&) const = default;
 };
 ClientItem symbolOf(const PlacedClient& client);
@@ -33,16 +33,16 @@ struct ClientCard {
     QString client;     ///< "client ada, at node 4"
     QString request;    ///< "set /hello "c""; empty: the client has asked nothing so far
     QString response;   ///< "refused: no quorum"
-    ResponseStatus sign = ResponseStatus::Waits;
-    int others = 0;  ///< further clients of the node with news, which have no card
+    ResponseStatus status = ResponseStatus::Pending;
+    int otherClients = 0;  ///< further clients of the node with news, which have no card
     bool operator==(const ClientCard&) const = default;
 };
 
 /// The moment for which cards are made.
 struct CardContext {
     VirtualTime now;
-    bool stands = false;                    ///< virtual time stands still
-    std::function<bool(Zxid)> isGone = {};  ///< whether the ensemble has lost the transaction; empty: it has lost none
+    bool isPaused = false;                  ///< virtual time stands still
+    std::function<bool(Zxid)> isLost = {};  ///< whether the ensemble has lost the transaction; empty: it has lost none
     VirtualTime cutAt = {};                 ///< time of the newest cut
 };
 
@@ -58,13 +58,13 @@ using CardPositions = std::map<NodeId, QRectF>;
 /// room on its island gets none. `area`: the scene, for an ensemble that is whole; `taken`: boxes of nodes, labels
 /// and proposals.
 void placeCards(CardPositions& positions, const std::vector<ClientCard>& cards, const Layout& layout,
-                const QRectF& area, const std::vector<QRectF>& taken);
+                const QRectF& area, const std::vector<QRectF>& occupied);
 
 void paintCards(QPainter& p, const std::vector<ClientCard>& cards, const CardPositions& positions, const Layout& layout,
                 const Theme& theme);
 /// Paints the lines that tie the cards to their nodes, dotted for clients without a connection.
-void paintTies(QPainter& p, const std::vector<ClientCard>& cards, const CardPositions& positions, const Layout& layout,
-               const Theme& theme);
+void paintConnectors(QPainter& p, const std::vector<ClientCard>& cards, const CardPositions& positions,
+                     const Layout& layout, const Theme& theme);
 /// Bounding box of the card at `place` and of the line that ties it to its node.
 QRectF cardBox(const QRectF& rect, QPointF node);
 

@@ -10,7 +10,7 @@ QString ClockLayer::partitionAge(const Scene& scene, VirtualTime now) const {
 }
 
 /// The selected node shows all its timers. Other nodes show only the timer that ends an election.
-std::vector<TimerArc> ClockLayer::visibleArcs(const Scene& scene, const NodeView& node, VirtualTime now) const {
+std::vector<TimerArc> ClockLayer::visibleArcs(const Scene& scene, const NodeState& node, VirtualTime now) const {
     if (scene.paxos) return {};  // The tooltip lists them.
     std::vector<TimerArc> arcs = timerArcs(node, now);
     if (node.id != m_state.selectedNode())

@@ -18,7 +18,7 @@ public:
     QString partitionAge(const Scene& scene, VirtualTime now) const;
 
 private:
-    std::vector<TimerArc> visibleArcs(const Scene& scene, const NodeView& node, VirtualTime now) const;
+    std::vector<TimerArc> visibleArcs(const Scene& scene, const NodeState& node, VirtualTime now) const;
 
     const TraceIndex& m_index;
     const ViewState& m_state;

@@ -6,7 +6,7 @@
 #include <array>
 #include <cmath>
 
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/views/topology/scene_painter.h"
 
 namespace qs::app {
@@ -24,102 +24,104 @@ std::size_t laneIndex(DirectedLink link) {
 
 void FlightLayer::reset(const Theme& theme, const QFont& font, qreal devicePixelRatio, qreal scale) {
     m_theme = theme;
-    m_font = resized(font, 0.85);
+    m_font = scaledFont(font, 0.85);
     m_font.setPixelSize(std::max(1, static_cast<int>(std::lround(m_font.pixelSize() * scale))));
     m_glyphs.reset(theme, font, devicePixelRatio, scale);
-    m_faces.clear();
+    m_sprites.clear();
 }
 
-FlightLayer::Face FlightLayer::faceOf(const FlightView& flight) {
+FlightLayer::Sprite FlightLayer::makeSprite(const InFlightMessage& flight) {
     const MessageShape shape = shapeOf(flight.message.kind);
     const QPixmap label = m_glyphs.label(labelOf(flight));
     return {flight.sent, shape, label, label.deviceIndependentSize()};
 }
 
-void FlightLayer::followFlights() {
-    const auto& flights = m_index.flights();
-    if (std::equal(flights.begin(), flights.end(), m_faces.begin(), m_faces.end(),
-                   [](const auto& flight, const Face& face) { return flight.first == face.sent; }))
+void FlightLayer::updateSprites() {
+    const auto& flights = m_index.inFlightMessages();
+    if (std::equal(flights.begin(), flights.end(), m_sprites.begin(), m_sprites.end(),
+                   [](const auto& flight, const Sprite& sprite) { return flight.first == sprite.sent; }))
         return;
-    std::vector<Face> faces;
-    faces.reserve(flights.size());
-    auto known = m_faces.begin();
+    std::vector<Sprite> sprites;
+    sprites.reserve(flights.size());
+    auto known = m_sprites.begin();
     for (const auto& [sent, flight] : flights) {
-        known = std::find_if(known, m_faces.end(), [sent = sent](const Face& face) { return face.sent >= sent; });
-        const bool is = known != m_faces.end() && known->sent == sent;
-        faces.push_back(is ? std::move(*known) : faceOf(flight));
+        known =
+            std::find_if(known, m_sprites.end(), [sent = sent](const Sprite& sprite) { return sprite.sent >= sent; });
+        const bool isCached = known != m_sprites.end() && known->sent == sent;
+        sprites.push_back(isCached ? std::move(*known) : makeSprite(flight));
     }
-    m_faces = std::move(faces);
+    m_sprites = std::move(sprites);
 }
 
-FlightLayer::Lane& FlightLayer::laneOf(DirectedLink link, const Look& look) {
+FlightLayer::Lane& FlightLayer::laneOf(DirectedLink link, const PaintContext& context) {
     Lane& lane = m_lanes[laneIndex(link)];
     if (!lane.used) {
-        const QLineF scene = linkLine(look.layout, link);
-        lane = {true, {look.camera.toView(scene.p1()), look.camera.toView(scene.p2())}, nullptr, 0};
+        const QLineF scene = linkLine(context.layout, link);
+        lane = {true, {context.camera.toView(scene.p1()), context.camera.toView(scene.p2())}, nullptr, 0};
     }
     return lane;
 }
 
 /// Finds out which label each link gets: that of the first message on its way. Each node says itself for whom it votes,
 /// so votes have labels only while time stands.
-void FlightLayer::nameLanes(const Look& look) {
-    m_named.clear();
-    auto face = m_faces.cbegin();
-    for (const auto& [sent, flight] : m_index.flights()) {
-        const Face& its = *face++;
-        if (its.label.isNull() || (its.shape == MessageShape::Vote && !look.arrows)) continue;
-        if (!look.scene.passages.shows(flight, m_state)) continue;
+void FlightLayer::assignLaneLabels(const PaintContext& context) {
+    m_labeledLinks.clear();
+    auto sprite = m_sprites.cbegin();
+    for (const auto& [sent, flight] : m_index.inFlightMessages()) {
+        const Sprite& current = *sprite++;
+        if (current.label.isNull() || (current.shape == MessageShape::Vote && !context.isPaused)) continue;
+        if (!context.scene.visibleLinks.shows(flight, m_state)) continue;
         const DirectedLink link{flight.from, flight.message.to};
-        Lane& lane = laneOf(link, look);
-        if (!lane.named) {
-            lane.named = &its;
-            m_named.push_back(link);
-        } else if (its.label.cacheKey() != lane.named->label.cacheKey()) {
+        Lane& lane = laneOf(link, context);
+        if (!lane.firstLabeled) {
+            lane.firstLabeled = &current;
+            m_labeledLinks.push_back(link);
+        } else if (current.label.cacheKey() != lane.firstLabeled->label.cacheKey()) {
             ++lane.others;
         }
     }
 }
 
-void FlightLayer::paintLabels(QPainter& p, const Look& look) {
-    nameLanes(look);
-    m_said.clear();
-    m_labelPlacer.begin(look.scene, look.layout, look.taken, look.covered, look.ties);
-    for (const DirectedLink& link : m_named)
-        paintLabel(p, link, m_lanes[laneIndex(link)], look);
+void FlightLayer::paintLabels(QPainter& p, const PaintContext& context) {
+    assignLaneLabels(context);
+    m_paintedLabels.clear();
+    m_labelPlacer.begin(context.scene, context.layout, context.occupied, context.overlay, context.connectors);
+    for (const DirectedLink& link : m_labeledLinks)
+        paintLabel(p, link, m_lanes[laneIndex(link)], context);
 }
 
 /// Paints the label of a link, and the number of further messages. Equal votes of a node have a label only once.
-void FlightLayer::paintLabel(QPainter& p, DirectedLink link, const Lane& lane, const Look& look) {
-    const Said said{link.first, lane.named->label.cacheKey()};
-    if (lane.named->shape == MessageShape::Vote && std::ranges::count(m_said, said) > 0) return;
-    const bool isRepeated = std::ranges::count(m_said, said.label, &Said::label) > 0;
-    const QPixmap more = lane.others == 0 ? QPixmap() : m_glyphs.more(lane.others);
-    const QSizeF size = lane.named->size + QSizeF(more.deviceIndependentSize().width(), 0);
-    const std::optional<QRectF> rect = m_labelPlacer.add(link, size / look.camera.scale, isRepeated);
+void FlightLayer::paintLabel(QPainter& p, DirectedLink link, const Lane& lane, const PaintContext& context) {
+    const PaintedLabel painted{link.first, lane.firstLabeled->label.cacheKey()};
+    if (lane.firstLabeled->shape == MessageShape::Vote && std::ranges::count(m_paintedLabels, painted) > 0) return;
+    const bool isRepeated = std::ranges::count(m_paintedLabels, painted.label, &PaintedLabel::label) > 0;
+    const QPixmap more = lane.others == 0 ? QPixmap() : m_glyphs.overflowLabel(lane.others);
+    const QSizeF size = lane.firstLabeled->size + QSizeF(more.deviceIndependentSize().width(), 0);
+    const std::optional<QRectF> rect = m_labelPlacer.add(link, size / context.camera.scale, isRepeated);
     if (!rect) return;
-    m_said.push_back(said);
-    const QPoint corner = look.camera.toView(rect->topLeft()).toPoint();
-    p.fillRect(QRectF(corner, size), groundOf(look.scene, link.first, m_theme));
-    p.drawPixmap(corner, lane.named->label);
-    if (!more.isNull()) p.drawPixmap(corner + QPointF(lane.named->size.width(), 0), more);
+    m_paintedLabels.push_back(painted);
+    const QPoint corner = context.camera.toView(rect->topLeft()).toPoint();
+    p.fillRect(QRectF(corner, size), backgroundOf(context.scene, link.first, m_theme));
+    p.drawPixmap(corner, lane.firstLabeled->label);
+    if (!more.isNull()) p.drawPixmap(corner + QPointF(lane.firstLabeled->size.width(), 0), more);
 }
 
-void FlightLayer::paintSymbol(QPainter& p, const FlightView& flight, MessageShape shape, const Look& look) {
-    const QLineF& line = laneOf({flight.from, flight.message.to}, look).line;
-    const QPointF at = line.pointAt(flight.fraction(look.time));
-    const qreal half = MessageGlyphs::Half * look.camera.scale;
-    const bool marked = flight.sent == look.marked;
-    if (marked) {
+void FlightLayer::paintSymbol(QPainter& p, const InFlightMessage& flight, MessageShape shape,
+                              const PaintContext& context) {
+    const QLineF& line = laneOf({flight.from, flight.message.to}, context).line;
+    const QPointF at = line.pointAt(flight.fraction(context.time));
+    const qreal half = MessageGlyphs::HalfSize * context.camera.scale;
+    const bool isHighlighted = flight.sent == context.isHighlighted;
+    if (isHighlighted) {
         p.setPen(QPen(m_theme.accent, 2));
         p.setBrush(Qt::NoBrush);
         p.drawEllipse(at, half + 3, half + 3);
     }
-    if (look.arrows || marked) {
+    if (context.isPaused || isHighlighted) {
         constexpr qreal Ahead = 15;  // clear of the symbol
-        const QPointF way = QPointF(line.dx(), line.dy()) / std::max(1.0, line.length());
-        paintHeading(p, at + way * Ahead * look.camera.scale, std::atan2(way.y(), way.x()), 8 * look.camera.scale,
-                     colorOf(shape, m_theme));
+        const QPointF direction = QPointF(line.dx(), line.dy()) / std::max(1.0, line.length());
+        paintArrowhead(p, at + direction * Ahead * context.camera.scale, std::atan2(direction.y(), direction.x()),
+                       8 * context.camera.scale, colorOf(shape, m_theme));
     }
     p.drawPixmap(at - QPointF(half, half), m_glyphs.shape(shape));
 }
@@ -137,10 +139,10 @@ void FlightLayer::paintCount(QPainter& p, QPointF at, int count) {
     p.drawText(chip, Qt::AlignCenter, text);
 }
 
-FlightLayer::Traffic FlightLayer::traffic(const Passages& passages) const {
+FlightLayer::Traffic FlightLayer::traffic(const VisibleLinks& visibleLinks) const {
     Traffic out;
-    for (const auto& [sent, flight] : m_index.flights()) {
-        if (!passages.shows(flight, m_state)) continue;
+    for (const auto& [sent, flight] : m_index.inFlightMessages()) {
+        if (!visibleLinks.shows(flight, m_state)) continue;
         // Mixes like FNV-1a, a whole record number at a time.
         out.messages = (out.messages ^ (2 * sent + flight.held)) * 0x100000001b3U;
         if (!flight.held) out.until = std::max(out.until, flight.endAt);
@@ -150,23 +152,23 @@ FlightLayer::Traffic FlightLayer::traffic(const Passages& passages) const {
 
 /// Paints a badge for each link and message shape, with the number of messages if there are several. Held messages are
 /// counted at the sender, all others at the receiver.
-void FlightLayer::paintBadges(QPainter& p, const Look& look) {
+void FlightLayer::paintBadges(QPainter& p, const PaintContext& context) {
     std::map<DirectedLink, Badge> badges;
-    for (const auto& [sent, flight] : m_index.flights()) {
-        if (!look.scene.passages.shows(flight, m_state)) continue;
+    for (const auto& [sent, flight] : m_index.inFlightMessages()) {
+        if (!context.scene.visibleLinks.shows(flight, m_state)) continue;
         Badge& badge = badges[{flight.from, flight.message.to}];
         ++(flight.held ? badge.held : badge.moving)[static_cast<std::size_t>(shapeOf(flight.message.kind))];
     }
     for (const auto& [link, badge] : badges) {
-        const QLineF line = laneOf(link, look).line;
-        const qreal step = 30 * look.camera.scale / std::max(1.0, line.length());
+        const QLineF line = laneOf(link, context).line;
+        const qreal step = 30 * context.camera.scale / std::max(1.0, line.length());
         const auto put = [&](const auto& numbers, qreal from, qreal by) {
             for (std::size_t shape = 0; shape < MessageShapeCount; ++shape) {
                 if (numbers[shape] == 0) continue;
                 const QPointF at = line.pointAt(from);
-                const QPointF half = QPointF(MessageGlyphs::Half, MessageGlyphs::Half) * look.camera.scale;
+                const QPointF half = QPointF(MessageGlyphs::HalfSize, MessageGlyphs::HalfSize) * context.camera.scale;
                 p.drawPixmap(at - half, m_glyphs.shape(static_cast<MessageShape>(shape)));
-                if (numbers[shape] > 1) paintCount(p, at + QPointF(11, -8) * look.camera.scale, numbers[shape]);
+                if (numbers[shape] > 1) paintCount(p, at + QPointF(11, -8) * context.camera.scale, numbers[shape]);
                 from += by;
             }
         };
@@ -175,57 +177,58 @@ void FlightLayer::paintBadges(QPainter& p, const Look& look) {
     }
 }
 
-void FlightLayer::paintCards(QPainter& p, const Look& look) {
-    const auto motion = look.reducedMotion ? MessageCards::Motion::None
-                        : look.arrows      ? MessageCards::Motion::Stands
-                                           : MessageCards::Motion::Moves;
-    m_cards.place(look.scene, look.layout, look.time, motion, look.marked, look.taken);
+void FlightLayer::paintCards(QPainter& p, const PaintContext& context) {
+    const auto motion = context.reducedMotion ? MessageCards::Motion::None
+                        : context.isPaused    ? MessageCards::Motion::Paused
+                                              : MessageCards::Motion::Moving;
+    m_cards.placeAll(context.scene, context.layout, context.time, motion, context.isHighlighted, context.occupied);
     p.save();
-    p.translate(look.camera.shift);
-    p.scale(look.camera.scale, look.camera.scale);
+    p.translate(context.camera.shift);
+    p.scale(context.camera.scale, context.camera.scale);
     p.setRenderHint(QPainter::Antialiasing);
     m_cards.paint(p, m_theme);
     p.restore();
 }
 
-void FlightLayer::paint(QPainter& p, const Look& look) {
-    if (look.scene.paxos) return paintCards(p, look);
+void FlightLayer::paint(QPainter& p, const PaintContext& context) {
+    if (context.scene.paxos) return paintCards(p, context);
     m_lanes.resize(LaneCount);
     for (Lane& lane : m_lanes)
         lane.used = false;
     p.setRenderHint(QPainter::Antialiasing);
-    if (look.reducedMotion) {
-        paintBadges(p, look);
+    if (context.reducedMotion) {
+        paintBadges(p, context);
         return;
     }
-    followFlights();
-    paintLabels(p, look);
-    auto face = m_faces.cbegin();
-    for (const auto& [sent, flight] : m_index.flights()) {
-        const MessageShape shape = (face++)->shape;
-        if (look.scene.passages.shows(flight, m_state)) paintSymbol(p, flight, shape, look);
+    updateSprites();
+    paintLabels(p, context);
+    auto sprite = m_sprites.cbegin();
+    for (const auto& [sent, flight] : m_index.inFlightMessages()) {
+        const MessageShape shape = (sprite++)->shape;
+        if (context.scene.visibleLinks.shows(flight, m_state)) paintSymbol(p, flight, shape, context);
     }
 }
 
-std::optional<QPointF> FlightLayer::pointOf(quint64 sent, const Look& look) const {
-    const auto it = m_index.flights().find(sent);
-    if (it == m_index.flights().end() || !look.scene.passages.shows(it->second, m_state)) return std::nullopt;
+std::optional<QPointF> FlightLayer::pointOf(quint64 sent, const PaintContext& context) const {
+    const auto it = m_index.inFlightMessages().find(sent);
+    if (it == m_index.inFlightMessages().end() || !context.scene.visibleLinks.shows(it->second, m_state))
+        return std::nullopt;
     const auto card = std::ranges::find(m_cards.cards(), sent, &MessageCards::Card::sent);
-    if (card != m_cards.cards().end()) return look.camera.toView(card->box.center());
-    const FlightView& flight = it->second;
-    const QLineF line = linkLine(look.layout, {flight.from, flight.message.to});
-    return look.camera.toView(line.pointAt(flight.fraction(look.time)));
+    if (card != m_cards.cards().end()) return context.camera.toView(card->box.center());
+    const InFlightMessage& flight = it->second;
+    const QLineF line = linkLine(context.layout, {flight.from, flight.message.to});
+    return context.camera.toView(line.pointAt(flight.fraction(context.time)));
 }
 
-const FlightView* FlightLayer::at(QPointF scene, const Look& look) const {
-    if (look.scene.paxos) return m_cards.at(scene);
-    if (look.reducedMotion) return nullptr;
-    const FlightView* best = nullptr;
-    qreal nearest = HitDistance / std::min(1.0, look.camera.scale);
-    for (const auto& [sent, flight] : m_index.flights()) {
+const InFlightMessage* FlightLayer::at(QPointF scene, const PaintContext& context) const {
+    if (context.scene.paxos) return m_cards.at(scene);
+    if (context.reducedMotion) return nullptr;
+    const InFlightMessage* best = nullptr;
+    qreal nearest = HitDistance / std::min(1.0, context.camera.scale);
+    for (const auto& [sent, flight] : m_index.inFlightMessages()) {
         const DirectedLink link{flight.from, flight.message.to};
-        if (!look.scene.passages.shows(flight, m_state)) continue;
-        const QPointF at = linkLine(look.layout, link).pointAt(flight.fraction(look.time));
+        if (!context.scene.visibleLinks.shows(flight, m_state)) continue;
+        const QPointF at = linkLine(context.layout, link).pointAt(flight.fraction(context.time));
         const qreal distance = std::hypot(at.x() - scene.x(), at.y() - scene.y());
         if (distance > nearest) continue;
         nearest = distance;

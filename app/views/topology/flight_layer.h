@@ -23,26 +23,26 @@ public:
     FlightLayer(const TraceIndex& index, const ViewState& state)
         : m_index(index), m_state(state), m_cards(index, state) {}
 
-    struct Look {
+    struct PaintContext {
         const Scene& scene;
         const Layout& layout;
         Camera camera;
         VirtualTime time;
-        const std::vector<QRectF>& taken;  ///< boxes that no label may cover, in scene coordinates
-        QRectF covered;                    ///< a further one, empty: there is none
-        const std::vector<QLineF>& ties;   ///< lines to the cards of clients, in scene coordinates
-        quint64 marked = 0;                ///< seq of the MessageSent record of a message that stands out; 0: none
-        bool arrows = false;               ///< time stands: each message shows its direction, and votes their labels
-        bool reducedMotion = false;        ///< messages are counted badges that do not move
+        const std::vector<QRectF>& occupied;    ///< boxes that no label may cover, in scene coordinates
+        QRectF overlay;                         ///< a further one, empty: there is none
+        const std::vector<QLineF>& connectors;  ///< lines to the cards of clients, in scene coordinates
+        quint64 isHighlighted = 0;              ///< seq of the MessageSent record of a message that stands out; 0: none
+        bool isPaused = false;       ///< time stands: each message shows its direction, and votes their labels
+        bool reducedMotion = false;  ///< messages are counted badges that do not move
     };
     /// Paints all messages in flight, in view coordinates.
-    void paint(QPainter& p, const Look& look);
+    void paint(QPainter& p, const PaintContext& context);
     /// The message nearest to `scene`, a point in scene coordinates. Null if no message is close, and always with
     /// reduced motion.
-    const FlightView* at(QPointF scene, const Look& look) const;
+    const InFlightMessage* at(QPointF scene, const PaintContext& context) const;
     /// Position of the message that the record `sent` (MessageSent) began, in view coordinates; nullopt if it is not in
     /// flight.
-    std::optional<QPointF> pointOf(quint64 sent, const Look& look) const;
+    std::optional<QPointF> pointOf(quint64 sent, const PaintContext& context) const;
 
     /// The messages that are shown.
     struct Traffic {
@@ -50,7 +50,7 @@ public:
         VirtualTime until;           ///< time at which the last of them arrives; after it nothing moves
         bool operator==(const Traffic&) const = default;
     };
-    Traffic traffic(const Passages& passages) const;
+    Traffic traffic(const VisibleLinks& visibleLinks) const;
 
     /// The labels that were painted last.
     const std::vector<LabelPlacer::Label>& labels() const { return m_labelPlacer.labels(); }
@@ -61,7 +61,7 @@ public:
 private:
     /// The cached appearance of one message. The size is stored beside the pixmap, because asking thousands of pixmaps
     /// for their size in each frame would cost more than painting them.
-    struct Face {
+    struct Sprite {
         quint64 sent;  ///< seq of the message's MessageSent record
         MessageShape shape;
         QPixmap label;  ///< null for a message without a label
@@ -69,26 +69,26 @@ private:
     };
     /// One directed link during a frame.
     struct Lane {
-        bool used = false;            ///< the lane is initialised for this frame
-        QLineF line;                  ///< in view coordinates
-        const Face* named = nullptr;  ///< the first message with a label; null: there is none
-        int others = 0;               ///< number of messages with other labels
+        bool used = false;                     ///< the lane is initialised for this frame
+        QLineF line;                           ///< in view coordinates
+        const Sprite* firstLabeled = nullptr;  ///< the first message with a label; null: there is none
+        int others = 0;                        ///< number of messages with other labels
     };
     /// Number of messages on one link, by their shapes.
     struct Badge {
         std::array<int, MessageShapeCount> moving{};
         std::array<int, MessageShapeCount> held{};
     };
-    /// Updates m_faces to the messages in flight, and reuses the faces of those already known.
-    void followFlights();
-    Face faceOf(const FlightView& flight);
-    Lane& laneOf(DirectedLink link, const Look& look);
-    void nameLanes(const Look& look);
-    void paintLabels(QPainter& p, const Look& look);
-    void paintLabel(QPainter& p, DirectedLink link, const Lane& lane, const Look& look);
-    void paintSymbol(QPainter& p, const FlightView& flight, MessageShape shape, const Look& look);
-    void paintBadges(QPainter& p, const Look& look);
-    void paintCards(QPainter& p, const Look& look);
+    /// Updates m_sprites to the messages in flight, and reuses the faces of those already known.
+    void updateSprites();
+    Sprite makeSprite(const InFlightMessage& flight);
+    Lane& laneOf(DirectedLink link, const PaintContext& context);
+    void assignLaneLabels(const PaintContext& context);
+    void paintLabels(QPainter& p, const PaintContext& context);
+    void paintLabel(QPainter& p, DirectedLink link, const Lane& lane, const PaintContext& context);
+    void paintSymbol(QPainter& p, const InFlightMessage& flight, MessageShape shape, const PaintContext& context);
+    void paintBadges(QPainter& p, const PaintContext& context);
+    void paintCards(QPainter& p, const PaintContext& context);
     void paintCount(QPainter& p, QPointF at, int count);
 
     const TraceIndex& m_index;
@@ -99,16 +99,17 @@ private:
     QFont m_font;
     /// One face for each message in flight, in the order of TraceIndex::flights(): a linear walk is fast enough for
     /// thousands per frame.
-    std::vector<Face> m_faces;
+    std::vector<Sprite> m_sprites;
     LabelPlacer m_labelPlacer;
-    std::vector<DirectedLink> m_named;  ///< the links whose messages have labels, by the age of the first message
-    struct Said {
+    std::vector<DirectedLink>
+        m_labeledLinks;  ///< the links whose messages have labels, by the age of the first message
+    struct PaintedLabel {
         NodeId from;
         qint64 label;  ///< QPixmap::cacheKey() of the label
-        bool operator==(const Said&) const = default;
+        bool operator==(const PaintedLabel&) const = default;
     };
-    std::vector<Said> m_said;   ///< the labels of this frame, with the senders of their messages
-    std::vector<Lane> m_lanes;  ///< one lane for each directed link, at index from * 64 + to
+    std::vector<PaintedLabel> m_paintedLabels;  ///< the labels of this frame, with the senders of their messages
+    std::vector<Lane> m_lanes;                  ///< one lane for each directed link, at index from * 64 + to
 };
 
 }  // namespace qs::app

@@ -60,9 +60,9 @@ QLineF linkLine(const Layout& layout, DirectedLink link) {
     const QPointF d = b - a;
     const qreal l = std::max(1.0, length(d));
     const QPointF along = d / l;
-    const QPointF aside(-along.y() * LaneOffset, along.x() * LaneOffset);
+    const QPointF offset(-along.y() * LaneOffset, along.x() * LaneOffset);
     const qreal trim = std::min(layout.nodeRadius + RimGap, l / 2);
-    return {a + along * trim + aside, b - along * trim + aside};
+    return {a + along * trim + offset, b - along * trim + offset};
 }
 
 bool crosses(const QLineF& line, const QRectF& box) {
@@ -97,9 +97,9 @@ std::optional<NodeId> nodeAt(const Layout& layout, QPointF point) {
     return std::nullopt;
 }
 
-std::optional<DirectedLink> linkAt(const Layout& layout, QPointF point, qreal reach) {
+std::optional<DirectedLink> linkAt(const Layout& layout, QPointF point, qreal tolerance) {
     std::optional<DirectedLink> best;
-    qreal nearest = reach;
+    qreal nearest = tolerance;
     for (const SideRegion& group : layout.sides) {
         const std::vector<NodeId> nodes = group.nodes.nodes();
         for (const NodeId a : nodes) {

@@ -49,6 +49,6 @@ bool coversNode(const Layout& layout, const QRectF& box);
 /// The node whose disc or rim contains the point.
 std::optional<NodeId> nodeAt(const Layout& layout, QPointF point);
 /// The directed link nearest to the point, if it is closer than `reach`. Links between islands are in no place.
-std::optional<DirectedLink> linkAt(const Layout& layout, QPointF point, qreal reach = 7);
+std::optional<DirectedLink> linkAt(const Layout& layout, QPointF point, qreal tolerance = 7);
 
 }  // namespace qs::app

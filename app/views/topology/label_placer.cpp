@@ -7,8 +7,8 @@ namespace qs::app {
 
 namespace {
 
-constexpr qreal FromLane = 10;  ///< distance of a label from the way of the messages, which have room beside it
-constexpr qreal Clearance = 3;  ///< least distance between a label and everything else
+constexpr qreal LaneDistance = 10;  ///< distance of a label from the way of the messages, which have room beside it
+constexpr qreal Clearance = 3;      ///< least distance between a label and everything else
 
 /// True if the boxes overlap. Faster than QRectF::intersects(), which also handles empty boxes: thousands are compared
 /// in each frame.
@@ -22,30 +22,30 @@ bool overlap(const QRectF& a, const QRectF& b) {
 QRectF boxBeside(QPointF at, QPointF side, QSizeF size) {
     const auto shift = [](qreal part) { return std::clamp(part * 2.5, -1.0, 1.0) / 2; };
     const QPointF middle =
-        at + side * FromLane + QPointF(shift(side.x()) * size.width(), shift(side.y()) * size.height());
+        at + side * LaneDistance + QPointF(shift(side.x()) * size.width(), shift(side.y()) * size.height());
     return {middle - QPointF(size.width(), size.height()) / 2, size};
 }
 
 }  // namespace
 
-void LabelPlacer::begin(const Scene& scene, const Layout& layout, const std::vector<QRectF>& taken,
-                        const QRectF& covered, const std::vector<QLineF>& ties) {
+void LabelPlacer::begin(const Scene& scene, const Layout& layout, const std::vector<QRectF>& occupied,
+                        const QRectF& overlay, const std::vector<QLineF>& connectors) {
     m_scene = &scene;
     m_layout = &layout;
-    m_taken = &taken;
-    m_covered = covered;
+    m_occupied = &occupied;
+    m_overlay = overlay;
     m_lines.clear();
     for (const LinkItem& link : scene.links)
         m_lines.push_back(pairLine(layout, link.from, link.to));
-    m_lines.insert(m_lines.end(), ties.begin(), ties.end());
+    m_lines.insert(m_lines.end(), connectors.begin(), connectors.end());
     m_labels.clear();
-    m_tried = 0;
+    m_attempts = 0;
 }
 
 bool LabelPlacer::isFree(const QRectF& box) const {
     const QRectF wide = box.adjusted(-Clearance, -Clearance, Clearance, Clearance);
     const auto hits = [&wide](const QRectF& other) { return overlap(wide, other); };
-    return !overlap(wide, m_covered) && !coversNode(*m_layout, wide) && std::ranges::none_of(*m_taken, hits) &&
+    return !overlap(wide, m_overlay) && !coversNode(*m_layout, wide) && std::ranges::none_of(*m_occupied, hits) &&
            std::ranges::none_of(m_labels, hits, &Label::box);
 }
 
@@ -60,7 +60,7 @@ bool LabelPlacer::isOnOtherLine(const QRectF& box, DirectedLink link) const {
 }
 
 std::optional<QRectF> LabelPlacer::add(DirectedLink link, QSizeF size, bool isRepeated) {
-    if (++m_tried > 2 * MaxLabels || m_labels.size() == MaxLabels) return {};
+    if (++m_attempts > 2 * MaxLabels || m_labels.size() == MaxLabels) return {};
     const QLineF lane = linkLine(*m_layout, link);
     const QPointF side = QPointF(-lane.dy(), lane.dx()) / std::max(1.0, lane.length());
     std::optional<QRectF> best;

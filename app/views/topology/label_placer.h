@@ -21,10 +21,10 @@ public:
 
     /// Forgets all labels. `taken` and `covered`: boxes that no label may cover, beside the nodes. `ties`: the lines
     /// between nodes and the cards of their clients. Requires: the arguments outlive the calls of add().
-    void begin(const Scene& scene, const Layout& layout, const std::vector<QRectF>& taken, const QRectF& covered,
-               const std::vector<QLineF>& ties);
+    void begin(const Scene& scene, const Layout& layout, const std::vector<QRectF>& occupied, const QRectF& overlay,
+               const std::vector<QLineF>& connectors);
     /// The place of a label of this size for messages on the link: on the side of its direction, and as near to the
-    /// middle of the link as there is room. All lengths are in scene coordinates. `isRepeated`: the same words stand
+    /// middle of the link as there is room. All lengths are in scene coordinates. `isDuplicate`: the same words stand
     /// elsewhere, so that no place is better than one on another line. nullopt: there is no room.
     std::optional<QRectF> add(DirectedLink link, QSizeF size, bool isRepeated);
     /// The labels that have found a place. No two overlap.
@@ -36,11 +36,11 @@ private:
 
     const Scene* m_scene = nullptr;
     const Layout* m_layout = nullptr;
-    const std::vector<QRectF>* m_taken = nullptr;
-    QRectF m_covered;
+    const std::vector<QRectF>* m_occupied = nullptr;
+    QRectF m_overlay;
     std::vector<QLineF> m_lines;  ///< the links of the scene, in their order, then the ties
     std::vector<Label> m_labels;
-    std::size_t m_tried = 0;
+    std::size_t m_attempts = 0;
 };
 
 }  // namespace qs::app

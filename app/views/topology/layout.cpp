@@ -13,36 +13,36 @@ namespace qs::app {
 namespace {
 
 // Lengths at scale 1.
-constexpr qreal GreatestRadius = 44;
-constexpr qreal SmallestRadius = 14;
-constexpr qreal RadiusOfHeight = 0.08;    ///< radius of a node, as part of the height of the canvas
-constexpr qreal RadiusOfDistance = 0.38;  ///< greatest radius, as part of the distance between two nodes
-constexpr int ManyNodes = 6;              ///< number of nodes on an island above which they become smaller
-constexpr qreal LabelWidth = 110;         ///< space for the label beside a node, with the gap between them
-constexpr qreal LabelHeight = 48;         ///< space for the label below or above a node
+constexpr qreal MaxRadius = 44;
+constexpr qreal MinRadius = 14;
+constexpr qreal RadiusToHeightRatio = 0.08;       ///< radius of a node, as part of the height of the canvas
+constexpr qreal MaxRadiusToDistanceRatio = 0.38;  ///< greatest radius, as part of the distance between two nodes
+constexpr int MaxFullSizeNodes = 6;               ///< number of nodes on an island above which they become smaller
+constexpr qreal LabelWidth = 110;                 ///< space for the label beside a node, with the gap between them
+constexpr qreal LabelHeight = 48;                 ///< space for the label below or above a node
 constexpr qreal ObserverWidth = 120;
 constexpr qreal SideGap = 52;         ///< space between two islands, where the cut is shown
 constexpr qreal SideBaseWidth = 104;  ///< part of an island's width that does not depend on its members
 constexpr qreal Margin = 12;
-constexpr qreal ProposalsRoom = 112;    ///< half of the width of three proposals side by side, with a margin
-constexpr qreal MinWidthForCard = 340;  ///< width of an island that has room for proposals and a card side by side
-constexpr qreal EnoughForCard = 640;    ///< the same with the proposals in the middle
+constexpr qreal ProposalsHalfWidth = 112;  ///< half of the width of three proposals side by side, with a margin
+constexpr qreal MinWidthForCard = 340;     ///< width of an island that has room for proposals and a card side by side
+constexpr qreal MinWidthForCenteredCard = 640;  ///< the same with the proposals in the middle
 
-struct Seat {
+struct NodeSlot {
     QPointF center;
     LabelSide label;
 };
 
 /// Spots for nodes that reach each other, and the place between them.
 struct Group {
-    std::vector<Seat> seats;
+    std::vector<NodeSlot> nodeSlots;
     QPointF middle;
 };
 
 /// Places groups of nodes in an area. The crown of a leader and the labels of all nodes have their space there.
 class Placer {
 public:
-    Placer(qreal radius, qreal scale) : m_r(radius), m_scale(scale) {}
+    Placer(qreal radius, qreal scale) : m_nodeRadius(radius), m_scale(scale) {}
 
     Group place(std::size_t count, const QRectF& area) const {
         if (count <= 2) return row(count, area);
@@ -58,29 +58,29 @@ public:
 
     /// Places `count` observers at the right of the area. Their links should not run through voters, so the heights are
     /// tried at which the fewest do, and of these the ones nearest to `preferred`, a part of the area's height.
-    std::vector<Seat> placeObservers(std::size_t count, const QRectF& area, const std::vector<Seat>& voters,
-                                     qreal preferred) const {
-        std::vector<Seat> best = observersAt(count, area, preferred, 1);
+    std::vector<NodeSlot> placeObservers(std::size_t count, const QRectF& area, const std::vector<NodeSlot>& voters,
+                                         qreal preferred) const {
+        std::vector<NodeSlot> best = observersAt(count, area, preferred, 1);
         std::pair<int, qreal> minimum{std::numeric_limits<int>::max(), 0};
         for (int spread = 0; spread < 6; ++spread) {
             for (int step = 0; step <= 32; ++step) {
-                const qreal part = 0.1 + 0.025 * step;
-                const std::vector<Seat> seats = observersAt(count, area, part, 1 + 0.25 * spread);
-                const bool isInside = std::ranges::all_of(seats, [&](const Seat& seat) {
-                    return seat.center.y() - m_r >= area.top() &&
-                           seat.center.y() + m_r + LabelHeight * m_scale <= area.bottom();
+                const qreal fraction = 0.1 + 0.025 * step;
+                const std::vector<NodeSlot> nodeSlots = observersAt(count, area, fraction, 1 + 0.25 * spread);
+                const bool isInside = std::ranges::all_of(nodeSlots, [&](const NodeSlot& slot) {
+                    return slot.center.y() - m_nodeRadius >= area.top() &&
+                           slot.center.y() + m_nodeRadius + LabelHeight * m_scale <= area.bottom();
                 });
-                const std::pair cost{crossings(voters, seats), std::abs(part - preferred) + 0.025 * spread};
+                const std::pair cost{crossings(voters, nodeSlots), std::abs(fraction - preferred) + 0.025 * spread};
                 if (!isInside || cost >= minimum) continue;
                 minimum = cost;
-                best = seats;
+                best = nodeSlots;
             }
         }
         return best;
     }
 
 private:
-    qreal observerStep() const { return 2 * m_r + LabelHeight * m_scale + Margin; }
+    qreal observerStep() const { return 2 * m_nodeRadius + LabelHeight * m_scale + Margin; }
     std::size_t columnsOf(std::size_t count, const QRectF& area) const {
         const auto fit =
             static_cast<std::size_t>(std::clamp(area.height() / observerStep(), 1.0, static_cast<qreal>(count)));
@@ -89,12 +89,12 @@ private:
 
     /// Seats in columns at the right of the area, around the height `part` of it. `spread`: distance of two seats, as a
     /// multiple of the least.
-    std::vector<Seat> observersAt(std::size_t count, const QRectF& area, qreal part, qreal spread) const {
+    std::vector<NodeSlot> observersAt(std::size_t count, const QRectF& area, qreal fraction, qreal spread) const {
         const std::size_t columns = columnsOf(count, area);
         const std::size_t rows = (count + columns - 1) / columns;
         const qreal width = observersWidth(count, area) / static_cast<qreal>(columns);
-        const qreal middle = area.top() + area.height() * part - LabelHeight * m_scale / 2;
-        std::vector<Seat> out;
+        const qreal middle = area.top() + area.height() * fraction - LabelHeight * m_scale / 2;
+        std::vector<NodeSlot> out;
         for (std::size_t i = 0; i < count; ++i) {
             const std::size_t columnIndex = i / rows;
             const auto column = static_cast<qreal>(columnIndex);
@@ -108,59 +108,63 @@ private:
 
     /// Number of times that a link between a voter and an observer runs through another voter. Those of the last voter
     /// count more: if all logs are equal, it leads.
-    int crossings(const std::vector<Seat>& voters, const std::vector<Seat>& observers) const {
-        constexpr int OfLast = 4;
+    int crossings(const std::vector<NodeSlot>& voters, const std::vector<NodeSlot>& observers) const {
+        constexpr int LastVoterWeight = 4;
         int out = 0;
         for (std::size_t i = 0; i < voters.size(); ++i)
-            for (const Seat& observer : observers)
+            for (const NodeSlot& observer : observers)
                 for (std::size_t j = 0; j < voters.size(); ++j)
-                    if (j != i && distanceToSegment(voters[j].center, {voters[i].center, observer.center}) < m_r + 6)
-                        out += i + 1 == voters.size() ? OfLast : 1;
+                    if (j != i &&
+                        distanceToSegment(voters[j].center, {voters[i].center, observer.center}) < m_nodeRadius + 6)
+                        out += i + 1 == voters.size() ? LastVoterWeight : 1;
         return out;
     }
 
-    qreal crown() const { return m_r * 0.62 + 5; }
+    qreal crownHeight() const { return m_nodeRadius * 0.62 + 5; }
     /// Greatest distance of a node from the middle of the area that leaves space for a label beside it.
-    qreal reachBeside(const QRectF& area) const {
-        return std::max(m_r, area.width() / 2 - m_r - LabelWidth * m_scale - Margin);
+    qreal maxHorizontalOffset(const QRectF& area) const {
+        return std::max(m_nodeRadius, area.width() / 2 - m_nodeRadius - LabelWidth * m_scale - Margin);
     }
 
     Group row(std::size_t count, const QRectF& area) const {
-        const qreal y = area.top() + std::max(area.height() * 0.42, m_r + crown() + LabelHeight * m_scale);
-        const qreal apart = count == 1 ? 0 : std::clamp(area.width() * 0.225, m_r * 1.3, m_r * 3.4);
+        const qreal y =
+            area.top() + std::max(area.height() * 0.42, m_nodeRadius + crownHeight() + LabelHeight * m_scale);
+        const qreal offset = count == 1 ? 0 : std::clamp(area.width() * 0.225, m_nodeRadius * 1.3, m_nodeRadius * 3.4);
         Group out;
         for (std::size_t i = 0; i < count; ++i)
-            out.seats.push_back({{area.center().x() + (i == 0 ? -apart : apart), y}, LabelSide::Above});
-        out.middle = {area.center().x(), y + m_r * (count == 1 ? 3.1 : 2.4)};  // below the clients of one node
+            out.nodeSlots.push_back({{area.center().x() + (i == 0 ? -offset : offset), y}, LabelSide::Above});
+        out.middle = {area.center().x(), y + m_nodeRadius * (count == 1 ? 3.1 : 2.4)};  // below the clients of one node
         // On a small island, the proposals of a lone leader leave room for the card of a client beside them.
-        const bool isSmall = area.width() > MinWidthForCard * m_scale && area.width() < EnoughForCard * m_scale;
-        if (count == 1 && isSmall) out.middle.setX(area.left() + ProposalsRoom * m_scale);
+        const bool isSmall =
+            area.width() > MinWidthForCard * m_scale && area.width() < MinWidthForCenteredCard * m_scale;
+        if (count == 1 && isSmall) out.middle.setX(area.left() + ProposalsHalfWidth * m_scale);
         return out;
     }
 
     Group triangle(const QRectF& area) const {
-        const qreal free = area.height() - 2 * m_r - crown() - LabelHeight * m_scale;
-        const qreal high = std::clamp(free, m_r, m_r * 6);
-        const qreal top = area.top() + m_r + crown() + (free - high) / 2;
-        const qreal apart = std::min(area.width() * 0.286, std::max(high * 0.95, m_r * 4.5));
+        const qreal free = area.height() - 2 * m_nodeRadius - crownHeight() - LabelHeight * m_scale;
+        const qreal high = std::clamp(free, m_nodeRadius, m_nodeRadius * 6);
+        const qreal top = area.top() + m_nodeRadius + crownHeight() + (free - high) / 2;
+        const qreal offset = std::min(area.width() * 0.286, std::max(high * 0.95, m_nodeRadius * 4.5));
         const qreal x = area.center().x();
-        return {{{{x - apart, top + high}, LabelSide::Below},
+        return {{{{x - offset, top + high}, LabelSide::Below},
                  {{x, top}, LabelSide::Right},
-                 {{x + apart, top + high}, LabelSide::Below}},
+                 {{x + offset, top + high}, LabelSide::Below}},
                 {x, top + high * 0.55}};
     }
 
     Group diamond(const QRectF& area) const {
-        const qreal free = area.height() - 2 * m_r - crown() - LabelHeight * m_scale;
-        const qreal half = std::clamp(free, m_r * 2, m_r * 7) / 2;
-        const QPointF middle(area.center().x(), area.top() + m_r + crown() + free / 2);
-        const qreal apart = std::min(std::max(half * 1.45, m_r * 5), area.width() / 2 - m_r - LabelWidth * m_scale / 2);
+        const qreal free = area.height() - 2 * m_nodeRadius - crownHeight() - LabelHeight * m_scale;
+        const qreal half = std::clamp(free, m_nodeRadius * 2, m_nodeRadius * 7) / 2;
+        const QPointF middle(area.center().x(), area.top() + m_nodeRadius + crownHeight() + free / 2);
+        const qreal offset = std::min(std::max(half * 1.45, m_nodeRadius * 5),
+                                      area.width() / 2 - m_nodeRadius - LabelWidth * m_scale / 2);
         // In a low area the crown of the lowest node needs the place straight above it.
-        const bool isLow = 2 * half < 2 * m_r + crown();
-        const QPointF lean(isLow ? apart * 0.35 : 0, half);
-        return {{{middle - QPointF(apart, 0), LabelSide::Below},
+        const bool isLow = 2 * half < 2 * m_nodeRadius + crownHeight();
+        const QPointF lean(isLow ? offset * 0.35 : 0, half);
+        return {{{middle - QPointF(offset, 0), LabelSide::Below},
                  {middle - lean, LabelSide::Right},
-                 {middle + QPointF(apart, 0), LabelSide::Below},
+                 {middle + QPointF(offset, 0), LabelSide::Below},
                  {middle + lean, LabelSide::Below}},
                 middle};
     }
@@ -169,21 +173,22 @@ private:
         const auto nodes = static_cast<qreal>(count);
         // Height of a ring of radius 1: with an odd number of nodes, no node stands at its bottom.
         const qreal whole = 1 + (count % 2 == 0 ? 1 : std::cos(M_PI / nodes));
-        const qreal free = area.height() - 2 * m_r - crown() - Margin;
-        const qreal radius = std::clamp(free / whole, m_r, m_r * std::max(5.4, nodes * 0.8));
-        const qreal wide = std::min(radius * (count > 6 ? 1.6 : 1.2), reachBeside(area));
-        const QPointF middle(area.center().x(), area.top() + m_r + crown() + (free - radius * whole) / 2 + radius);
+        const qreal free = area.height() - 2 * m_nodeRadius - crownHeight() - Margin;
+        const qreal radius = std::clamp(free / whole, m_nodeRadius, m_nodeRadius * std::max(5.4, nodes * 0.8));
+        const qreal wide = std::min(radius * (count > 6 ? 1.6 : 1.2), maxHorizontalOffset(area));
+        const QPointF middle(area.center().x(),
+                             area.top() + m_nodeRadius + crownHeight() + (free - radius * whole) / 2 + radius);
         Group out{{}, middle};
         for (std::size_t i = 0; i < count; ++i) {
             const qreal angle = 2 * M_PI * static_cast<qreal>(i) / nodes;
             const bool left = i * 2 > count;
-            out.seats.push_back({middle + QPointF(std::sin(angle) * wide, -std::cos(angle) * radius),
-                                 left ? LabelSide::Left : LabelSide::Right});
+            out.nodeSlots.push_back({middle + QPointF(std::sin(angle) * wide, -std::cos(angle) * radius),
+                                     left ? LabelSide::Left : LabelSide::Right});
         }
         return out;
     }
 
-    qreal m_r;
+    qreal m_nodeRadius;
     qreal m_scale;
 };
 
@@ -193,18 +198,19 @@ QPointF placeNodes(Layout& out, NodeSet nodes, const Membership& membership, con
     std::vector<NodeId> voters = nodes.intersect(membership.voters).nodes();
     std::vector<NodeId> observers = nodes.intersect(membership.observers).nodes();
     if (voters.empty()) voters.swap(observers);
-    const auto settle = [&out](const std::vector<NodeId>& ids, const std::vector<Seat>& seats) {
+    const auto assignSlots = [&out](const std::vector<NodeId>& ids, const std::vector<NodeSlot>& nodeSlots) {
         for (std::size_t i = 0; i < ids.size(); ++i) {
-            out.centers[ids[i]] = seats[i].center;
-            out.labels[ids[i]] = seats[i].label;
+            out.centers[ids[i]] = nodeSlots[i].center;
+            out.labels[ids[i]] = nodeSlots[i].label;
         }
     };
     QRectF forVoters = area;
     if (!observers.empty()) forVoters.setRight(area.right() - placer.observersWidth(observers.size(), area));
     const Group group = placer.place(voters.size(), forVoters);
-    settle(voters, group.seats);
+    assignSlots(voters, group.nodeSlots);
     const qreal preferred = voters.size() <= 2 ? 0.78 : 0.5;  // one or two voters stand above the middle
-    if (!observers.empty()) settle(observers, placer.placeObservers(observers.size(), area, group.seats, preferred));
+    if (!observers.empty())
+        assignSlots(observers, placer.placeObservers(observers.size(), area, group.nodeSlots, preferred));
     return group.middle;
 }
 
@@ -247,12 +253,12 @@ qreal minNodeDistance(const Layout& layout) {
 }
 
 /// The radius of nodes in a canvas whose shorter side is `room` long.
-qreal radiusFor(const Membership& membership, const std::vector<NodeSet>& sides, qreal room, qreal scale) {
+qreal radiusFor(const Membership& membership, const std::vector<NodeSet>& sides, qreal extent, qreal scale) {
     int maxNodes = sides.empty() ? membership.voters.size() : 0;
     for (const NodeSet& side : sides)
         maxNodes = std::max(maxNodes, side.size());
-    const qreal radius = std::clamp(room * RadiusOfHeight, SmallestRadius, GreatestRadius * scale);
-    return maxNodes > ManyNodes ? radius * std::sqrt(static_cast<qreal>(ManyNodes) / maxNodes) : radius;
+    const qreal radius = std::clamp(extent * RadiusToHeightRatio, MinRadius, MaxRadius * scale);
+    return maxNodes > MaxFullSizeNodes ? radius * std::sqrt(static_cast<qreal>(MaxFullSizeNodes) / maxNodes) : radius;
 }
 
 }  // namespace
@@ -275,28 +281,28 @@ std::vector<QRectF> gapsOf(const Layout& layout) {
 }
 
 Layout layoutOf(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size, qreal scale) {
-    const qreal room = std::min(size.height(), size.width());
-    const qreal margin = std::clamp(room * 0.053, 8.0, 32 * scale);
+    const qreal extent = std::min(size.height(), size.width());
+    const qreal margin = std::clamp(extent * 0.053, 8.0, 32 * scale);
     const QRectF area = QRectF({}, size).adjusted(margin, margin, -margin, -margin);
     const std::vector<QRectF> boxes = boxesOf(sides, area, scale);
     const auto inside = [scale](const QRectF& box) { return box.adjusted(0, SideTitleHeight * scale, 0, -Margin); };
     Layout out;
     out.scale = scale;
-    out.nodeRadius = radiusFor(membership, sides, room, scale);
+    out.nodeRadius = radiusFor(membership, sides, extent, scale);
     for (const QRectF& box : boxes)
         out.nodeRadius = std::clamp((inside(box).height() - LabelHeight * scale) / 2.8, 1.0, out.nodeRadius);
     if (sides.empty()) out.sides.push_back({membership.all(), {}, placeNodes(out, membership.all(), membership, area)});
     for (std::size_t i = 0; i < sides.size(); ++i)
         out.sides.push_back({sides[i], boxes[i], placeNodes(out, sides[i], membership, inside(boxes[i]))});
-    out.nodeRadius = std::min(out.nodeRadius, minNodeDistance(out) * RadiusOfDistance);
+    out.nodeRadius = std::min(out.nodeRadius, minNodeDistance(out) * MaxRadiusToDistanceRatio);
     return out;
 }
 
-Layout between(const Layout& from, const Layout& to, qreal done) {
+Layout interpolate(const Layout& from, const Layout& to, qreal progress) {
     Layout out = to;
     for (auto& [id, center] : out.centers)
-        center = from.centers.at(id) * (1 - done) + center * done;
-    out.nodeRadius = from.nodeRadius * (1 - done) + to.nodeRadius * done;
+        center = from.centers.at(id) * (1 - progress) + center * progress;
+    out.nodeRadius = from.nodeRadius * (1 - progress) + to.nodeRadius * progress;
     return out;
 }
 

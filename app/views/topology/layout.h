@@ -46,6 +46,6 @@ constexpr qreal SideTitleHeight = 56;
 Layout layoutOf(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size, qreal scale = 1);
 
 /// The layout at part `done` (0 to 1) of the way of all nodes between two layouts.
-Layout between(const Layout& from, const Layout& to, qreal done);
+Layout interpolate(const Layout& from, const Layout& to, qreal progress);
 
 }  // namespace qs::app

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
-#include "app/ui/style/type.h"
 #include "app/views/topology/scene_painter.h"
 
 namespace qs::app {
@@ -24,19 +24,19 @@ void paintArrow(QPainter& p, const QLineF& line, const QColor& color) {
 
 /// The places that the marks of links leave free: the room for proposals and, as a line of Paxos may pass below an
 /// acceptor, the boxes of nodes.
-std::vector<QRectF> roomsBeside(const Scene& scene, const Layout& layout) {
-    std::vector<QRectF> out = proposalRooms(scene, layout);
+std::vector<QRectF> reservedAreas(const Scene& scene, const Layout& layout) {
+    std::vector<QRectF> out = proposalAreas(scene, layout);
     for (const auto& [node, size] : layout.boxes)
         out.emplace_back(layout.centers.at(node) - QPointF(size.width(), size.height()) / 2, size);
     return out;
 }
 
 /// The place of the scissors on a cut link: its middle or, if that is taken, a place further along.
-QPointF scissorsOn(const QLineF& line, const std::vector<QRectF>& taken) {
+QPointF scissorsPosition(const QLineF& line, const std::vector<QRectF>& occupied) {
     for (const qreal part : {0.5, 0.35, 0.65, 0.78, 0.22}) {
         const QPointF at = line.pointAt(part);
         const QRectF box(at - QPointF(ScissorsRadius, ScissorsRadius), QSizeF(2, 2) * ScissorsRadius);
-        if (std::ranges::none_of(taken, [&box](const QRectF& each) { return each.intersects(box); })) return at;
+        if (std::ranges::none_of(occupied, [&box](const QRectF& each) { return each.intersects(box); })) return at;
     }
     return line.center();
 }
@@ -47,17 +47,17 @@ void paintCut(QPainter& p, const LinkItem& link, const QLineF& line, QPointF c, 
     pen.setDashPattern({4, 3});
     p.setPen(pen);
     p.drawLine(line);
-    if (!link.cutBack) paintArrow(p, line, theme.bad);
-    if (!link.cutThere) paintArrow(p, {line.p2(), line.p1()}, theme.bad);
+    if (!link.cutBackward) paintArrow(p, line, theme.bad);
+    if (!link.cutForward) paintArrow(p, {line.p2(), line.p1()}, theme.bad);
     p.setPen(Qt::NoPen);
     p.setBrush(theme.surface);
     p.drawEllipse(c, ScissorsRadius, ScissorsRadius);
     const qreal half = ScissorsRadius * 0.8;
-    paintIcon(p, Icon::Split, QRectF(c.x() - half, c.y() - half, 2 * half, 2 * half), theme.bad);
+    paintIcon(p, Icon::Partition, QRectF(c.x() - half, c.y() - half, 2 * half, 2 * half), theme.bad);
 }
 
 void paintLine(QPainter& p, const LinkItem& link, const QLineF& line, const Theme& theme) {
-    p.setPen(QPen(link.isFaulty() ? theme.bad : theme.link, link.flows ? 2 : 1));
+    p.setPen(QPen(link.isFaulty() ? theme.bad : theme.link, link.isActive ? 2 : 1));
     p.drawLine(line);
 }
 
@@ -86,8 +86,9 @@ void paintFaultIcon(QPainter& p, LinkFaultKind kind, QPointF c, const QColor& co
 /// The direction in which the labels of the link lean, of length 1: away from the place between the nodes, where
 /// proposals stand. Null: `labels`, the box of all labels in the middle of the link, leaves the proposals free, or the
 /// link runs through their place.
-QPointF leanOf(const LinkItem& link, const Layout& layout, const QRectF& labels, const std::vector<QRectF>& taken) {
-    if (std::ranges::none_of(taken, [&labels](const QRectF& each) { return each.intersects(labels); })) return {};
+QPointF labelShiftDirection(const LinkItem& link, const Layout& layout, const QRectF& labels,
+                            const std::vector<QRectF>& occupied) {
+    if (std::ranges::none_of(occupied, [&labels](const QRectF& each) { return each.intersects(labels); })) return {};
     const QPointF away = labels.center() - layout.sideOf(link.from).middle;
     const qreal length = std::hypot(away.x(), away.y());
     return length < layout.nodeRadius ? QPointF() : away / length;
@@ -95,27 +96,29 @@ QPointF leanOf(const LinkItem& link, const Layout& layout, const QRectF& labels,
 
 /// The boxes of the link's faults: one below the other at the middle of the line, or below its scissors. `taken`: the
 /// room for proposals; labels that would cover it lean away from it, as far as the first icon stays on the line.
-std::vector<QRectF> faultBoxes(const LinkItem& link, const Layout& layout, const std::vector<QRectF>& taken) {
+std::vector<QRectF> faultBoxes(const LinkItem& link, const Layout& layout, const std::vector<QRectF>& occupied) {
     if (link.faults.empty()) return {};
     constexpr qreal Gap = 2;
-    constexpr qreal IconRoom = 24;
-    const QFontMetricsF metrics(typeFont(Type::Small));
+    constexpr qreal IconWidth = 24;
+    const QFontMetricsF metrics(uiFont(FontSize::Small));
     const qreal height = metrics.height() + 4;
     const QLineF line = pairLine(layout, link.from, link.to);
-    const QPointF middle = layout.boxes.empty() ? line.center() : scissorsOn(line, taken);
+    const QPointF middle = layout.boxes.empty() ? line.center() : scissorsPosition(line, occupied);
     const qreal all = static_cast<qreal>(link.faults.size()) * (height + Gap) - Gap;
     const auto widthOf = [&metrics](const LinkFault& fault) {
-        return fault.text.isEmpty() ? IconRoom : metrics.horizontalAdvance(fault.text) + IconRoom + 4;
+        return fault.text.isEmpty() ? IconWidth : metrics.horizontalAdvance(fault.text) + IconWidth + 4;
     };
     qreal widest = 0;
     for (const LinkFault& fault : link.faults)
         widest = std::max(widest, widthOf(fault));
-    const QPointF lean = leanOf(link, layout, {middle - QPointF(widest, all) / 2, QSizeF(widest, all)}, taken);
-    qreal top = link.isCut() ? middle.y() + ScissorsRadius + Gap : middle.y() - all / 2 + lean.y() * (all - height) / 2;
+    const QPointF shift =
+        labelShiftDirection(link, layout, {middle - QPointF(widest, all) / 2, QSizeF(widest, all)}, occupied);
+    qreal top =
+        link.isCut() ? middle.y() + ScissorsRadius + Gap : middle.y() - all / 2 + shift.y() * (all - height) / 2;
     std::vector<QRectF> out;
     for (const LinkFault& fault : link.faults) {
         const qreal width = widthOf(fault);
-        out.emplace_back(middle.x() - width / 2 + lean.x() * (width - IconRoom) / 2, top, width, height);
+        out.emplace_back(middle.x() - width / 2 + shift.x() * (width - IconWidth) / 2, top, width, height);
         top += height + Gap;
     }
     return out;
@@ -135,21 +138,21 @@ void paintFault(QPainter& p, const LinkFault& fault, const QRectF& chip, const T
 
 void paintLinks(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
-    const std::vector<QRectF> taken = roomsBeside(scene, layout);
+    const std::vector<QRectF> occupied = reservedAreas(scene, layout);
     // Draws marked links last, so that they lie over the others.
     for (const bool marked : {false, true}) {
         for (const LinkItem& link : scene.links) {
             const QLineF line = pairLine(layout, link.from, link.to);
             if ((link.isCut() || link.isFaulty()) != marked) continue;
             if (link.isCut()) {
-                paintCut(p, link, line, scissorsOn(line, taken), theme);
+                paintCut(p, link, line, scissorsPosition(line, occupied), theme);
             } else {
                 paintLine(p, link, line, theme);
             }
         }
     }
-    if (!scene.focused) return;
-    const QLineF line = linkLine(layout, *scene.focused);
+    if (!scene.focusedLink) return;
+    const QLineF line = linkLine(layout, *scene.focusedLink);
     p.setPen(QPen(theme.accent, 3));
     p.drawLine(line);
     paintArrow(p, line, theme.accent);
@@ -157,10 +160,10 @@ void paintLinks(QPainter& p, const Scene& scene, const Layout& layout, const The
 
 void paintLinkFaults(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
-    p.setFont(typeFont(Type::Small));
-    const std::vector<QRectF> taken = roomsBeside(scene, layout);
+    p.setFont(uiFont(FontSize::Small));
+    const std::vector<QRectF> occupied = reservedAreas(scene, layout);
     for (const LinkItem& link : scene.links) {
-        const std::vector<QRectF> boxes = faultBoxes(link, layout, taken);
+        const std::vector<QRectF> boxes = faultBoxes(link, layout, occupied);
         for (std::size_t i = 0; i < boxes.size(); ++i)
             paintFault(p, link.faults[i], boxes[i], theme);
     }
@@ -168,9 +171,9 @@ void paintLinkFaults(QPainter& p, const Scene& scene, const Layout& layout, cons
 
 std::vector<QRectF> linkFaultBoxes(const Scene& scene, const Layout& layout) {
     std::vector<QRectF> out;
-    const std::vector<QRectF> taken = roomsBeside(scene, layout);
+    const std::vector<QRectF> occupied = reservedAreas(scene, layout);
     for (const LinkItem& link : scene.links) {
-        const std::vector<QRectF> boxes = faultBoxes(link, layout, taken);
+        const std::vector<QRectF> boxes = faultBoxes(link, layout, occupied);
         out.insert(out.end(), boxes.begin(), boxes.end());
     }
     return out;

@@ -7,7 +7,7 @@
 
 #include "app/model/history/caption_causes.h"
 #include "app/model/text/paxos_text.h"
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/value_mark.h"
 #include "app/views/topology/message_glyphs.h"
 
@@ -17,48 +17,48 @@ namespace {
 
 constexpr std::size_t MaxCards = 60;  ///< number of cards in a picture; nobody can read more
 constexpr qreal FlightCardGap = 3;
-constexpr qreal FlightCardEdge = 9;
-constexpr qreal MarkRoom = 18;
+constexpr qreal FlightCardPadding = 9;
+constexpr qreal MarkWidth = 18;
 constexpr qreal ArrowLength = 7;
 constexpr qreal ArrowShift = 4;  ///< the words make way for the arrow, which stands in the edge
 
-trace::TextRef valueIn(const FlightView& flight) {
+trace::TextRef valueIn(const InFlightMessage& flight) {
     const trace::SentBallot* ballot = flight.message.ballot();
     return ballot ? ballot->value : trace::TextRef{};
 }
 
-QSizeF sizeOf(const QString& text, const FlightView& flight) {
-    const QFontMetricsF metrics(typeFont(Type::Small));
-    const qreal mark = valueIn(flight).index == 0 ? 0 : MarkRoom;
-    return {metrics.horizontalAdvance(text) + 2 * FlightCardEdge + mark, metrics.height() + 8};
+QSizeF sizeOf(const QString& text, const InFlightMessage& flight) {
+    const QFontMetricsF metrics(uiFont(FontSize::Small));
+    const qreal mark = valueIn(flight).index == 0 ? 0 : MarkWidth;
+    return {metrics.horizontalAdvance(text) + 2 * FlightCardPadding + mark, metrics.height() + 8};
 }
 
 /// Whether one message repeats the other and is as far on its way, so that their cards would cover each other.
-bool isRepeated(const FlightView& a, const FlightView& b, VirtualTime time) {
-    constexpr qreal Together = 0.02;
+bool isDuplicate(const InFlightMessage& a, const InFlightMessage& b, VirtualTime time) {
+    constexpr qreal Tolerance = 0.02;
     const trace::SentBallot* one = a.message.ballot();
     const trace::SentBallot* other = b.message.ballot();
     return a.from == b.from && a.message.to == b.message.to && a.message.kind == b.message.kind && one && other &&
            one->ballot == other->ballot && one->other == other->other && one->value == other->value &&
-           a.held == b.held && std::abs(a.fraction(time) - b.fraction(time)) < Together;
+           a.held == b.held && std::abs(a.fraction(time) - b.fraction(time)) < Tolerance;
 }
 
 /// The middle of the card when the message has done the part `done` of its way. The card covers neither end of the
 /// line.
-QPointF middleOf(const QLineF& line, QSizeF size, qreal done) {
+QPointF cardCenter(const QLineF& line, QSizeF size, qreal progress) {
     const qreal wide = std::abs(line.dx()) > 1 ? (size.width() / 2 + FlightCardGap) / std::abs(line.dx()) : 1;
     const qreal high = std::abs(line.dy()) > 1 ? (size.height() / 2 + FlightCardGap) / std::abs(line.dy()) : 1;
     const qreal rim = wide <= 0.5 ? wide : std::min(high, 0.5);  // the ends of steep lines are above and below nodes
     constexpr qreal First = 0.2;  // a message that has just left is clear of the words at its sender
-    return line.pointAt(rim + (1 - 2 * rim) * (First + (1 - First) * done));
+    return line.pointAt(rim + (1 - 2 * rim) * (First + (1 - First) * progress));
 }
 
-QRectF boxAt(const QLineF& line, QSizeF size, qreal done) {
-    return {middleOf(line, size, done) - QPointF(size.width(), size.height()) / 2, size};
+QRectF boxAt(const QLineF& line, QSizeF size, qreal progress) {
+    return {cardCenter(line, size, progress) - QPointF(size.width(), size.height()) / 2, size};
 }
 
 /// Whether the line of another link passes so near the middle of the card that the card may seem to stand on it.
-bool isOnOtherLine(const QRectF& box, const FlightView& flight, const Scene& scene, const Layout& layout) {
+bool isOnOtherLine(const QRectF& box, const InFlightMessage& flight, const Scene& scene, const Layout& layout) {
     return std::ranges::any_of(scene.links, [&](const LinkItem& link) {
         const auto isEnd = [&](NodeId node) { return node == link.from || node == link.to; };
         if (isEnd(flight.from) && isEnd(flight.message.to)) return false;
@@ -69,25 +69,26 @@ bool isOnOtherLine(const QRectF& box, const FlightView& flight, const Scene& sce
 }  // namespace
 
 /// The card that was placed before and that the box overlaps; end(): there is none.
-std::vector<MessageCards::Card>::const_iterator MessageCards::below(const QRectF& box) const {
-    const QRectF room = box.adjusted(-FlightCardGap, -FlightCardGap + 0.1, FlightCardGap, FlightCardGap - 0.1);
-    return std::ranges::find_if(m_cards, [&](const Card& card) { return card.box.intersects(room); });
+std::vector<MessageCards::Card>::const_iterator MessageCards::findOverlapping(const QRectF& box) const {
+    const QRectF rect = box.adjusted(-FlightCardGap, -FlightCardGap + 0.1, FlightCardGap, FlightCardGap - 0.1);
+    return std::ranges::find_if(m_cards, [&](const Card& card) { return card.box.intersects(rect); });
 }
 
 bool MessageCards::isFree(const QRectF& box) const {
-    return below(box) == m_cards.end() &&
-           std::ranges::none_of(m_taken, [&box](const QRectF& text) { return text.intersects(box); });
+    return findOverlapping(box) == m_cards.end() &&
+           std::ranges::none_of(m_occupied, [&box](const QRectF& text) { return text.intersects(box); });
 }
 
 /// The place of a card that has done the part `done` of its line, or the nearest one on the line that is free and, if
 /// there is a condition, suits.
-std::optional<QRectF> MessageCards::findFreeBox(const QLineF& line, QSizeF size, qreal done, const Suits& suits) const {
+std::optional<QRectF> MessageCards::findFreeBox(const QLineF& line, QSizeF size, qreal progress,
+                                                const BoxPredicate& accepts) const {
     constexpr qreal Step = 0.1;
-    for (qreal aside = 0; aside <= 1; aside += Step) {
-        for (const qreal part : {done + aside, done - aside}) {
+    for (qreal offset = 0; offset <= 1; offset += Step) {
+        for (const qreal part : {progress + offset, progress - offset}) {
             if (part < 0 || part > 1) continue;
             const QRectF box = boxAt(line, size, part);
-            if (isFree(box) && (!suits || suits(box))) return box;
+            if (isFree(box) && (!accepts || accepts(box))) return box;
         }
     }
     return {};
@@ -95,7 +96,7 @@ std::optional<QRectF> MessageCards::findFreeBox(const QLineF& line, QSizeF size,
 
 /// The box, moved to the left or to the right if it covers words.
 QRectF MessageCards::avoidText(QRectF box) const {
-    for (const QRectF& text : m_taken) {
+    for (const QRectF& text : m_occupied) {
         if (!text.intersects(box)) continue;
         const bool isRight = box.center().x() > text.center().x();
         box.moveLeft(isRight ? text.right() + FlightCardGap : text.left() - FlightCardGap - box.width());
@@ -105,10 +106,10 @@ QRectF MessageCards::avoidText(QRectF box) const {
 
 /// The nearest place above or below the box that overlaps no card that was placed before; nullopt: there is none
 /// between the headline and the tallies. A place that covers words is the last choice.
-std::optional<QRectF> MessageCards::clear(const QRectF& box, const Layout& layout) const {
+std::optional<QRectF> MessageCards::shiftVertically(const QRectF& box, const Layout& layout) const {
     const auto moved = [&](bool down) {
         QRectF out = avoidText(box);
-        for (auto other = below(out); other != m_cards.end(); other = below(out)) {
+        for (auto other = findOverlapping(out); other != m_cards.end(); other = findOverlapping(out)) {
             const qreal top =
                 down ? other->box.bottom() + FlightCardGap : other->box.top() - FlightCardGap - out.height();
             out = avoidText(QRectF(QPointF(box.left(), top), box.size()));
@@ -127,13 +128,13 @@ std::optional<QRectF> MessageCards::clear(const QRectF& box, const Layout& layou
 
 /// Places a card that has done the part `done` of its link. A card that stands keeps clear of other links: those of one
 /// proposer lie apart at the acceptors. Returns whether there is a place.
-bool MessageCards::positionCard(Card& card, const FlightView& flight, const Scene& scene, const Layout& layout,
-                                qreal done, bool moves) const {
+bool MessageCards::positionCard(Card& card, const InFlightMessage& flight, const Scene& scene, const Layout& layout,
+                                qreal progress, bool moves) const {
     const QLineF line = linkLine(layout, {flight.from, flight.message.to});
     card.heading = std::round(std::atan2(line.dy(), line.dx()) / M_PI_2) * M_PI_2;  // a small arrow askew is no arrow
     const auto isClear = [&](const QRectF& box) { return moves || !isOnOtherLine(box, flight, scene, layout); };
-    const std::optional<QRectF> own = findFreeBox(line, sizeOf(card.text, flight), done, isClear);
-    card.isNamed = !own;
+    const std::optional<QRectF> own = findFreeBox(line, sizeOf(card.text, flight), progress, isClear);
+    card.showsRoute = !own;
     if (own) {
         card.box = *own;
         return true;
@@ -144,9 +145,9 @@ bool MessageCards::positionCard(Card& card, const FlightView& flight, const Scen
     const QSizeF size = sizeOf(card.text, flight);
     // The links to the acceptors lie apart there, and meet at the others.
     const bool isToAcceptor = scene.paxos->rules.acceptors.contains(flight.message.to);
-    const qreal part = moves ? done : isToAcceptor ? 1 : 0;
+    const qreal part = moves ? progress : isToAcceptor ? 1 : 0;
     std::optional<QRectF> wider = findFreeBox(line, size, part);
-    if (!wider) wider = clear(boxAt(line, size, part), layout);
+    if (!wider) wider = shiftVertically(boxAt(line, size, part), layout);
     card.box = wider.value_or(QRectF());
     return wider.has_value();
 }
@@ -155,26 +156,26 @@ bool MessageCards::positionCard(Card& card, const FlightView& flight, const Scen
 /// now. So a click that delivers one message moves no other one. Returns whether the card has its place.
 bool MessageCards::keepPosition(Card& card, const std::vector<Card>& before) const {
     const auto was = std::ranges::find(before, card.sent, &Card::sent);
-    if (was == before.end() || was->wanted.size() != card.wanted.size()) return false;
-    if (QLineF(was->wanted.center(), card.wanted.center()).length() > 1 || !isFree(was->box)) return false;
+    if (was == before.end() || was->preferredBox.size() != card.preferredBox.size()) return false;
+    if (QLineF(was->preferredBox.center(), card.preferredBox.center()).length() > 1 || !isFree(was->box)) return false;
     card = *was;
     return true;
 }
 
 /// The messages of which the sentence on a past moment tells stand out. Those that have arrived by then stand at their
 /// receivers.
-void MessageCards::followSentence() {
-    m_told.clear();
+void MessageCards::updateCaptionMessages() {
+    m_captionMessages.clear();
     m_arrived.clear();
-    const Caption* sentence = m_index.isLive() ? nullptr : m_index.captions().at(m_index.shown().seq());
-    if (!sentence) return;
+    const Caption* caption = m_index.isLive() ? nullptr : m_index.captions().at(m_index.shown().seq());
+    if (!caption) return;
     // The sentence on a command tells its effect, whose messages have not left yet.
     if (trace::as<trace::CommandIssued>(m_index.records().at(m_index.shown().seq()))) return;
-    m_told = messagesOf(*sentence, m_index.records(), m_index.shown().seq());
-    for (const std::uint64_t sent : m_told) {
-        if (m_index.flights().contains(sent)) continue;
+    m_captionMessages = messagesOf(*caption, m_index.records(), m_index.shown().seq());
+    for (const std::uint64_t sent : m_captionMessages) {
+        if (m_index.inFlightMessages().contains(sent)) continue;
         const trace::Record& r = m_index.records().at(sent);
-        FlightView& arrived = m_arrived[sent];
+        InFlightMessage& arrived = m_arrived[sent];
         arrived.sent = sent;
         arrived.message = std::get<trace::MessageSent>(r.event);
         arrived.from = r.node;
@@ -182,60 +183,60 @@ void MessageCards::followSentence() {
     }
 }
 
-bool MessageCards::standsOut(const Card& card) const {
-    return card.sent == m_marked || std::ranges::count(m_told, card.sent) > 0;
+bool MessageCards::isHighlighted(const Card& card) const {
+    return card.sent == m_highlighted || std::ranges::count(m_captionMessages, card.sent) > 0;
 }
 
-const FlightView* MessageCards::find(std::uint64_t sent) const {
-    for (const auto* all : {&m_index.flights(), &m_arrived})
+const InFlightMessage* MessageCards::find(std::uint64_t sent) const {
+    for (const auto* all : {&m_index.inFlightMessages(), &m_arrived})
         if (const auto found = all->find(sent); found != all->end()) return &found->second;
     return nullptr;
 }
 
-void MessageCards::place(const Scene& scene, const Layout& layout, VirtualTime time, Motion motion, quint64 marked,
-                         const std::vector<QRectF>& taken) {
-    m_marked = marked;
-    m_taken = taken;
+void MessageCards::placeAll(const Scene& scene, const Layout& layout, VirtualTime time, Motion motion,
+                            quint64 highlighted, const std::vector<QRectF>& occupied) {
+    m_highlighted = highlighted;
+    m_occupied = occupied;
     struct Stack {
-        const FlightView* first;
+        const InFlightMessage* first;
         int count;
     };
     std::vector<Stack> stacks;
-    followSentence();
-    std::vector<const FlightView*> flights;
-    for (const auto* all : {&m_index.flights(), &std::as_const(m_arrived)})
+    updateCaptionMessages();
+    std::vector<const InFlightMessage*> flights;
+    for (const auto* all : {&m_index.inFlightMessages(), &std::as_const(m_arrived)})
         for (const auto& each : *all)
             flights.push_back(&each.second);
-    for (const FlightView* each : flights) {
-        const FlightView& flight = *each;
-        if (!scene.passages.shows(flight, m_state)) continue;
-        const auto isSame = [&](const Stack& stack) { return isRepeated(*stack.first, flight, time); };
+    for (const InFlightMessage* each : flights) {
+        const InFlightMessage& flight = *each;
+        if (!scene.visibleLinks.shows(flight, m_state)) continue;
+        const auto isSame = [&](const Stack& stack) { return isDuplicate(*stack.first, flight, time); };
         const auto same = std::ranges::find_if(stacks, isSame);
         if (same != stacks.end()) {
             ++same->count;
-            if (flight.sent == marked) same->first = &flight;
+            if (flight.sent == highlighted) same->first = &flight;
         } else if (stacks.size() < MaxCards) {
             stacks.push_back({&flight, 1});
         }
     }
     // The marked message has a card in any case.
-    const auto isMarked = [marked](const Stack& stack) { return stack.first->sent == marked; };
+    const auto isMarked = [highlighted](const Stack& stack) { return stack.first->sent == highlighted; };
     std::ranges::stable_partition(stacks, isMarked);
     const std::vector<Card> before = std::exchange(m_cards, {});
-    m_leftOut = 0;
+    m_omittedCount = 0;
     m_corner = layout.tallies.topRight() - QPointF(12, 12) * layout.scale;
-    const auto doneBy = [&](const FlightView& flight) {
+    const auto progressOf = [&](const InFlightMessage& flight) {
         return motion != Motion::None ? flight.fraction(time) : flight.held ? 0 : 0.5;
     };
-    const auto moves = [motion](const FlightView& flight) { return motion == Motion::Moves && !flight.held; };
-    std::vector<std::pair<const FlightView*, Card>> others;
+    const auto moves = [motion](const InFlightMessage& flight) { return motion == Motion::Moving && !flight.held; };
+    std::vector<std::pair<const InFlightMessage*, Card>> others;
     for (const auto& [flight, count] : stacks) {
         const QString label = labelOf(*flight);
         Card card{flight->sent, {},
                   count,        count == 1 ? label : QStringLiteral("%1 ×%2").arg(label, QString::number(count)),
                   false,        0};
-        card.wanted =
-            boxAt(linkLine(layout, {flight->from, flight->message.to}), sizeOf(card.text, *flight), doneBy(*flight));
+        card.preferredBox = boxAt(linkLine(layout, {flight->from, flight->message.to}), sizeOf(card.text, *flight),
+                                  progressOf(*flight));
         if (!moves(*flight) && keepPosition(card, before)) {
             m_cards.push_back(std::move(card));
         } else {
@@ -243,53 +244,54 @@ void MessageCards::place(const Scene& scene, const Layout& layout, VirtualTime t
         }
     }
     for (auto& [flight, card] : others) {
-        if (positionCard(card, *flight, scene, layout, doneBy(*flight), moves(*flight))) {
+        if (positionCard(card, *flight, scene, layout, progressOf(*flight), moves(*flight))) {
             m_cards.push_back(std::move(card));
-        } else if (card.sent == marked && !m_cards.empty()) {
+        } else if (card.sent == highlighted && !m_cards.empty()) {
             m_cards.clear();  // the cards that kept their places leave it none
-            return place(scene, layout, time, motion, marked, taken);
+            return placeAll(scene, layout, time, motion, highlighted, occupied);
         } else {
-            m_leftOut += card.count;
+            m_omittedCount += card.count;
         }
     }
 }
 
 void MessageCards::paint(QPainter& p, const Theme& theme) const {
-    const QFont font = typeFont(Type::Small);
-    if (m_leftOut > 0) {
+    const QFont font = uiFont(FontSize::Small);
+    if (m_omittedCount > 0) {
         ValueLine line(theme);
-        line.add(tr("%n more in the Messages panel", nullptr, m_leftOut), font, theme.muted);
+        line.add(tr("%n more in the Messages panel", nullptr, m_omittedCount), font, theme.muted);
         line.paint(p, m_corner - QPointF(line.width(), 0));
     }
     for (const Card& card : m_cards) {
-        const FlightView* found = find(card.sent);
+        const InFlightMessage* found = find(card.sent);
         if (!found) continue;
-        const FlightView& flight = *found;
-        const bool isMarked = standsOut(card);
+        const InFlightMessage& flight = *found;
+        const bool isMarked = isHighlighted(card);
         QPen frame(isMarked ? theme.accent : theme.following, 1.3);
         if (flight.held) frame.setDashPattern({3, 2});  // it waits
         p.setPen(frame);
         p.setBrush(isMarked ? theme.accent : theme.surface);
         p.drawRoundedRect(card.box, 4, 4);
-        QRectF room = card.box.adjusted(FlightCardEdge, 0, -FlightCardEdge, 0);
-        if (!card.isNamed) {
+        QRectF rect = card.box.adjusted(FlightCardPadding, 0, -FlightCardPadding, 0);
+        if (!card.showsRoute) {
             const bool goesLeft = std::cos(card.heading) < -0.01;  // the arrow stands at the front of the card
-            room.translate(goesLeft ? ArrowShift : -ArrowShift, 0);
-            const qreal x = goesLeft ? room.left() - ArrowLength : room.right() + ArrowLength;
-            paintHeading(p, {x, room.center().y()}, card.heading, ArrowLength, isMarked ? theme.onAccent : theme.muted);
+            rect.translate(goesLeft ? ArrowShift : -ArrowShift, 0);
+            const qreal x = goesLeft ? rect.left() - ArrowLength : rect.right() + ArrowLength;
+            paintArrowhead(p, {x, rect.center().y()}, card.heading, ArrowLength,
+                           isMarked ? theme.onAccent : theme.muted);
         }
         p.setFont(font);
         p.setPen(isMarked ? theme.onAccent : theme.text);
-        p.drawText(room, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, card.text);
+        p.drawText(rect, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextDontClip, card.text);
         const trace::TextRef value = valueIn(flight);
         if (value.index == 0) continue;
-        const int number = m_index.shown().paxos().numberOf(value);
-        const QPointF mark(room.right() - 4, room.center().y());
+        const int number = m_index.shown().paxos().indexOf(value);
+        const QPointF mark(rect.right() - 4, rect.center().y());
         paintValueMark(p, number, mark, 4.6, isMarked ? theme.onAccent : valueColor(number, theme));
     }
 }
 
-const FlightView* MessageCards::at(QPointF scene) const {
+const InFlightMessage* MessageCards::at(QPointF scene) const {
     const auto card =
         std::find_if(m_cards.rbegin(), m_cards.rend(), [scene](const Card& each) { return each.box.contains(scene); });
     return card == m_cards.rend() ? nullptr : find(card->sent);

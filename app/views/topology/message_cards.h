@@ -27,13 +27,13 @@ public:
         QRectF box;          ///< in scene coordinates
         int count;           ///< number of messages
         QString text;
-        bool isNamed;        ///< the words begin with sender and receiver, "P2→A1 PREPARE 1.2", in place of the arrow
-        qreal heading;       ///< direction of the link in radians, clockwise from the right, to the next right angle
-        QRectF wanted = {};  ///< its place if there were no other card
+        bool showsRoute;  ///< the words begin with sender and receiver, "P2→A1 PREPARE 1.2", in place of the arrow
+        qreal heading;    ///< direction of the link in radians, clockwise from the right, to the next right angle
+        QRectF preferredBox = {};  ///< its place if there were no other card
     };
     enum class Motion {
-        Moves,   ///< each card moves along its link
-        Stands,  ///< time stands, and each card with it
+        Moving,  ///< each card moves along its link
+        Paused,  ///< time stands, and each card with it
         None,    ///< cards have fixed places on their links: that of a held message is at its sender
     };
 
@@ -41,40 +41,41 @@ public:
 
     /// Places a card for each message that `scene` shows. `marked`: seq of the MessageSent record of the message whose
     /// card stands out; 0: none. `taken`: boxes that cards leave free where they can, in scene coordinates.
-    void place(const Scene& scene, const Layout& layout, VirtualTime time, Motion motion, quint64 marked = 0,
-               const std::vector<QRectF>& taken = {});
+    void placeAll(const Scene& scene, const Layout& layout, VirtualTime time, Motion motion, quint64 highlighted = 0,
+                  const std::vector<QRectF>& occupied = {});
     /// Paints the placed cards, in scene coordinates.
     void paint(QPainter& p, const Theme& theme) const;
     const std::vector<Card>& cards() const { return m_cards; }
     /// Number of messages without a card, because there is no room for it. The panel Inbox lists them.
-    int leftOut() const { return m_leftOut; }
+    int omittedCount() const { return m_omittedCount; }
     /// Whether the card is of the marked message, or of one of which the sentence on a past moment tells.
-    bool standsOut(const Card& card) const;
+    bool isHighlighted(const Card& card) const;
     /// The message whose card contains the point; null: there is none.
-    const FlightView* at(QPointF scene) const;
+    const InFlightMessage* at(QPointF scene) const;
 
 private:
-    void followSentence();
+    void updateCaptionMessages();
     /// The message, whether it is under way or has a card after its arrival; null: neither.
-    const FlightView* find(std::uint64_t sent) const;
+    const InFlightMessage* find(std::uint64_t sent) const;
     bool keepPosition(Card& card, const std::vector<Card>& before) const;
-    std::vector<Card>::const_iterator below(const QRectF& box) const;
+    std::vector<Card>::const_iterator findOverlapping(const QRectF& box) const;
     bool isFree(const QRectF& box) const;
-    using Suits = std::function<bool(const QRectF&)>;
-    std::optional<QRectF> findFreeBox(const QLineF& line, QSizeF size, qreal done, const Suits& suits = {}) const;
+    using BoxPredicate = std::function<bool(const QRectF&)>;
+    std::optional<QRectF> findFreeBox(const QLineF& line, QSizeF size, qreal progress,
+                                      const BoxPredicate& accepts = {}) const;
     QRectF avoidText(QRectF box) const;
-    std::optional<QRectF> clear(const QRectF& box, const Layout& layout) const;
-    bool positionCard(Card& card, const FlightView& flight, const Scene& scene, const Layout& layout, qreal done,
-                      bool moves) const;
+    std::optional<QRectF> shiftVertically(const QRectF& box, const Layout& layout) const;
+    bool positionCard(Card& card, const InFlightMessage& flight, const Scene& scene, const Layout& layout,
+                      qreal progress, bool moves) const;
 
     const TraceIndex& m_index;
     const ViewState& m_state;
     std::vector<Card> m_cards;
-    std::vector<std::uint64_t> m_told;              ///< messages of which the sentence on a past moment tells
-    std::map<std::uint64_t, FlightView> m_arrived;  ///< those of them that have arrived, by their `sent`
-    std::vector<QRectF> m_taken;                    ///< boxes that the cards leave free where they can
-    quint64 m_marked = 0;
-    int m_leftOut = 0;
+    std::vector<std::uint64_t> m_captionMessages;        ///< messages of which the sentence on a past moment tells
+    std::map<std::uint64_t, InFlightMessage> m_arrived;  ///< those of them that have arrived, by their `sent`
+    std::vector<QRectF> m_occupied;                      ///< boxes that the cards leave free where they can
+    quint64 m_highlighted = 0;
+    int m_omittedCount = 0;
     QPointF m_corner;  ///< right end of the line that tells of them
 };
 

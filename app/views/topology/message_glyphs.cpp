@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "app/model/store/text.h"
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 
 namespace qs::app {
 
@@ -56,11 +56,11 @@ QPainterPath shapePath(MessageShape shape, QPointF c) {
 
 }  // namespace
 
-QString labelOf(const FlightView& flight) {
+QString labelOf(const InFlightMessage& flight) {
     const trace::MessageSent& m = flight.message;
-    const QString kind = latin(trace::toString(m.kind));
+    const QString kind = fromLatin1(trace::toString(m.kind));
     if (const trace::SentBallot* ballot = m.ballot())
-        return ballot->ballot ? kind + QLatin1Char(' ') + spelt(ballot->ballot) : kind;
+        return ballot->ballot ? kind + QLatin1Char(' ') + toQString(ballot->ballot) : kind;
     const QString zxid = QString::fromStdString(toString(m.zxid()));
     switch (shapeOf(m.kind)) {
         case MessageShape::Heartbeat:
@@ -78,7 +78,7 @@ QString labelOf(const FlightView& flight) {
     return m.zxid() == Zxid{} ? kind : kind + QLatin1Char(' ') + zxid;
 }
 
-void paintHeading(QPainter& p, QPointF middle, qreal angle, qreal length, const QColor& color) {
+void paintArrowhead(QPainter& p, QPointF middle, qreal angle, qreal length, const QColor& color) {
     const QPointF ahead = QPointF(std::cos(angle), std::sin(angle)) * length / 2;
     const QPointF aside = QPointF(-ahead.y(), ahead.x()) * 1.2;
     p.setPen(Qt::NoPen);
@@ -88,16 +88,16 @@ void paintHeading(QPainter& p, QPointF middle, qreal angle, qreal length, const 
 
 void MessageGlyphs::reset(const Theme& theme, const QFont& font, qreal devicePixelRatio, qreal scale) {
     m_theme = theme;
-    m_font = resized(font, 0.92);
+    m_font = scaledFont(font, 0.92);
     m_ratio = devicePixelRatio;
     m_scale = scale;
     m_labels.clear();
-    m_more.clear();
+    m_overflowLabels.clear();
     for (std::size_t shape = 0; shape < MessageShapeCount; ++shape)
         m_shapes[shape] = draw(static_cast<MessageShape>(shape));
 }
 
-QPixmap MessageGlyphs::empty(QSizeF size) const {
+QPixmap MessageGlyphs::blankPixmap(QSizeF size) const {
     QPixmap pixmap((size * m_scale * m_ratio).toSize());
     pixmap.setDevicePixelRatio(m_ratio);
     pixmap.fill(Qt::transparent);
@@ -110,7 +110,7 @@ QPixmap MessageGlyphs::label(const QString& text) {
     if (known != m_labels.constEnd()) return *known;
     const QFontMetricsF metrics(m_font);
     const QRectF box(0, 0, std::ceil(metrics.horizontalAdvance(text)) + 4, std::ceil(metrics.height()));
-    QPixmap pixmap = empty(box.size());
+    QPixmap pixmap = blankPixmap(box.size());
     QPainter p(&pixmap);
     p.scale(m_scale, m_scale);
     p.setPen(m_theme.text);
@@ -121,20 +121,20 @@ QPixmap MessageGlyphs::label(const QString& text) {
     return pixmap;
 }
 
-QPixmap MessageGlyphs::more(int count) {
-    QPixmap& known = m_more[count];
+QPixmap MessageGlyphs::overflowLabel(int count) {
+    QPixmap& known = m_overflowLabels[count];
     if (known.isNull()) known = label(QStringLiteral("+%1").arg(count));
     return known;
 }
 
 QPixmap MessageGlyphs::draw(MessageShape shape) const {
-    QPixmap pixmap = empty({2 * Half, 2 * Half});
+    QPixmap pixmap = blankPixmap({2 * HalfSize, 2 * HalfSize});
     QPainter p(&pixmap);
     p.setRenderHint(QPainter::Antialiasing);
     p.scale(m_scale * ShapeScale, m_scale * ShapeScale);
     p.setPen(QPen(m_theme.surface, 1.2));
     p.setBrush(colorOf(shape, m_theme));
-    p.drawPath(shapePath(shape, QPointF(Half, Half) / ShapeScale));
+    p.drawPath(shapePath(shape, QPointF(HalfSize, HalfSize) / ShapeScale));
     return pixmap;
 }
 

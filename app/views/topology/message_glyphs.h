@@ -10,21 +10,22 @@
 
 #include "app/model/history/trace_index.h"
 #include "app/ui/style/theme.h"
-#include "app/views/common/look.h"
+#include "app/views/common/message_style.h"
 
 namespace qs::app {
 
 /// The label of a message: "PROPOSAL 1:5", "ACK 1:5", "PREPARE 1.2"; for a vote its candidate and zxid, "3 @ 1:5", or
 /// "?" if it names no candidate; empty for a heartbeat.
-QString labelOf(const FlightView& flight);
+QString labelOf(const InFlightMessage& flight);
 
 /// Paints a small wedge that shows a direction. `angle`: in radians, clockwise from the right. `length`: from the
 /// middle of its back to its tip.
-void paintHeading(QPainter& p, QPointF middle, qreal angle, qreal length, const QColor& color);
+void paintArrowhead(QPainter& p, QPointF middle, qreal angle, qreal length, const QColor& color);
 
 class MessageGlyphs {
 public:
-    static constexpr qreal Half = 10;  ///< half the width of the space for a shape, rim included, in pixels at scale 1
+    static constexpr qreal HalfSize =
+        10;  ///< half the width of the space for a shape, rim included, in pixels at scale 1
 
     /// Discards all symbols and draws the shapes for another theme, font, resolution or scale.
     void reset(const Theme& theme, const QFont& font, qreal devicePixelRatio, qreal scale);
@@ -32,18 +33,18 @@ public:
     /// The text as an image; null if it is empty.
     QPixmap label(const QString& text);
     /// "+2" as an image.
-    QPixmap more(int count);
+    QPixmap overflowLabel(int count);
 
 private:
     QPixmap draw(MessageShape shape) const;
-    QPixmap empty(QSizeF size) const;
+    QPixmap blankPixmap(QSizeF size) const;
 
     Theme m_theme = lightTheme();
     QFont m_font;
     qreal m_ratio = 1;
     qreal m_scale = 1;
     QHash<QString, QPixmap> m_labels;
-    QHash<int, QPixmap> m_more;
+    QHash<int, QPixmap> m_overflowLabels;
     std::array<QPixmap, MessageShapeCount> m_shapes;
 };
 

@@ -4,21 +4,21 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
-#include "app/ui/style/type.h"
-#include "app/views/common/look.h"
+#include "app/views/common/message_style.h"
 #include "app/views/topology/scene_painter.h"
 
 namespace qs::app {
 
 namespace {
 
-constexpr qreal NumberOfRadius = 0.8;  ///< height of a node's number, as part of its radius
-constexpr qreal NameOfRadius = 0.62;   ///< the same for a name like "P1"
-constexpr qreal SatelliteGap = 21;     ///< distance from the rim of a node to the centres of its clients' symbols
+constexpr qreal NumberHeightRatio = 0.8;  ///< height of a node's number, as part of its radius
+constexpr qreal NameHeightRatio = 0.62;   ///< the same for a name like "P1"
+constexpr qreal SatelliteGap = 21;        ///< distance from the rim of a node to the centres of its clients' symbols
 constexpr qreal SatelliteStep = 16;
-constexpr qreal MoreWidth = 4;  ///< greatest width of the "+1234" beside the clients, in line heights
-constexpr qreal SignWidth = 16;
+constexpr qreal OverflowWidth = 4;  ///< greatest width of the "+1234" beside the clients, in line heights
+constexpr qreal WarningIconWidth = 16;
 constexpr qreal FocusGap = 7;  ///< distance from the rim of a node to the ring that shows the focus
 
 qreal crownWidth(qreal nodeRadius) {
@@ -65,25 +65,25 @@ void paintShape(QPainter& p, const NodeItem& node, QPointF c, qreal r) {
 class NodeLabel {
 public:
     NodeLabel(const NodeItem& node, const Layout& layout) {
-        add(node.roleText, typeFont(Type::Button, true), false);
+        add(node.roleText, uiFont(FontSize::Button, true), false);
         m_details = m_lines.size();
-        add(node.details, typeFont(Type::Text), false);
+        add(node.details, uiFont(FontSize::Body), false);
         for (const QString& fault : node.faults)
-            add(fault, typeFont(Type::Small), true);
+            add(fault, uiFont(FontSize::Small), true);
         place(node, layout);
     }
 
     QRectF box() const { return m_box.adjusted(-3, -1, 3, 1); }
 
-    void paint(QPainter& p, const NodeItem& node, const Theme& theme, QColor ground) const {
-        ground.setAlpha(205);  // lines that run behind the text stay visible, but do not disturb it
+    void paint(QPainter& p, const NodeItem& node, const Theme& theme, QColor background) const {
+        background.setAlpha(205);  // lines that run behind the text stay visible, but do not disturb it
         for (std::size_t i = 0; i < m_lines.size(); ++i) {
             const Line& line = m_lines[i];
-            p.fillRect(line.box.adjusted(-2, 0, 2, 0), ground);
-            if (line.fault) paintSign(p, line.box, theme);
+            p.fillRect(line.box.adjusted(-2, 0, 2, 0), background);
+            if (line.fault) paintWarningIcon(p, line.box, theme);
             p.setFont(line.font);
             p.setPen(line.fault ? theme.bad : i < m_details ? roleColor(node, theme) : theme.muted);
-            p.drawText(line.box.adjusted(line.fault ? SignWidth : 0, 0, 1, 0), Qt::AlignLeft | Qt::AlignVCenter,
+            p.drawText(line.box.adjusted(line.fault ? WarningIconWidth : 0, 0, 1, 0), Qt::AlignLeft | Qt::AlignVCenter,
                        line.text);
         }
     }
@@ -99,7 +99,7 @@ private:
     void add(const QString& text, const QFont& font, bool fault) {
         if (text.isEmpty()) return;
         const QFontMetricsF metrics(font);
-        const qreal width = metrics.horizontalAdvance(text) + (fault ? SignWidth : 0);
+        const qreal width = metrics.horizontalAdvance(text) + (fault ? WarningIconWidth : 0);
         m_lines.push_back({text, font, fault, QRectF(0, 0, width, std::ceil(metrics.height()) + 1)});
     }
 
@@ -130,7 +130,7 @@ private:
     }
 
     /// Paints the warning triangle before the text of a fault.
-    static void paintSign(QPainter& p, const QRectF& line, const Theme& theme) {
+    static void paintWarningIcon(QPainter& p, const QRectF& line, const Theme& theme) {
         const QPointF c(line.left() + 6, line.center().y());
         p.setPen(QPen(theme.bad, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
         p.setBrush(Qt::NoBrush);
@@ -150,18 +150,18 @@ void paintClients(QPainter& p, const NodeItem& node, const Layout& layout, const
     const std::size_t shown = std::min(node.clients.size(), MaxSatellites);
     for (std::size_t i = 0; i < shown; ++i) {
         const QPointF at = satellitePoint(layout, node, i);
-        const QLineF tie(c, at);
+        const QLineF connector(c, at);
         p.setPen(QPen(theme.request, 1));
-        p.drawLine(tie.pointAt((layout.nodeRadius + 2) / tie.length()), at);
+        p.drawLine(connector.pointAt((layout.nodeRadius + 2) / connector.length()), at);
         p.setPen(QPen(theme.request, 1.5));
         p.setBrush(node.clients[i].external ? theme.request : theme.surface);
-        const qreal half = node.clients[i].writes ? 8 : 5;
+        const qreal half = node.clients[i].isGuiClient ? 8 : 5;
         const QRectF box(at.x() - half, at.y() - half, 2 * half, 2 * half);
         p.drawRoundedRect(box, half * 0.4, half * 0.4);
-        if (node.clients[i].writes) paintIcon(p, Icon::Write, box.adjusted(2, 2, -2, -2), theme.request);
+        if (node.clients[i].isGuiClient) paintIcon(p, Icon::Write, box.adjusted(2, 2, -2, -2), theme.request);
     }
     if (node.clients.size() == shown) return;
-    p.setFont(typeFont(Type::Small));
+    p.setFont(uiFont(FontSize::Small));
     p.setPen(theme.muted);
     p.drawText(satellitePoint(layout, node, 0) + QPointF(8, 4), QStringLiteral("+%1").arg(node.clients.size() - shown));
 }
@@ -173,12 +173,12 @@ QColor roleColor(const NodeItem& node, const Theme& theme) {
     return node.frozen ? theme.frozen : colorOf(node.role, theme);
 }
 
-void paintBadge(QPainter& p, const NodeItem& node, QPointF c, qreal r, const QColor& ground, const Theme& theme) {
+void paintBadge(QPainter& p, const NodeItem& node, QPointF c, qreal r, const QColor& background, const Theme& theme) {
     if (node.alive ? !node.frozen : !node.started) return;
     const QPointF at = c + QPointF(r, -r) * 0.74;
     const qreal half = r * 0.27;
     p.setPen(Qt::NoPen);
-    p.setBrush(ground);
+    p.setBrush(background);
     p.drawEllipse(at, half * 1.2, half * 1.2);
     const QRectF box(at.x() - half, at.y() - half, 2 * half, 2 * half);
     paintIcon(p, node.alive ? Icon::Freeze : Icon::Close, box, node.alive ? theme.frozen : theme.bad);
@@ -197,7 +197,7 @@ QPen ringOf(const NodeItem& node, qreal radius, const Theme& theme) {
     return ring;
 }
 
-void paintDisc(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme, const QColor& ground) {
+void paintDisc(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme, const QColor& background) {
     const QPointF c = layout.centers.at(node.id);
     const qreal r = layout.nodeRadius;
     if (node.selected) {
@@ -208,10 +208,10 @@ void paintDisc(QPainter& p, const NodeItem& node, const Layout& layout, const Th
     p.setPen(ringOf(node, r, theme));
     p.setBrush(fillOf(node, theme));
     paintShape(p, node, c, r);
-    paintBadge(p, node, c, r, ground, theme);
-    const qreal part = node.name.size() > 1 && node.name.front().isLetter() ? NameOfRadius : NumberOfRadius;
-    QFont number = typeFont(Type::Text, true);
-    number.setPixelSize(std::max(static_cast<int>(Type::Small), static_cast<int>(std::lround(r * part))));
+    paintBadge(p, node, c, r, background, theme);
+    const qreal part = node.name.size() > 1 && node.name.front().isLetter() ? NameHeightRatio : NumberHeightRatio;
+    QFont number = uiFont(FontSize::Body, true);
+    number.setPixelSize(std::max(static_cast<int>(FontSize::Small), static_cast<int>(std::lround(r * part))));
     p.setFont(number);
     p.setPen(node.alive ? theme.text : theme.down);
     p.drawText(QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r), Qt::AlignCenter, node.name);
@@ -236,9 +236,9 @@ QRectF nodeBox(const NodeItem& node, const Layout& layout) {
     const QPointF c = layout.centers.at(node.id);
     QRectF box = QRectF(c.x() - reach, c.y() - reach, 2 * reach, 2 * reach) | NodeLabel(node, layout).box();
     if (node.clients.size() > MaxSatellites) {
-        const qreal height = QFontMetricsF(typeFont(Type::Small)).height();
+        const qreal height = QFontMetricsF(uiFont(FontSize::Small)).height();
         const QPointF more = satellitePoint(layout, node, 0);
-        box |= QRectF(more.x(), more.y() - height, 8 + MoreWidth * height, 2 * height);
+        box |= QRectF(more.x(), more.y() - height, 8 + OverflowWidth * height, 2 * height);
     }
     return box;
 }
@@ -249,15 +249,15 @@ std::vector<QRectF> labelBoxes(const Scene& scene, const Layout& layout) {
         out.push_back(NodeLabel(node, layout).box());
         if (isCrowned(node)) out.push_back(crownBox(layout.centers.at(node.id), layout.nodeRadius));
     }
-    if (scene.reach) out.push_back(reachBox(scene, layout));
+    if (scene.connectivity) out.push_back(connectivityBox(scene, layout));
     return out;
 }
 
-std::vector<QRectF> takenBoxes(const Scene& scene, const Layout& layout) {
+std::vector<QRectF> occupiedBoxes(const Scene& scene, const Layout& layout) {
     std::vector<QRectF> out = labelBoxes(scene, layout);
     const auto add = [&out](const std::vector<QRectF>& boxes) { out.insert(out.end(), boxes.begin(), boxes.end()); };
     add(linkFaultBoxes(scene, layout));
-    add(proposalRooms(scene, layout));
+    add(proposalAreas(scene, layout));
     for (const NodeItem& node : scene.nodes) {
         for (std::size_t i = 0; i < std::min(node.clients.size(), MaxSatellites); ++i) {
             const QPointF at = satellitePoint(layout, node, i);
@@ -272,10 +272,10 @@ void paintNodes(QPainter& p, const Scene& scene, const Layout& layout, const The
     for (const NodeItem& node : scene.nodes) {
         if (!within.intersects(nodeBox(node, layout).toAlignedRect())) continue;
         paintClients(p, node, layout, theme);
-        const QColor ground = groundOf(scene, node.id, theme);
-        paintDisc(p, node, layout, theme, ground);
-        NodeLabel(node, layout).paint(p, node, theme, ground);
-        if (node.id != scene.focus) continue;
+        const QColor background = backgroundOf(scene, node.id, theme);
+        paintDisc(p, node, layout, theme, background);
+        NodeLabel(node, layout).paint(p, node, theme, background);
+        if (node.id != scene.focusedNode) continue;
         p.setPen(QPen(theme.accent, 2));
         p.setBrush(Qt::NoBrush);
         paintShape(p, node, layout.centers.at(node.id), layout.nodeRadius + FocusGap);

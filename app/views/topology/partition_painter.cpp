@@ -1,8 +1,8 @@
 // Paints the sides of a partition, and the cut between them.
 #include <QFontMetricsF>
 
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
-#include "app/ui/style/type.h"
 #include "app/views/topology/scene_painter.h"
 
 namespace qs::app {
@@ -10,75 +10,76 @@ namespace qs::app {
 namespace {
 
 constexpr int TitlePixels = 18;
-constexpr qreal SignRadius = 13;
-constexpr qreal SignAt = 32;  ///< distance of the sign's centre from the left and the upper edge of the island
+constexpr qreal IconRadius = 13;
+constexpr qreal IconOffset = 32;  ///< distance of the sign's centre from the left and the upper edge of the island
 
 struct SideStyle {
     QColor color;
-    QColor ground;
-    Icon sign;
+    QColor background;
+    Icon icon;
 };
 
 /// The look of a side that can write is solid and has a tick; all others have a dashed frame and a sign of their own.
-SideStyle lookOf(SideStatus state, const Theme& theme) {
+SideStyle styleOf(SideStatus state, const Theme& theme) {
     switch (state) {
-        case SideStatus::CanWrite:
-            return {theme.good, theme.goodSide, Icon::Tick};
+        case SideStatus::HasQuorum:
+            return {theme.good, theme.goodSide, Icon::Checkmark};
         case SideStatus::Electing:
         case SideStatus::LostLeader:
             return {theme.looking, theme.lookingSide, Icon::Clock};
-        case SideStatus::ReadsOnly:
+        case SideStatus::ReadOnly:
             return {theme.looking, theme.lookingSide, Icon::Watch};
         case SideStatus::CannotCommit:
-        case SideStatus::Unconfirmed:
-        case SideStatus::Refuses:
+        case SideStatus::CannotAcknowledge:
+        case SideStatus::NoQuorum:
             break;
     }
     return {theme.bad, theme.badSide, Icon::Close};
 }
 
-void paintSign(QPainter& p, Icon sign, QPointF at, qreal scale, const SideStyle& look) {
-    const qreal r = SignRadius * scale;
+void paintStatusIcon(QPainter& p, Icon icon, QPointF at, qreal scale, const SideStyle& style) {
+    const qreal r = IconRadius * scale;
     p.setPen(Qt::NoPen);
-    p.setBrush(look.color);
+    p.setBrush(style.color);
     p.drawEllipse(at, r, r);
-    const qreal half = r * (sign == Icon::Clock ? 0.82 : 0.68);
-    paintIcon(p, sign, QRectF(at.x() - half, at.y() - half, 2 * half, 2 * half), look.ground);
+    const qreal half = r * (icon == Icon::Clock ? 0.82 : 0.68);
+    paintIcon(p, icon, QRectF(at.x() - half, at.y() - half, 2 * half, 2 * half), style.background);
 }
 
 /// The lines on cuts that make no sides, at the upper left of the picture.
-struct ReachLines {
-    explicit ReachLines(qreal scale) : title(typeFont(Type::Text, true)), details(typeFont(Type::Text)) {
+struct ConnectivityTextLayout {
+    explicit ConnectivityTextLayout(qreal scale)
+        : title(uiFont(FontSize::Body, true)), details(uiFont(FontSize::Body)) {
         title.setPixelSize(scaled(TitlePixels));
-        first = QFontMetricsF(title).height();
-        second = QFontMetricsF(details).height();
+        titleHeight = QFontMetricsF(title).height();
+        detailsHeight = QFontMetricsF(details).height();
         corner = QPointF(24, 14) * scale;
         indent = 32 * scale;
     }
     QFont title;
     QFont details;
-    qreal first;   ///< height of the first line
-    qreal second;  ///< height of the second line
+    qreal titleHeight;    ///< height of the first line
+    qreal detailsHeight;  ///< height of the second line
     QPointF corner;
     qreal indent;  ///< space for the scissors before the text
 };
 
-void paintReach(QPainter& p, const Reach& reach, const QRectF& box, qreal scale, const Theme& theme) {
-    const ReachLines lines(scale);
+void paintConnectivity(QPainter& p, const Connectivity& reach, const QRectF& box, qreal scale, const Theme& theme) {
+    const ConnectivityTextLayout lines(scale);
     const qreal size = lines.indent * 0.75;
-    paintIcon(p, Icon::Split, {box.left(), box.top() + (lines.first - size) / 2, size, size}, theme.bad);
+    paintIcon(p, Icon::Partition, {box.left(), box.top() + (lines.titleHeight - size) / 2, size, size}, theme.bad);
     p.setFont(lines.title);
     p.setPen(theme.bad);
     p.drawText(QPointF(box.left() + lines.indent, box.top() + QFontMetricsF(lines.title).ascent()), reach.title);
     p.setFont(lines.details);
     p.setPen(theme.muted);
-    p.drawText(QPointF(box.left(), box.top() + lines.first + 4 * scale + QFontMetricsF(lines.details).ascent()),
-               reach.whoLeads);
+    p.drawText(QPointF(box.left(), box.top() + lines.titleHeight + 4 * scale + QFontMetricsF(lines.details).ascent()),
+               reach.quorumSummary);
 }
 
 /// Paints the title in the greatest type that fits into `box`, or in two lines or three.
 void paintTitle(QPainter& p, const SideItem& side, const QRectF& box, const QColor& color) {
-    QFont font = typeFont(Type::Text, true);
+    QFont font = uiFont(FontSize::Body, true);
     const int minSize = font.pixelSize();
     font.setPixelSize(scaled(TitlePixels));
     const auto fits = [&] { return QFontMetricsF(font).horizontalAdvance(side.title) <= box.width(); };
@@ -104,7 +105,7 @@ void paintGap(QPainter& p, const QRectF& gap, qreal scale, const Theme& theme) {
     p.setPen(pen);
     p.drawLine(QPointF(x, gap.top() + 8), QPointF(x, scissors.top() - 22 * scale));
     p.drawLine(QPointF(x, gap.bottom() - 8), QPointF(x, scissors.bottom() + 44 * scale));
-    paintIcon(p, Icon::Split, scissors, theme.muted);
+    paintIcon(p, Icon::Partition, scissors, theme.muted);
 }
 
 }  // namespace
@@ -113,30 +114,30 @@ void paintSides(QPainter& p, const Scene& scene, const Layout& layout, const The
     p.setRenderHint(QPainter::Antialiasing);
     const qreal scale = layout.scale;
     for (std::size_t i = 0; i < scene.sides.size(); ++i) {
-        const SideStyle look = lookOf(scene.sides[i].state, theme);
+        const SideStyle style = styleOf(scene.sides[i].state, theme);
         const QRectF box = layout.sides[i].box;
-        QPen frame(look.color, 1.5);
-        if (scene.sides[i].state != SideStatus::CanWrite) frame.setDashPattern({6, 4});
+        QPen frame(style.color, 1.5);
+        if (scene.sides[i].state != SideStatus::HasQuorum) frame.setDashPattern({6, 4});
         p.setPen(frame);
-        p.setBrush(look.ground);
+        p.setBrush(style.background);
         p.drawRoundedRect(box, 24, 24);
-        const qreal middle = SignAt * scale;
-        paintSign(p, look.sign, box.topLeft() + QPointF(middle, middle), scale, look);
-        const qreal left = (SignAt + SignRadius + 9) * scale;
+        const qreal middle = IconOffset * scale;
+        paintStatusIcon(p, style.icon, box.topLeft() + QPointF(middle, middle), scale, style);
+        const qreal left = (IconOffset + IconRadius + 9) * scale;
         paintTitle(p, scene.sides[i], QRectF(box.left() + left, box.top(), box.width() - left - 10, 2 * middle),
-                   look.color);
+                   style.color);
     }
     for (const QRectF& gap : gapsOf(layout))
         paintGap(p, gap, scale, theme);
-    if (scene.reach) paintReach(p, *scene.reach, reachBox(scene, layout), scale, theme);
+    if (scene.connectivity) paintConnectivity(p, *scene.connectivity, connectivityBox(scene, layout), scale, theme);
 }
 
-QRectF reachBox(const Scene& scene, const Layout& layout) {
-    if (!scene.reach) return {};
-    const ReachLines lines(layout.scale);
-    const qreal width = std::max(lines.indent + QFontMetricsF(lines.title).horizontalAdvance(scene.reach->title),
-                                 QFontMetricsF(lines.details).horizontalAdvance(scene.reach->whoLeads));
-    return {lines.corner, QSizeF(width, lines.first + 4 * layout.scale + lines.second)};
+QRectF connectivityBox(const Scene& scene, const Layout& layout) {
+    if (!scene.connectivity) return {};
+    const ConnectivityTextLayout lines(layout.scale);
+    const qreal width = std::max(lines.indent + QFontMetricsF(lines.title).horizontalAdvance(scene.connectivity->title),
+                                 QFontMetricsF(lines.details).horizontalAdvance(scene.connectivity->quorumSummary));
+    return {lines.corner, QSizeF(width, lines.titleHeight + 4 * layout.scale + lines.detailsHeight)};
 }
 
 QRectF ageBox(const QRectF& gap, qreal scale) {
@@ -145,15 +146,15 @@ QRectF ageBox(const QRectF& gap, qreal scale) {
 }
 
 void paintAge(QPainter& p, const QString& age, const Layout& layout, const Theme& theme) {
-    p.setFont(typeFont(Type::Table));
+    p.setFont(uiFont(FontSize::Table));
     p.setPen(theme.muted);
     for (const QRectF& gap : gapsOf(layout))
         p.drawText(ageBox(gap, layout.scale), Qt::AlignCenter, age);
 }
 
-QColor groundOf(const Scene& scene, NodeId node, const Theme& theme) {
+QColor backgroundOf(const Scene& scene, NodeId node, const Theme& theme) {
     for (const SideItem& side : scene.sides)
-        if (side.nodes.contains(node)) return lookOf(side.state, theme).ground;
+        if (side.nodes.contains(node)) return styleOf(side.state, theme).background;
     return theme.surface;
 }
 

@@ -16,8 +16,8 @@ constexpr qreal NarrowBoxWidth = 190;  ///< with two lines of text; the cards of
 constexpr qreal BoxHeight = 100;
 constexpr qreal MinBoxHeight = 26;
 constexpr qreal BoxGap = 16;
-constexpr qreal GreatestDisc = 43;
-constexpr qreal SmallestDisc = 9;
+constexpr qreal MaxDiscRadius = 43;
+constexpr qreal MinDiscRadius = 9;
 constexpr int LinesBelow = 2;  ///< lines of text below a disc, and below a box on the ring
 
 class PaxosPlacer {
@@ -25,10 +25,10 @@ public:
     PaxosPlacer(const PaxosRules& rules, QSizeF size, qreal scale) : m_rules(rules), m_size(size), m_scale(scale) {}
 
     Layout place() {
-        const bool isLow = m_size.height() < CompactHeight * m_scale;
-        const qreal margin = (isLow ? 8 : 14) * m_scale;
-        const qreal headline = (isLow ? 36 : 44) * m_scale;
-        const qreal tallies = (isLow ? 80 : 108) * m_scale;
+        const bool isCompact = m_size.height() < CompactHeight * m_scale;
+        const qreal margin = (isCompact ? 8 : 14) * m_scale;
+        const qreal headline = (isCompact ? 36 : 44) * m_scale;
+        const qreal tallies = (isCompact ? 80 : 108) * m_scale;
         m_out.scale = m_scale;
         m_out.headline = QRectF(margin, margin, m_size.width() - 2 * margin, headline);
         m_out.tallies = QRectF(0, m_size.height() - tallies, m_size.width(), tallies);
@@ -57,13 +57,13 @@ private:
     qreal slot(int count) const { return m_area.height() / std::max(1, count); }
 
     qreal discRadius(int count) const {
-        const qreal free = slot(count) - (LinesBelow * PaxosLine + 12) * m_scale;
-        return std::clamp(free / 2, SmallestDisc * m_scale, GreatestDisc * m_scale);
+        const qreal free = slot(count) - (LinesBelow * PaxosLineHeight + 12) * m_scale;
+        return std::clamp(free / 2, MinDiscRadius * m_scale, MaxDiscRadius * m_scale);
     }
 
     void placeDiscs(const NodeSet& nodes, qreal x) {
         const qreal each = slot(nodes.size());
-        const qreal lines = (LinesBelow * PaxosLine + 6) * m_scale;
+        const qreal lines = (LinesBelow * PaxosLineHeight + 6) * m_scale;
         qreal y = m_area.top() + each / 2 - lines / 2;
         for (const NodeId node : nodes.nodes()) {
             put(node, {x, y});
@@ -76,7 +76,7 @@ private:
         const qreal step = std::min(slot(count), (BoxHeight + BoxGap * 1.5) * m_scale);
         const qreal height =
             std::clamp(step - std::min(BoxGap * m_scale, step * 0.14), MinBoxHeight * m_scale, BoxHeight * m_scale);
-        const bool hasTwoLines = height < FullPaxosBox * m_scale && height > TwoPaxosLines * m_scale;
+        const bool hasTwoLines = height < FullPaxosBoxHeight * m_scale && height > TwoLinePaxosBoxHeight * m_scale;
         const qreal widest = (hasTwoLines ? NarrowBoxWidth : BoxWidth) * m_scale;
         const QSizeF size(std::min(widest, m_size.width() * 0.36), height);
         qreal y = m_area.center().y() - step * (count - 1) / 2;
@@ -92,7 +92,7 @@ private:
     void placeRing() {
         const std::vector<NodeId> nodes = m_rules.all().nodes();
         const auto count = static_cast<int>(nodes.size());
-        const qreal lines = (LinesBelow * PaxosLine + 4) * m_scale;
+        const qreal lines = (LinesBelow * PaxosLineHeight + 4) * m_scale;
         const int rows = count <= 2 ? 1 : count == 3 ? 2 : count <= 6 ? 3 : 4;
         const qreal height =
             std::clamp(m_area.height() / rows - lines - 4, MinBoxHeight * m_scale, BoxHeight * m_scale);

@@ -8,11 +8,11 @@
 namespace qs::app {
 
 /// Height of a line of the small text beside a node, at scale 1.
-constexpr qreal PaxosLine = 18;
+constexpr qreal PaxosLineHeight = 18;
 /// Least height of an acceptor's box with a frame around the value, and with two lines of text, at scale 1. A lower one
 /// has a single line.
-constexpr qreal FullPaxosBox = 64;
-constexpr qreal TwoPaxosLines = 2 * PaxosLine + 4;
+constexpr qreal FullPaxosBoxHeight = 64;
+constexpr qreal TwoLinePaxosBoxHeight = 2 * PaxosLineHeight + 4;
 
 /// Acceptors are boxes; proposers and learners are discs with two lines of text below them.
 Layout paxosLayoutOf(const PaxosRules& rules, QSizeF size, qreal scale);

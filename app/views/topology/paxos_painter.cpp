@@ -4,8 +4,8 @@
 #include <QFontMetricsF>
 #include <algorithm>
 
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
-#include "app/ui/style/type.h"
 #include "app/ui/style/value_mark.h"
 #include "app/views/topology/paxos_layout.h"
 #include "app/views/topology/scene_painter.h"
@@ -23,18 +23,18 @@ public:
     void paint() {
         m_p.setRenderHint(QPainter::Antialiasing);
         paintHeadline();
-        if (!m_paxos.playsAll()) paintTitles();
+        if (!m_paxos.hasCombinedRoles()) paintTitles();
         for (std::size_t i = 0; i < m_scene.nodes.size(); ++i)
             paintNode(m_scene.nodes[i], m_paxos.nodes[i]);
         paintTallies();
     }
 
-    std::vector<QRectF> takenBoxes() const {
+    std::vector<QRectF> occupiedBoxes() const {
         std::vector<QRectF> out;
         for (std::size_t i = 0; i < m_scene.nodes.size(); ++i) {
             out.push_back(shapeOf(m_scene.nodes[i]));
             QPointF at = textAnchor(m_scene.nodes[i]);
-            const qreal height = PaxosLine * m_scale;
+            const qreal height = PaxosLineHeight * m_scale;
             for (const ValueLine& line : textLinesOf(m_scene.nodes[i], m_paxos.nodes[i])) {
                 out.emplace_back(at.x() - line.width() / 2, at.y() - height / 2, line.width(), height);
                 at.ry() += height;
@@ -44,26 +44,29 @@ public:
     }
 
 private:
-    static QFont usual(bool bold = false) { return typeFont(Type::Text, bold); }
-    static QFont small(bool bold = false) { return typeFont(Type::Table, bold); }
+    static QFont normalFont(bool bold = false) { return uiFont(FontSize::Body, bold); }
+    static QFont smallFont(bool bold = false) { return uiFont(FontSize::Table, bold); }
 
     // --- Headline and titles ---------------------------------------------------------------------------------------
 
     void paintHeadline() {
-        const QRectF& room = m_layout.headline;
-        const QFont font = typeFont(Type::Sentence, true);
+        const QRectF& area = m_layout.headline;
+        const QFont font = uiFont(FontSize::Caption, true);
         const qreal half = m_paxos.headlineValue ? 8 * m_scale : 0;
         const qreal gap = half > 0 ? 14 * m_scale : 0;
         const qreal edge = 20 * m_scale;
         const QFontMetricsF metrics(font);
         const QString text =
-            metrics.elidedText(m_paxos.headline, Qt::ElideRight, room.width() - 2 * (edge + half) - gap);
+            metrics.elidedText(m_paxos.headline, Qt::ElideRight, area.width() - 2 * (edge + half) - gap);
         const qreal width = metrics.horizontalAdvance(text) + 2 * (edge + half) + gap + 2;
-        const QRectF box(room.center().x() - width / 2, room.top(), width, room.height());
-        const bool isPlain = !m_paxos.headlineValue && !m_paxos.isBad;
+        const QRectF box(area.center().x() - width / 2, area.top(), width, area.height());
+        const bool isPlain = !m_paxos.headlineValue && !m_paxos.isViolation;
         const int number = m_paxos.headlineValue.number;
-        m_p.setPen(QPen(m_paxos.isBad ? m_theme.bad : isPlain ? m_theme.border : valueColor(number, m_theme), 1.5));
-        m_p.setBrush(m_paxos.isBad ? m_theme.badSoft : isPlain ? m_theme.surface : valueFill(number, m_theme));
+        m_p.setPen(QPen(m_paxos.isViolation ? m_theme.bad
+                        : isPlain           ? m_theme.border
+                                            : valueColor(number, m_theme),
+                        1.5));
+        m_p.setBrush(m_paxos.isViolation ? m_theme.badSoft : isPlain ? m_theme.surface : valueFill(number, m_theme));
         m_p.drawRoundedRect(box, 6, 6);
         const QPointF mark(box.left() + edge + half, box.center().y());
         if (half > 0) paintValueMark(m_p, number, mark, half, valueColor(number, m_theme));
@@ -77,7 +80,7 @@ private:
         const auto write = [&](const NodeSet& nodes, const QString& text) {
             if (nodes.empty()) return;
             const qreal x = m_layout.centers.at(nodes.nodes().front()).x();
-            ValueLine(m_theme).add(text, typeFont(Type::Button, true), m_theme.muted).paintAround(m_p, {x, y});
+            ValueLine(m_theme).add(text, uiFont(FontSize::Button, true), m_theme.muted).paintCentered(m_p, {x, y});
         };
         write(m_paxos.rules.proposers, tr("Proposers"));
         write(m_paxos.rules.acceptors, tr("Acceptors"));
@@ -97,7 +100,7 @@ private:
     /// Middle of the first line of words below the node.
     QPointF textAnchor(const NodeItem& node) const {
         const QRectF shape = shapeOf(node);
-        return {shape.center().x(), shape.bottom() + (PaxosLine / 2 + 4) * m_scale};
+        return {shape.center().x(), shape.bottom() + (PaxosLineHeight / 2 + 4) * m_scale};
     }
 
     void paintNode(const NodeItem& node, const PaxosNodeItem& info) {
@@ -110,11 +113,11 @@ private:
         }
         if (!node.faults.isEmpty())
             paintIcon(m_p, Icon::Warning, QRectF(shape.topLeft() - QPointF(8, 8), QSizeF(18, 18)), m_theme.bad);
-        if (node.id == m_scene.focus) paintFrame(shape.adjusted(-6, -6, 6, 6), isBox(node));
+        if (node.id == m_scene.focusedNode) paintFrame(shape.adjusted(-6, -6, 6, 6), isBox(node));
         QPointF at = textAnchor(node);
         for (const ValueLine& line : textLinesOf(node, info)) {
-            line.paintAround(m_p, at);
-            at.ry() += PaxosLine * m_scale;
+            line.paintCentered(m_p, at);
+            at.ry() += PaxosLineHeight * m_scale;
         }
     }
 
@@ -148,27 +151,27 @@ private:
                                  : info.isWriting        ? tr("writing promise")
                                                          : tr("promised");
         const qreal left = box.left() + 16 * m_scale;
-        if (box.height() < FullPaxosBox * m_scale) {
+        if (box.height() < FullPaxosBoxHeight * m_scale) {
             ValueLine line(m_theme);
-            line.add(info.name, typeFont(Type::Button, true), ink).add(promised, small(), pale);
-            line.add(info.promised, small(true), ink);
-            const qreal half = PaxosLine * m_scale / 2;
-            const bool hasTwoLines = info.accepted && box.height() > TwoPaxosLines * m_scale;
-            if (info.accepted && !hasTwoLines) line.add(info.accepted, small(true));
+            line.add(info.name, uiFont(FontSize::Button, true), ink).add(promised, smallFont(), pale);
+            line.add(info.promised, smallFont(true), ink);
+            const qreal half = PaxosLineHeight * m_scale / 2;
+            const bool hasTwoLines = info.accepted && box.height() > TwoLinePaxosBoxHeight * m_scale;
+            if (info.accepted && !hasTwoLines) line.add(info.accepted, smallFont(true));
             line.paint(m_p, {left, box.center().y() - (hasTwoLines ? half : 0)});
             if (!hasTwoLines) return;
             return ValueLine(m_theme)
-                .add(info.accepted, small(true))
-                .add(tr("in %1", "a ballot").arg(info.acceptedIn), small(), pale)
+                .add(info.accepted, smallFont(true))
+                .add(tr("in %1", "a ballot").arg(info.acceptedIn), smallFont(), pale)
                 .paint(m_p, {left, box.center().y() + half});
         }
         ValueLine(m_theme)
-            .add(info.name, resized(typeFont(Type::Heading, true), 1.2), ink)
+            .add(info.name, scaledFont(uiFont(FontSize::Heading, true), 1.2), ink)
             .paint(m_p, {left, box.center().y()});
         QRectF vote = box.adjusted(76 * m_scale, box.height() * 0.53, -14 * m_scale, -box.height() * 0.13);
         ValueLine(m_theme)
-            .add(promised, small(), pale)
-            .add(info.promised, usual(true), ink)
+            .add(promised, smallFont(), pale)
+            .add(info.promised, normalFont(true), ink)
             .paint(m_p, {vote.left() + 6, box.top() + box.height() * 0.31});
         const QColor color = valueColor(info.accepted.number, m_theme);
         QPen frame(info.isFaulty ? m_theme.bad : info.accepted ? color : m_theme.edge, 1.5);
@@ -180,13 +183,13 @@ private:
         if (info.isFaulty || !info.accepted) {
             const QString none = info.isFaulty ? tr("unreadable") : tr("nothing accepted");
             return ValueLine(m_theme)
-                .add(none, small(), info.isFaulty ? m_theme.bad : pale)
-                .paintAround(m_p, vote.center());
+                .add(none, smallFont(), info.isFaulty ? m_theme.bad : pale)
+                .paintCentered(m_p, vote.center());
         }
         const qreal y = vote.center().y();
-        ValueLine(m_theme).add(info.accepted, usual(true)).paint(m_p, {vote.left() + 10 * m_scale, y});
+        ValueLine(m_theme).add(info.accepted, normalFont(true)).paint(m_p, {vote.left() + 10 * m_scale, y});
         ValueLine in(m_theme);
-        in.add(tr("in %1", "a ballot").arg(info.acceptedIn), small(), pale);
+        in.add(tr("in %1", "a ballot").arg(info.acceptedIn), smallFont(), pale);
         in.paint(m_p, {vote.right() - 10 * m_scale - in.width(), y});
     }
 
@@ -194,36 +197,43 @@ private:
     std::vector<ValueLine> textLinesOf(const NodeItem& node, const PaxosNodeItem& info) const {
         std::vector<ValueLine> out;
         const auto next = [&out](const ValueLine& line) { out.push_back(line); };
-        const auto state = [&](const QString& text) { next(ValueLine(m_theme).add(text, usual(true), m_theme.muted)); };
-        if (!node.alive && !m_paxos.playsAll() && !m_paxos.rules.acceptors.contains(node.id))
+        const auto state = [&](const QString& text) {
+            next(ValueLine(m_theme).add(text, normalFont(true), m_theme.muted));
+        };
+        if (!node.alive && !m_paxos.hasCombinedRoles() && !m_paxos.rules.acceptors.contains(node.id))
             state(node.started ? tr("crashed") : tr("not started"));
         if (m_paxos.rules.proposers.contains(node.id)) {
-            const ValueItem& goesOut = info.proposes ? info.proposes : info.wants;
-            if (!node.alive && goesOut)
-                next(ValueLine(m_theme).add(goesOut, small(), m_theme.muted).add(info.ballot, small(), m_theme.muted));
+            const ValueItem& outgoing = info.proposes ? info.proposes : info.wants;
+            if (!node.alive && outgoing)
+                next(ValueLine(m_theme)
+                         .add(outgoing, smallFont(), m_theme.muted)
+                         .add(info.ballot, smallFont(), m_theme.muted));
             if (!node.alive) return out;
-            if (info.wants && !(m_paxos.playsAll() && info.proposes))
-                next(ValueLine(m_theme).add(tr("wants"), usual(), m_theme.muted).add(info.wants, usual(true)));
+            if (info.wants && !(m_paxos.hasCombinedRoles() && info.proposes))
+                next(
+                    ValueLine(m_theme).add(tr("wants"), normalFont(), m_theme.muted).add(info.wants, normalFont(true)));
             if (info.proposes) {
                 next(ValueLine(m_theme)
-                         .add(tr("proposes"), small(), m_theme.muted)
-                         .add(info.proposes, small(true))
-                         .add(info.ballot, small(), m_theme.muted));
+                         .add(tr("proposes"), smallFont(), m_theme.muted)
+                         .add(info.proposes, smallFont(true))
+                         .add(info.ballot, smallFont(), m_theme.muted));
             } else if (!info.ballot.isEmpty()) {
-                next(ValueLine(m_theme).add(tr("ballot %1").arg(info.ballot), small(), m_theme.muted));
-            } else if (!m_paxos.playsAll()) {
-                next(ValueLine(m_theme).add(tr("no value yet"), small(), m_theme.muted));
+                next(ValueLine(m_theme).add(tr("ballot %1").arg(info.ballot), smallFont(), m_theme.muted));
+            } else if (!m_paxos.hasCombinedRoles()) {
+                next(ValueLine(m_theme).add(tr("no value yet"), smallFont(), m_theme.muted));
             }
         }
         if (!node.alive || !m_paxos.rules.learners.contains(node.id)) return out;
-        if (m_paxos.playsAll()) {
+        if (m_paxos.hasCombinedRoles()) {
             if (info.learned)
-                next(ValueLine(m_theme).add(tr("learned"), small(), m_theme.muted).add(info.learned, small(true)));
+                next(ValueLine(m_theme)
+                         .add(tr("learned"), smallFont(), m_theme.muted)
+                         .add(info.learned, smallFont(true)));
             return out;
         }
-        next(ValueLine(m_theme).add(tr("learned"), usual(), m_theme.muted));
-        next(info.learned ? ValueLine(m_theme).add(info.learned, usual(true))
-                          : ValueLine(m_theme).add(tr("nothing", "a learner has not learned a value"), usual(true),
+        next(ValueLine(m_theme).add(tr("learned"), normalFont(), m_theme.muted));
+        next(info.learned ? ValueLine(m_theme).add(info.learned, normalFont(true))
+                          : ValueLine(m_theme).add(tr("nothing", "a learner has not learned a value"), normalFont(true),
                                                    m_theme.text));
         return out;
     }
@@ -231,29 +241,29 @@ private:
     // --- Tallies ---------------------------------------------------------------------------------------------------
 
     void paintTallies() {
-        const QRectF& room = m_layout.tallies;
+        const QRectF& area = m_layout.tallies;
         m_p.setPen(QPen(m_theme.border, 1));
-        m_p.drawLine(room.topLeft(), room.topRight());
+        m_p.drawLine(area.topLeft(), area.topRight());
         if (m_paxos.tallies.empty()) {
             const QString text = tr("No ballots yet. Each ballot's tally will appear here.");
-            return ValueLine(m_theme).add(text, usual(), m_theme.muted).paintAround(m_p, room.center());
+            return ValueLine(m_theme).add(text, normalFont(), m_theme.muted).paintCentered(m_p, area.center());
         }
         constexpr qreal MinTallyWidth = 300;
-        const auto fit = std::max<std::size_t>(1, static_cast<std::size_t>(room.width() / (MinTallyWidth * m_scale)));
-        const std::vector<TallyItem> shown = talliesIn(fit, m_paxos.tallies);
-        const qreal width = room.width() / static_cast<qreal>(std::max<std::size_t>(2, shown.size()));
+        const auto fit = std::max<std::size_t>(1, static_cast<std::size_t>(area.width() / (MinTallyWidth * m_scale)));
+        const std::vector<TallyItem> shown = selectTallies(fit, m_paxos.tallies);
+        const qreal width = area.width() / static_cast<qreal>(std::max<std::size_t>(2, shown.size()));
         for (std::size_t i = 0; i < shown.size(); ++i)
-            paintTally(shown[i], {static_cast<qreal>(i) * width, room.top(), width, room.height()});
+            paintTally(shown[i], {static_cast<qreal>(i) * width, area.top(), width, area.height()});
     }
 
-    void paintTally(const TallyItem& tally, const QRectF& room) {
-        const qreal radius = std::min(28 * m_scale, room.height() * 0.28);
-        const qreal edge = std::min(26 * m_scale, room.width() * 0.05);
-        const QPointF c(room.left() + edge + radius, room.center().y());
+    void paintTally(const TallyItem& tally, const QRectF& area) {
+        const qreal radius = std::min(28 * m_scale, area.height() * 0.28);
+        const qreal edge = std::min(26 * m_scale, area.width() * 0.05);
+        const QPointF c(area.left() + edge + radius, area.center().y());
         const QColor color = tally.value ? valueColor(tally.value.number, m_theme) : m_theme.following;
         const QColor pale = tally.value ? valueFill(tally.value.number, m_theme) : m_theme.followingSoft;
         std::vector<SliceItem> slices;
-        for (const int part : tally.parts)
+        for (const int part : tally.acceptorStates)
             slices.push_back({1, part >= 1, part >= (tally.value ? 2 : 1)});
         paintSlices(m_p, slices, QRectF(c.x() - radius, c.y() - radius, 2 * radius, 2 * radius), color, pale,
                     m_theme.surface);
@@ -264,15 +274,15 @@ private:
         m_p.drawEllipse(c, radius + 2, radius + 2);
         const qreal left = c.x() + radius + 16 * m_scale;
         ValueLine title(m_theme);
-        title.add(tally.title, typeFont(Type::Button, true), m_theme.text);
+        title.add(tally.title, uiFont(FontSize::Button, true), m_theme.text);
         if (tally.value) {
-            title.add(tally.value, typeFont(Type::Button, true));
+            title.add(tally.value, uiFont(FontSize::Button, true));
         } else {
-            title.add(tr("no value yet"), usual(), m_theme.muted);
+            title.add(tr("no value yet"), normalFont(), m_theme.muted);
         }
         title.paint(m_p, {left, c.y() - 11 * m_scale});
-        const QFont font = small();
-        const QString text = QFontMetricsF(font).elidedText(tally.summary, Qt::ElideRight, room.right() - left - 8);
+        const QFont font = smallFont();
+        const QString text = QFontMetricsF(font).elidedText(tally.summary, Qt::ElideRight, area.right() - left - 8);
         ValueLine(m_theme).add(text, font, m_theme.muted).paint(m_p, {left, c.y() + 12 * m_scale});
     }
 
@@ -286,8 +296,8 @@ private:
 
 }  // namespace
 
-std::vector<TallyItem> talliesIn(std::size_t room, std::vector<TallyItem> tallies) {
-    while (tallies.size() > room) {
+std::vector<TallyItem> selectTallies(std::size_t maxCount, std::vector<TallyItem> tallies) {
+    while (tallies.size() > maxCount) {
         const auto newest = tallies.end() - 1;
         const auto old = std::find_if(tallies.begin(), newest, [](const TallyItem& each) { return !each.isChosen; });
         tallies.erase(old == newest ? tallies.begin() : old);
@@ -298,7 +308,7 @@ std::vector<TallyItem> talliesIn(std::size_t room, std::vector<TallyItem> tallie
 std::vector<QRectF> paintPaxos(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
     PaxosPainter painter(p, scene, layout, theme);
     painter.paint();
-    return painter.takenBoxes();
+    return painter.occupiedBoxes();
 }
 
 }  // namespace qs::app

@@ -10,7 +10,7 @@ namespace qs::app {
 
 /// The tallies that are shown where there is room for `room` of them: the newest ballot always, then those that chose a
 /// value, then later ones. Requires: `room` is not 0.
-std::vector<TallyItem> talliesIn(std::size_t room, std::vector<TallyItem> tallies);
+std::vector<TallyItem> selectTallies(std::size_t maxCount, std::vector<TallyItem> tallies);
 
 /// Returns the boxes of the nodes and of the lines of text below them, which no message should cover. Requires:
 /// scene.paxos.

@@ -13,19 +13,19 @@ namespace {
 /// Greatest number of ballots that have a tally. The canvas shows as many of them as it has space for.
 constexpr std::size_t MaxTallies = 4;
 
-class PaxosSceneMaker {
+class PaxosSceneBuilder {
     Q_DECLARE_TR_FUNCTIONS(PaxosScene)
 public:
-    explicit PaxosSceneMaker(const TraceIndex& index)
+    explicit PaxosSceneBuilder(const TraceIndex& index)
         : m_state(index.shown()), m_paxos(m_state.paxos()), m_tables(index.tables()), m_rules(m_paxos.rules()) {}
 
     PaxosScene make(const TraceIndex& index) const {
         PaxosScene out;
         out.rules = m_rules;
-        const PaxosStanding standing = paxosStanding(index.shown(), m_tables);
+        const PaxosStatus standing = paxosStatus(index.shown(), m_tables);
         out.headline = standing.text;
         out.headlineValue = value(standing.value);
-        out.isBad = standing.isBad;
+        out.isViolation = standing.isUnsafe;
         for (const auto& [id, node] : index.nodes())
             out.nodes.push_back(nodeItem(id));
         for (const Ballot ballot : shownBallots())
@@ -69,25 +69,25 @@ public:
 
 private:
     ValueItem value(trace::TextRef ref) const {
-        return ref.index == 0 ? ValueItem() : ValueItem{spelt(m_tables.text(ref)), m_paxos.numberOf(ref)};
+        return ref.index == 0 ? ValueItem() : ValueItem{toQString(m_tables.text(ref)), m_paxos.indexOf(ref)};
     }
-    static QString ballotText(Ballot ballot) { return ballot ? spelt(ballot) : QString(); }
+    static QString ballotText(Ballot ballot) { return ballot ? toQString(ballot) : QString(); }
 
     /// The promise that a crashed acceptor will know when it starts again.
-    Ballot onDisk(const PaxosNodeView& node) const {
+    Ballot onDisk(const PaxosNodeState& node) const {
         return m_rules.variant == ProtocolVariant::Forgetful ? node.acceptedIn : node.promised;
     }
 
     PaxosNodeItem nodeItem(NodeId id) const {
-        const PaxosNodeView& node = m_paxos.node(id);
+        const PaxosNodeState& node = m_paxos.node(id);
         PaxosNodeItem out;
         out.id = id;
         out.name = nameOf(id, m_tables);
-        out.wants = value(node.wants);
-        out.proposes = value(node.proposes);
+        out.wants = value(node.requestedValue);
+        out.proposes = value(node.proposedValue);
         out.ballot = ballotText(node.ballot);
-        out.promised = ballotText(m_state.node(id).alive ? node.bound() : onDisk(node));
-        out.isWriting = bool(node.writes);
+        out.promised = ballotText(m_state.node(id).alive ? node.minBallot() : onDisk(node));
+        out.isWriting = bool(node.pendingPromise);
         out.accepted = value(node.accepted);
         out.acceptedIn = ballotText(node.acceptedIn);
         out.isFaulty = node.isFaulty;
@@ -107,9 +107,9 @@ private:
         return out;
     }
 
-    TallyItem tally(Ballot ballot, const BallotView& view) const {
+    TallyItem tally(Ballot ballot, const BallotState& view) const {
         TallyItem out;
-        out.title = tr("Ballot %1").arg(spelt(ballot));
+        out.title = tr("Ballot %1").arg(toQString(ballot));
         out.value = value(view.value);
         // A value is chosen once, and later ballots choose it again.
         out.isChosen = std::ranges::any_of(m_paxos.chosen(), [&](const ChosenValue& chosen) {
@@ -117,25 +117,27 @@ private:
         });
         out.isQuorum = m_rules.isQuorum(out.value ? view.accepted : view.promised);
         for (const NodeId acceptor : m_rules.acceptors.nodes())
-            out.parts.push_back(view.accepted.contains(acceptor) ? 2 : view.promised.contains(acceptor) ? 1 : 0);
-        out.summary = out.value ? ofAcceptances(ballot, view, out.isChosen) : ofPromises(ballot, view);
+            out.acceptorStates.push_back(view.accepted.contains(acceptor)   ? 2
+                                         : view.promised.contains(acceptor) ? 1
+                                                                            : 0);
+        out.summary = out.value ? acceptanceSummary(ballot, view, out.isChosen) : promiseSummary(ballot, view);
         return out;
     }
 
-    QString ofPromises(Ballot ballot, const BallotView& view) const {
+    QString promiseSummary(Ballot ballot, const BallotState& view) const {
         if (view.promised.empty()) {
             return m_paxos.canChoose(ballot) ? tr("no promises yet") : tr("preempted by a higher ballot");
         }
-        const QString who = spokenNames(view.promised, m_tables);
+        const QString who = nodesPhrase(view.promised, m_tables);
         if (!m_paxos.canChoose(ballot)) return tr("promised by %1; preempted").arg(who);
-        const int missing = m_paxos.missingTo(view.promised);
+        const int missing = m_paxos.neededForQuorum(view.promised);
         return missing == 0 ? tr("promised by %1 (quorum)").arg(who)
                             : tr("promised by %1; %n more needed", nullptr, missing).arg(who);
     }
 
-    QString ofAcceptances(Ballot ballot, const BallotView& view, bool isChosen) const {
-        const QString who = spokenNames(view.accepted, m_tables);
-        const int missing = m_paxos.missingTo(view.accepted);
+    QString acceptanceSummary(Ballot ballot, const BallotState& view, bool isChosen) const {
+        const QString who = nodesPhrase(view.accepted, m_tables);
+        const int missing = m_paxos.neededForQuorum(view.accepted);
         if (isChosen && missing > 0)
             return view.accepted.empty() ? tr("chosen, but no acceptor has it now")
                                          : tr("chosen, but now held only by %1").arg(who);
@@ -144,10 +146,10 @@ private:
                 .arg(who)
                 .arg(view.accepted.size())
                 .arg(m_rules.acceptors.size());
-        const bool isOver = !m_paxos.canChoose(ballot);
-        if (view.accepted.empty()) return isOver ? tr("preempted by a higher ballot") : tr("not accepted yet");
-        return isOver ? tr("accepted by %1; preempted").arg(who)
-                      : tr("accepted by %1; %n more needed", nullptr, missing).arg(who);
+        const bool isPreempted = !m_paxos.canChoose(ballot);
+        if (view.accepted.empty()) return isPreempted ? tr("preempted by a higher ballot") : tr("not accepted yet");
+        return isPreempted ? tr("accepted by %1; preempted").arg(who)
+                           : tr("accepted by %1; %n more needed", nullptr, missing).arg(who);
     }
 
     const ClusterState& m_state;
@@ -159,11 +161,11 @@ private:
 }  // namespace
 
 PaxosScene paxosSceneOf(const TraceIndex& index) {
-    return PaxosSceneMaker(index).make(index);
+    return PaxosSceneBuilder(index).make(index);
 }
 
-QString explainPaxosNode(NodeId node, const TraceIndex& index) {
-    return PaxosSceneMaker(index).describe(node).join(u'\n');
+QString paxosNodeToolTip(NodeId node, const TraceIndex& index) {
+    return PaxosSceneBuilder(index).describe(node).join(u'\n');
 }
 
 }  // namespace qs::app

@@ -34,9 +34,9 @@ struct PaxosNodeItem {
 struct TallyItem {
     QString title;  ///< "Ballot 1.2"
     ValueItem value;
-    QString summary;         ///< the acceptors that promised it, or accepted in it, and how many are still needed
-    std::vector<int> parts;  ///< for each acceptor: 0 nothing, 1 promised, 2 accepted
-    bool isQuorum = false;   ///< of promises or, once there is a value, of acceptances
+    QString summary;  ///< the acceptors that promised it, or accepted in it, and how many are still needed
+    std::vector<int> acceptorStates;  ///< for each acceptor: 0 nothing, 1 promised, 2 accepted
+    bool isQuorum = false;            ///< of promises or, once there is a value, of acceptances
     bool isChosen = false;
     bool operator==(const TallyItem&) const = default;
 };
@@ -45,15 +45,15 @@ struct PaxosScene {
     PaxosRules rules;
     QString headline;
     ValueItem headlineValue;
-    bool isBad = false;                ///< the headline tells of a broken promise
+    bool isViolation = false;          ///< the headline tells of a broken promise
     std::vector<PaxosNodeItem> nodes;  ///< in the order of Scene::nodes
     std::vector<TallyItem> tallies;    ///< oldest ballot first
-    bool playsAll() const { return rules.proposers == rules.acceptors; }
+    bool hasCombinedRoles() const { return rules.proposers == rules.acceptors; }
     bool operator==(const PaxosScene&) const = default;
 };
 
 PaxosScene paxosSceneOf(const TraceIndex& index);
 /// Tool tip of the node: its state in sentences. Requires: the ensemble runs Paxos.
-QString explainPaxosNode(NodeId node, const TraceIndex& index);
+QString paxosNodeToolTip(NodeId node, const TraceIndex& index);
 
 }  // namespace qs::app

@@ -4,20 +4,20 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/views/topology/scene_painter.h"
 
 namespace qs::app {
 
 namespace {
 
-constexpr qreal LonePieStep = 136;  ///< width of a pie chart with its label
-constexpr qreal PieStep = 68;       ///< the same where several stand side by side, with their zxids alone
+constexpr qreal SinglePieWidth = 136;  ///< width of a pie chart with its label
+constexpr qreal PieStep = 68;          ///< the same where several stand side by side, with their zxids alone
 constexpr qreal PieTextWidth = 92;
 constexpr qreal PieLabelHeight = 42;
 constexpr qreal PieRim = 4;
 
-std::size_t neighbours(const Layout& layout, const std::vector<PieItem>& pies, std::size_t i) {
+std::size_t piesOnSameSide(const Layout& layout, const std::vector<PieItem>& pies, std::size_t i) {
     const NodeSet& side = layout.sideOf(pies[i].leader).nodes;
     return static_cast<std::size_t>(
         std::count_if(pies.begin(), pies.end(), [&](const PieItem& pie) { return side.contains(pie.leader); }));
@@ -25,7 +25,7 @@ std::size_t neighbours(const Layout& layout, const std::vector<PieItem>& pies, s
 
 /// The middle of the greatest triangle between the leader and two neighbours in which a proposal leaves the lines of
 /// the leader free. If there is none, it covers no node, at least.
-QPointF middleOf(const Layout& layout, NodeId leader) {
+QPointF proposalCenter(const Layout& layout, NodeId leader) {
     const SideRegion& side = layout.sideOf(leader);
     const QPointF from = layout.centers.at(leader);
     std::vector<QPointF> others;
@@ -36,8 +36,8 @@ QPointF middleOf(const Layout& layout, NodeId leader) {
     const QSizeF size(PieTextWidth * layout.scale, 2 * pieRadius(layout) + PieLabelHeight * layout.scale);
     const QPointF corner(size.width() / 2, size.height() / 2);
     QPointF best = side.middle;
-    std::pair<int, qreal> greatest{0, 0};
-    const auto freedomAt = [&](QPointF middle) {
+    std::pair<int, qreal> bestRank{0, 0};
+    const auto clearanceAt = [&](QPointF middle) {
         const QRectF box(middle - corner, size);
         if (coversNode(layout, box)) return 0;
         const auto isCrossed = [&](QPointF other) { return crosses({from, from + other}, box); };
@@ -49,9 +49,9 @@ QPointF middleOf(const Layout& layout, NodeId leader) {
         const QPointF middle = from + (a + b) * 0.36;
         const qreal area = a.x() * b.y() - a.y() * b.x();  // negative if the angle between them is above 180 degrees
         if (area <= 0) continue;
-        const std::pair rank{freedomAt(middle), area * 0.99};
-        if (rank <= greatest) continue;
-        greatest = {rank.first, area};
+        const std::pair rank{clearanceAt(middle), area * 0.99};
+        if (rank <= bestRank) continue;
+        bestRank = {rank.first, area};
         best = middle;
     }
     return best;
@@ -59,21 +59,21 @@ QPointF middleOf(const Layout& layout, NodeId leader) {
 
 }  // namespace
 
-qreal turnToNodes(std::vector<SliceItem>& slices, QPointF center, const Layout& layout) {
+qreal alignSlicesToVoters(std::vector<SliceItem>& slices, QPointF center, const Layout& layout) {
     const auto bearing = [&](const SliceItem& slice) {
-        const QPointF way = layout.centers.at(slice.voter) - center;
-        return std::atan2(way.x(), -way.y());
+        const QPointF offset = layout.centers.at(slice.voter) - center;
+        return std::atan2(offset.x(), -offset.y());
     };
     std::ranges::sort(slices, {}, bearing);
-    qreal whole = 0;
+    qreal totalWeight = 0;
     for (const SliceItem& slice : slices)
-        whole += static_cast<qreal>(slice.weight);
+        totalWeight += static_cast<qreal>(slice.weight);
     // The mean of the angles between the middles of the slices and their voters.
     QPointF sum;
     qreal before = 0;
     for (const SliceItem& slice : slices) {
         const auto weight = static_cast<qreal>(slice.weight);
-        const qreal off = bearing(slice) - 2 * M_PI * (before + weight / 2) / whole;
+        const qreal off = bearing(slice) - 2 * M_PI * (before + weight / 2) / totalWeight;
         sum += QPointF(std::cos(off), std::sin(off));
         before += weight;
     }
@@ -81,19 +81,20 @@ qreal turnToNodes(std::vector<SliceItem>& slices, QPointF center, const Layout& 
 }
 
 void paintSlices(QPainter& p, const std::vector<SliceItem>& slices, const QRectF& box, const QColor& color,
-                 const QColor& pale, const QColor& ground, qreal begin) {
-    std::uint64_t whole = 0;
+                 const QColor& pale, const QColor& background, qreal begin) {
+    std::uint64_t totalWeight = 0;
     for (const SliceItem& slice : slices)
-        whole += slice.weight;
-    const auto turn = [whole](std::uint64_t weight) {
-        return static_cast<int>(std::lround(360.0 * 16 * static_cast<double>(weight) / static_cast<double>(whole)));
+        totalWeight += slice.weight;
+    const auto spanAngle = [totalWeight](std::uint64_t weight) {
+        return static_cast<int>(
+            std::lround(360.0 * 16 * static_cast<double>(weight) / static_cast<double>(totalWeight)));
     };
     std::uint64_t before = 0;
     for (const SliceItem& slice : slices) {
         p.setPen(Qt::NoPen);
-        p.setBrush(slice.confirmed ? color : slice.logged ? pale : ground);
-        p.drawPie(box, 90 * 16 - static_cast<int>(std::lround(qRadiansToDegrees(begin) * 16)) - turn(before),
-                  -turn(slice.weight));
+        p.setBrush(slice.confirmed ? color : slice.logged ? pale : background);
+        p.drawPie(box, 90 * 16 - static_cast<int>(std::lround(qRadiansToDegrees(begin) * 16)) - spanAngle(before),
+                  -spanAngle(slice.weight));
         before += slice.weight;
     }
     if (slices.size() < 2) return;
@@ -101,8 +102,8 @@ void paintSlices(QPainter& p, const std::vector<SliceItem>& slices, const QRectF
     bool filled = slices.back().confirmed;
     before = 0;
     for (const SliceItem& slice : slices) {
-        const qreal angle = begin + 2 * M_PI * static_cast<qreal>(before) / static_cast<qreal>(whole);
-        p.setPen(QPen(filled && slice.confirmed ? ground : color, 1.5));
+        const qreal angle = begin + 2 * M_PI * static_cast<qreal>(before) / static_cast<qreal>(totalWeight);
+        p.setPen(QPen(filled && slice.confirmed ? background : color, 1.5));
         p.drawLine(box.center(), box.center() + QPointF(std::sin(angle), -std::cos(angle)) * box.width() / 2);
         filled = slice.confirmed;
         before += slice.weight;
@@ -112,18 +113,18 @@ void paintSlices(QPainter& p, const std::vector<SliceItem>& slices, const QRectF
 namespace {
 
 /// Writes a line of text in the middle of `box`, on a ground that keeps links from running through it.
-void writeLine(QPainter& p, const QRectF& box, const QString& text, const QFont& font, const QColor& color,
-               QColor ground) {
+void drawTextLine(QPainter& p, const QRectF& box, const QString& text, const QFont& font, const QColor& color,
+                  QColor background) {
     const qreal width = QFontMetricsF(font).horizontalAdvance(text) + 4;
-    ground.setAlpha(205);
-    p.fillRect(QRectF(box.center().x() - width / 2, box.top(), width, box.height()), ground);
+    background.setAlpha(205);
+    p.fillRect(QRectF(box.center().x() - width / 2, box.top(), width, box.height()), background);
     p.setFont(font);
     p.setPen(color);
     p.drawText(box, Qt::AlignCenter | Qt::TextDontClip, text);
 }
 
 /// The widest form of the text that fits into `width`. Of a long zxid, the last digits tell it from its neighbours.
-QString fittingTitle(const QString& text, const QString& zxid, const QFont& font, qreal width) {
+QString elideTitle(const QString& text, const QString& zxid, const QFont& font, qreal width) {
     const QFontMetricsF metrics(font);
     QString out = text;
     const qsizetype counter = zxid.indexOf(QLatin1Char(':')) + 1;
@@ -137,14 +138,14 @@ QString fittingTitle(const QString& text, const QString& zxid, const QFont& font
 /// The rim is dashed before the leader counts a quorum of acks, solid from then on, and thick once the proposal is
 /// committed.
 void paintPie(QPainter& p, const PieItem& pie, const QRectF& box, bool alone, const Layout& layout, const Theme& theme,
-              const QColor& ground) {
+              const QColor& background) {
     const QColor color = pie.committed ? theme.good : theme.proposal;
     const qreal r = pieRadius(layout);
     const QPointF c(box.center().x(), box.top() + r + PieRim);
     std::vector<SliceItem> slices = pie.slices;
-    const qreal begin = turnToNodes(slices, c, layout);
+    const qreal begin = alignSlicesToVoters(slices, c, layout);
     paintSlices(p, slices, QRectF(c.x() - r, c.y() - r, 2 * r, 2 * r), color,
-                pie.committed ? theme.goodSoft : theme.leadingSoft, ground, begin);
+                pie.committed ? theme.goodSoft : theme.leadingSoft, background, begin);
     QPen rim(color, pie.committed ? 2.4 : 1.8);
     if (!pie.quorum && !pie.committed) rim.setDashPattern({3, 2});
     p.setPen(rim);
@@ -152,8 +153,9 @@ void paintPie(QPainter& p, const PieItem& pie, const QRectF& box, bool alone, co
     p.drawEllipse(c, r + 1.5, r + 1.5);
     const qreal line = PieLabelHeight * layout.scale / 2 - 2;
     const QRectF title(box.left(), c.y() + r + PieRim + 2, box.width(), line);
-    writeLine(p, title, pieTitle(pie, alone, box.width()), typeFont(Type::Table, true), color, ground);
-    if (alone) writeLine(p, title.translated(0, line), pie.details, typeFont(Type::Small), theme.muted, ground);
+    drawTextLine(p, title, pieTitle(pie, alone, box.width()), uiFont(FontSize::Table, true), color, background);
+    if (alone)
+        drawTextLine(p, title.translated(0, line), pie.details, uiFont(FontSize::Small), theme.muted, background);
 }
 
 }  // namespace
@@ -164,7 +166,7 @@ qreal pieRadius(const Layout& layout) {
 
 QString pieTitle(const PieItem& pie, bool alone, qreal width) {
     constexpr qreal Between = 6;
-    return fittingTitle(alone ? pie.title : pie.zxid, pie.zxid, typeFont(Type::Table, true), width - Between);
+    return elideTitle(alone ? pie.title : pie.zxid, pie.zxid, uiFont(FontSize::Table, true), width - Between);
 }
 
 QPointF piePoint(const Layout& layout, const std::vector<PieItem>& pies, std::size_t i) {
@@ -172,8 +174,8 @@ QPointF piePoint(const Layout& layout, const std::vector<PieItem>& pies, std::si
     const auto before =
         static_cast<qreal>(std::count_if(pies.begin(), pies.begin() + static_cast<std::ptrdiff_t>(i),
                                          [&](const PieItem& pie) { return side.nodes.contains(pie.leader); }));
-    const auto count = static_cast<qreal>(neighbours(layout, pies, i));
-    return middleOf(layout, pies[i].leader) +
+    const auto count = static_cast<qreal>(piesOnSameSide(layout, pies, i));
+    return proposalCenter(layout, pies[i].leader) +
            QPointF(PieStep * (before - (count - 1) / 2), -PieLabelHeight / 2) * layout.scale;
 }
 
@@ -181,14 +183,14 @@ std::vector<QRectF> pieBoxes(const Layout& layout, const std::vector<PieItem>& p
     std::vector<QRectF> out;
     for (std::size_t i = 0; i < pies.size(); ++i) {
         const QPointF c = piePoint(layout, pies, i);
-        const qreal width = (neighbours(layout, pies, i) == 1 ? LonePieStep : PieStep) * layout.scale;
+        const qreal width = (piesOnSameSide(layout, pies, i) == 1 ? SinglePieWidth : PieStep) * layout.scale;
         const qreal radius = pieRadius(layout) + PieRim;
         out.emplace_back(c.x() - width / 2, c.y() - radius, width, 2 * radius + PieLabelHeight * layout.scale);
     }
     return out;
 }
 
-std::vector<QRectF> proposalRooms(const Scene& scene, const Layout& layout) {
+std::vector<QRectF> proposalAreas(const Scene& scene, const Layout& layout) {
     if (scene.paxos) return {};
     std::vector<PieItem> pies;
     for (const NodeItem& node : scene.nodes) {
@@ -204,8 +206,8 @@ void paintPies(QPainter& p, const Scene& scene, const Layout& layout, const Them
     const std::vector<QRectF> boxes = pieBoxes(layout, scene.pies);
     for (std::size_t i = 0; i < boxes.size(); ++i) {
         const PieItem& pie = scene.pies[i];
-        paintPie(p, pie, boxes[i], neighbours(layout, scene.pies, i) == 1, layout, theme,
-                 groundOf(scene, pie.leader, theme));
+        paintPie(p, pie, boxes[i], piesOnSameSide(layout, scene.pies, i) == 1, layout, theme,
+                 backgroundOf(scene, pie.leader, theme));
     }
 }
 

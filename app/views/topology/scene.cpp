@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::ptrdiff_t MaxPies = 3;
 
-NodeItem nodeItem(const NodeView& n, const TraceIndex& index) {
+NodeItem nodeItem(const NodeState& n, const TraceIndex& index) {
     NodeItem item;
     item.id = n.id;
     item.name = nameOf(n.id, index.tables());
@@ -31,7 +31,7 @@ NodeItem nodeItem(const NodeView& n, const TraceIndex& index) {
 NodeSet electorate(const std::vector<PartitionSide>& sides, const TraceIndex& index) {
     NodeSet out;
     for (const PartitionSide& side : sides)
-        if (side.state == SideStatus::Electing) out = out.unite(side.voting);
+        if (side.state == SideStatus::Electing) out = out.unite(side.runningVoters);
     if (!sides.empty()) return out;
     for (const NodeId voter : index.membership().voters.nodes())
         if (index.node(voter).alive && !index.node(voter).frozen) out.insert(voter);
@@ -40,7 +40,7 @@ NodeSet electorate(const std::vector<PartitionSide>& sides, const TraceIndex& in
 
 std::vector<LinkFault> faultsOf(DirectedLink link, const TraceIndex& index) {
     std::vector<LinkFault> out;
-    for (const HoldView& h : index.holds())
+    for (const ActiveHold& h : index.holds())
         if (DirectedLink{h.from, h.to} == link && !h.isStaged)
             out.push_back({LinkFaultKind::Hold, SceneText::hold(h, index.tables())});
     if (const auto it = index.delays().find(link); it != index.delays().end())
@@ -52,14 +52,14 @@ std::vector<LinkFault> faultsOf(DirectedLink link, const TraceIndex& index) {
 
 /// Whether a scenario holds messages between the two nodes, to show one after the other.
 bool isStaged(NodeId a, NodeId b, const TraceIndex& index) {
-    return std::ranges::any_of(index.holds(), [&](const HoldView& h) {
+    return std::ranges::any_of(index.holds(), [&](const ActiveHold& h) {
         return h.isStaged && ((h.from == a && h.to == b) || (h.from == b && h.to == a));
     });
 }
 
 /// Whether messages other than heartbeats belong on the link at any time: a leader proposes to its followers, looking
 /// nodes send each other their votes, and servers of an AP store their writes.
-bool talk(const NodeView& a, const NodeView& b) {
+bool exchangeMessages(const NodeState& a, const NodeState& b) {
     if (!a.alive || !b.alive || a.frozen || b.frozen) return false;
     if (a.zab.role == trace::Role::Looking && b.zab.role == trace::Role::Looking) return true;
     if (a.zab.role == trace::Role::Following && !a.zab.leader && !b.zab.leader) return true;  // servers of an AP store
@@ -73,7 +73,7 @@ bool touches(DirectedLink item, NodeId a, NodeId b) {
 }
 
 /// The item whose links are shown beside those on which messages pass.
-DirectedLink chosen(const SceneFocus& focus, const ViewState& state) {
+DirectedLink selectedItem(const SceneFocus& focus, const ViewState& state) {
     return focus.item.second || focus.keyboard ? focus.item : DirectedLink{state.selectedNode(), {}};
 }
 
@@ -81,18 +81,18 @@ DirectedLink chosen(const SceneFocus& focus, const ViewState& state) {
 /// selected or under the mouse.
 void addLinks(Scene& s, const TraceIndex& index, const ViewState& state, const SceneFocus& focus) {
     std::array<NodeSet, NodeId::MaxTraced + 1> busy;  // for each node, the nodes that exchange messages with it
-    for (const auto& [sent, flight] : index.flights()) {
-        if (!s.passages.shows(flight, state)) continue;
+    for (const auto& [sent, flight] : index.inFlightMessages()) {
+        if (!s.visibleLinks.shows(flight, state)) continue;
         busy[std::min(flight.from, flight.message.to).value].insert(std::max(flight.from, flight.message.to));
     }
-    const bool whole = s.sides.empty();
-    const DirectedLink item = chosen(focus, state);
+    const bool isUnpartitioned = s.sides.empty();
+    const DirectedLink item = selectedItem(focus, state);
     for (const auto& [a, one] : index.nodes()) {
         for (const auto& [b, other] : index.nodes()) {
-            if (b <= a || !mayTalk(a, b, index.setting().paxos)) continue;
+            if (b <= a || !canCommunicate(a, b, index.setting().paxos)) continue;
             const bool isRequested = touches(focus.hovered, a, b) || touches(item, a, b);
-            const bool between = !whole && index.linkCut(a, b);
-            if (between && !(item.second && touches(item, a, b))) continue;
+            const bool crossesPartition = !isUnpartitioned && index.linkCut(a, b);
+            if (crossesPartition && !(item.second && touches(item, a, b))) continue;
             LinkItem link{a, b, false, index.linkCut(a, b), index.linkCut(b, a), faultsOf({a, b}, index)};
             for (LinkFault& fault : faultsOf({b, a}, index))
                 link.faults.push_back(std::move(fault));
@@ -101,18 +101,18 @@ void addLinks(Scene& s, const TraceIndex& index, const ViewState& state, const S
                           // the words
                 for (LinkFault& fault : link.faults)
                     fault.text.clear();
-            link.flows = !link.isCut() && (talk(one, other) || busy[a.value].contains(b));
-            if (link.flows || !link.faults.empty() || isRequested || link.isCut()) s.links.push_back(link);
+            link.isActive = !link.isCut() && (exchangeMessages(one, other) || busy[a.value].contains(b));
+            if (link.isActive || !link.faults.empty() || isRequested || link.isCut()) s.links.push_back(link);
         }
     }
 }
 
-PieItem pieItem(const ProposalView& p, const Membership& membership) {
+PieItem pieItem(const ProposalState& p, const Membership& membership) {
     PieItem item{p.txn,
                  p.leader,
                  QString::fromStdString(toString(p.zxid)),
                  SceneText::title(p),
-                 SceneText::share(p, membership),
+                 SceneText::ackCount(p, membership),
                  {},
                  membership.isQuorum(p.acked),
                  p.committed};
@@ -124,7 +124,7 @@ PieItem pieItem(const ProposalView& p, const Membership& membership) {
 
 /// Whether a later leader serves without the transaction in its history. A write that was answered is never lost in
 /// this way, unless something outside the model has happened.
-bool isGone(Zxid zxid, const TraceIndex& index) {
+bool isTransactionLost(Zxid zxid, const TraceIndex& index) {
     constexpr int MaxLookback = 2000;  // transactions to look at
     const NodeId leader = index.shown().leader();
     if (!leader || !index.node(leader).serving || index.node(leader).zab.epoch <= zxid.epoch()) return false;
@@ -137,7 +137,7 @@ bool isGone(Zxid zxid, const TraceIndex& index) {
 
 }  // namespace
 
-bool mayTalk(NodeId a, NodeId b, const PaxosRules& rules) {
+bool canCommunicate(NodeId a, NodeId b, const PaxosRules& rules) {
     if (rules.proposers == rules.acceptors) return true;
     const auto areBoth = [a, b](const NodeSet& role) { return role.contains(a) && role.contains(b); };
     return !areBoth(rules.proposers) && !areBoth(rules.acceptors) && !areBoth(rules.learners);
@@ -154,10 +154,10 @@ Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus&
     }
     const bool isPaxos = index.setting().protocol == Protocol::Paxos;
     if (isPaxos) s.paxos = paxosSceneOf(index);
-    if (!isPaxos) s.reach = reachOf(index.shown(), index.membership());
-    s.passages = Passages(index, !s.sides.empty());
-    if (focus.keyboard && !focus.item.second) s.focus = focus.item.first;
-    if (focus.item.second) s.focused = focus.item;
+    if (!isPaxos) s.connectivity = connectivityOf(index.shown(), index.membership());
+    s.visibleLinks = VisibleLinks(index, !s.sides.empty());
+    if (focus.keyboard && !focus.item.second) s.focusedNode = focus.item.first;
+    if (focus.item.second) s.focusedLink = focus.item;
     const NodeSet voting = electorate(sides, index);
     for (const auto& [id, node] : index.nodes()) {
         s.nodes.push_back(nodeItem(node, index));
@@ -170,21 +170,21 @@ Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus&
     }
     addLinks(s, index, state, focus);
     std::vector<PlacedClient> clients = clientsAt(index.shown(), requests);
-    const auto isLost = [&index](Zxid zxid) { return isGone(zxid, index); };
-    s.cards = takeCards(clients, {index.now(), focus.stands, isLost, index.shown().cutAt()}, state.selectedNode());
+    const auto isLost = [&index](Zxid zxid) { return isTransactionLost(zxid, index); };
+    s.cards = takeCards(clients, {index.now(), focus.isPaused, isLost, index.shown().cutAt()}, state.selectedNode());
     for (const PlacedClient& client : clients) {
         const auto it = std::ranges::find(s.nodes, client.node, &NodeItem::id);
         if (it != s.nodes.end()) it->clients.push_back(symbolOf(client));
     }
     // An old write beside "cannot commit" would pass for a new one.
-    const auto misleads = [&sides](const ProposalView& p) {
+    const auto isMisleading = [&sides](const ProposalState& p) {
         return p.committed && std::ranges::any_of(sides, [&p](const PartitionSide& side) {
-                   return side.nodes.contains(p.leader) && side.state != SideStatus::CanWrite;
+                   return side.nodes.contains(p.leader) && side.state != SideStatus::HasQuorum;
                });
     };
     const auto& proposals = index.proposals();
     for (auto p = proposals.rbegin(); p != proposals.rend() && std::ssize(s.pies) < MaxPies; ++p)
-        if (!misleads(*p)) s.pies.insert(s.pies.begin(), pieItem(*p, index.membership()));
+        if (!isMisleading(*p)) s.pies.insert(s.pies.begin(), pieItem(*p, index.membership()));
     return s;
 }
 

@@ -12,8 +12,8 @@
 #include "app/model/text/partition_sides.h"
 #include "app/views/topology/client_cards.h"
 #include "app/views/topology/geometry.h"
-#include "app/views/topology/passages.h"
 #include "app/views/topology/paxos_scene.h"
+#include "app/views/topology/visible_links.h"
 
 namespace qs::app {
 
@@ -44,11 +44,11 @@ struct LinkFault {
 struct LinkItem {
     NodeId from;
     NodeId to;
-    bool flows = false;     ///< messages pass here, or would if there were any; else the line is shown on request
-    bool cutThere = false;  ///< cut in the direction from `from` to `to`
-    bool cutBack = false;
+    bool isActive = false;    ///< messages pass here, or would if there were any; else the line is shown on request
+    bool cutForward = false;  ///< cut in the direction from `from` to `to`
+    bool cutBackward = false;
     std::vector<LinkFault> faults;
-    bool isCut() const { return cutThere || cutBack; }
+    bool isCut() const { return cutForward || cutBackward; }
     /// Whether something is wrong with the link, apart from cuts.
     bool isFaulty() const {
         return std::ranges::any_of(faults, [](const LinkFault& fault) { return !fault.isStaged; });
@@ -78,35 +78,36 @@ struct PieItem {
 
 struct SideItem {
     NodeSet nodes;
-    SideStatus state = SideStatus::Refuses;
+    SideStatus state = SideStatus::NoQuorum;
     QString title;
     QString narrowTitle;  ///< the same in two lines
     bool operator==(const SideItem&) const = default;
 };
 
 struct Scene {
-    std::vector<SideItem> sides;  ///< the sides of a partition; empty if there are none
-    std::optional<Reach> reach;   ///< for cuts that make no sides
+    std::vector<SideItem> sides;               ///< the sides of a partition; empty if there are none
+    std::optional<Connectivity> connectivity;  ///< for cuts that make no sides
     std::vector<LinkItem> links;
     std::vector<NodeItem> nodes;
     std::vector<PieItem> pies;
     std::vector<ClientCard> cards;
     std::optional<PaxosScene> paxos;  ///< none for other protocols
-    Passages passages;
-    NodeId focus;                         ///< node with the focus, if SceneFocus::keyboard; otherwise none
-    std::optional<DirectedLink> focused;  ///< link with the focus, also if a click gave it; none: a node has the focus
+    VisibleLinks visibleLinks;
+    NodeId focusedNode;  ///< node with the focus, if SceneFocus::keyboard; otherwise none
+    std::optional<DirectedLink>
+        focusedLink;  ///< link with the focus, also if a click gave it; none: a node has the focus
     bool operator==(const Scene&) const = default;
 };
 
 /// Whether the nodes send each other messages: in Paxos with one role a node, those of one role do not.
-bool mayTalk(NodeId a, NodeId b, const PaxosRules& rules);
+bool canCommunicate(NodeId a, NodeId b, const PaxosRules& rules);
 
 /// Selection, focus, mouse and time in the canvas, which are not part of the trace.
 struct SceneFocus {
     DirectedLink item;      ///< item with the focus: a link, or a node if the second end is none
     bool keyboard = false;  ///< the item was reached by keyboard, so the focus is shown even at a node
     DirectedLink hovered;   ///< item under the mouse, like `item`; no ends: nothing
-    bool stands = false;    ///< virtual time stands still
+    bool isPaused = false;  ///< virtual time stands still
 };
 /// `requests`: those of the run, for the cards of clients.
 Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus& focus,

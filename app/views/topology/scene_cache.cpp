@@ -15,8 +15,8 @@ const QPixmap& SceneCache::render(const Scene& scene, const CardLayer& cards, co
         m_pixmap = QPixmap(m_links.size());
         m_pixmap.setDevicePixelRatio(device.devicePixelRatioF());
     }
-    const bool linksChanged = isInvalid || scene.links != m_scene.links || scene.focused != m_scene.focused ||
-                              scene.sides != m_scene.sides || scene.reach != m_scene.reach;
+    const bool linksChanged = isInvalid || scene.links != m_scene.links || scene.focusedLink != m_scene.focusedLink ||
+                              scene.sides != m_scene.sides || scene.connectivity != m_scene.connectivity;
     if (linksChanged) {
         m_links.fill(theme.surface);
         QPainter p(&m_links);
@@ -35,19 +35,19 @@ const QPixmap& SceneCache::render(const Scene& scene, const CardLayer& cards, co
         p.drawPixmap(0, 0, m_links);
         p.setTransform(camera.transform());
         if (scene.paxos) {
-            m_taken = paintPaxos(p, scene, layout, theme);
+            m_occupied = paintPaxos(p, scene, layout, theme);
             paintLinkFaults(p, scene, layout, theme);
         } else {
-            paintTies(p, scene.cards, cards.positions(), layout, theme);
+            paintConnectors(p, scene.cards, cards.positions(), layout, theme);
             paintNodes(p, scene, layout, theme, changed);
             paintPies(p, scene, layout, theme);
             paintLinkFaults(p, scene, layout, theme);
             paintCards(p, scene.cards, cards.positions(), layout, theme);
-            m_taken = takenBoxes(scene, layout);
-            m_ties.clear();
+            m_occupied = occupiedBoxes(scene, layout);
+            m_connectors.clear();
             for (const auto& [node, place] : cards.positions()) {
-                m_taken.push_back(place);
-                m_ties.emplace_back(layout.centers.at(node), place.center());
+                m_occupied.push_back(place);
+                m_connectors.emplace_back(layout.centers.at(node), place.center());
             }
         }
     }
@@ -62,12 +62,13 @@ QRegion SceneCache::dirtyRegion(const Scene& scene, const CardLayer& cards, cons
         if (!box.isEmpty()) out += box.toAlignedRect();
     };
     for (std::size_t i = 0; i < scene.nodes.size(); ++i) {
-        const NodeItem& is = scene.nodes[i];
-        const NodeItem& was = m_scene.nodes[i];
-        const bool focus = scene.focus != m_scene.focus && (is.id == scene.focus || is.id == m_scene.focus);
-        if (is == was && !focus) continue;
-        add(nodeBox(was, layout));
-        add(nodeBox(is, layout));
+        const NodeItem& current = scene.nodes[i];
+        const NodeItem& previous = m_scene.nodes[i];
+        const bool focus = scene.focusedNode != m_scene.focusedNode &&
+                           (current.id == scene.focusedNode || current.id == m_scene.focusedNode);
+        if (current == previous && !focus) continue;
+        add(nodeBox(previous, layout));
+        add(nodeBox(current, layout));
     }
     for (const QRectF& box : cards.dirtyBoxes(scene.cards, layout))
         add(box);

@@ -20,9 +20,9 @@ public:
     /// Returns the scene that was rendered last.
     const Scene& scene() const { return m_scene; }
     /// Returns the boxes that message labels must not cover, in scene coordinates.
-    const std::vector<QRectF>& taken() const { return m_taken; }
+    const std::vector<QRectF>& occupiedAreas() const { return m_occupied; }
     /// Returns the lines between nodes and client cards, in scene coordinates.
-    const std::vector<QLineF>& ties() const { return m_ties; }
+    const std::vector<QLineF>& connectors() const { return m_connectors; }
 
 private:
     QRegion dirtyRegion(const Scene& scene, const CardLayer& cards, const Layout& layout) const;
@@ -30,8 +30,8 @@ private:
     Scene m_scene;
     QPixmap m_links;   ///< The background, the partition areas and the links. Null if the cache is invalid.
     QPixmap m_pixmap;  ///< m_links, overlaid with nodes, proposals, link faults and cards.
-    std::vector<QRectF> m_taken;
-    std::vector<QLineF> m_ties;
+    std::vector<QRectF> m_occupied;
+    std::vector<QLineF> m_connectors;
 };
 
 }  // namespace qs::app

@@ -14,13 +14,13 @@ namespace qs::app {
 
 void paintSides(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme);
 /// Box of the words for cuts that make no sides; null: there are none.
-QRectF reachBox(const Scene& scene, const Layout& layout);
+QRectF connectivityBox(const Scene& scene, const Layout& layout);
 /// Place of the age of the cut in a gap between islands.
 QRectF ageBox(const QRectF& gap, qreal scale);
 /// Paints the age of the cut in each gap.
 void paintAge(QPainter& p, const QString& age, const Layout& layout, const Theme& theme);
 /// Colour of the ground on which the node stands.
-QColor groundOf(const Scene& scene, NodeId node, const Theme& theme);
+QColor backgroundOf(const Scene& scene, NodeId node, const Theme& theme);
 
 // --- link_painter.cpp ----------------------------------------------------------------------------------------------
 
@@ -45,26 +45,26 @@ QColor roleColor(const NodeItem& node, const Theme& theme);
 /// Leaders have a thick ring, looking nodes a dashed one, and crashed nodes a dotted one.
 QPen ringOf(const NodeItem& node, qreal radius, const Theme& theme);
 /// Paints a sign at the upper right of a node that has crashed or is frozen.
-void paintBadge(QPainter& p, const NodeItem& node, QPointF center, qreal radius, const QColor& ground,
+void paintBadge(QPainter& p, const NodeItem& node, QPointF center, qreal radius, const QColor& background,
                 const Theme& theme);
 /// Paints the node itself with its name in it, without label and clients.
-void paintDisc(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme, const QColor& ground);
+void paintDisc(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme, const QColor& background);
 
 /// Boxes of the labels of all nodes and proposals, of the proposals themselves, of crowns, and of the words for cuts.
 std::vector<QRectF> labelBoxes(const Scene& scene, const Layout& layout);
 /// Boxes that no label of a message may cover: the labelBoxes(), and those of clients, of link faults and of the room
 /// for proposals.
-std::vector<QRectF> takenBoxes(const Scene& scene, const Layout& layout);
+std::vector<QRectF> occupiedBoxes(const Scene& scene, const Layout& layout);
 
 // --- pie_painter.cpp -----------------------------------------------------------------------------------------------
 
 /// Paints a slice for each voter. Those that have the proposal on disk are filled with `colour`, and those that are
 /// writing it with `pale`. `begin`: where the first slice begins, in radians clockwise from the top.
 void paintSlices(QPainter& p, const std::vector<SliceItem>& slices, const QRectF& box, const QColor& color,
-                 const QColor& pale, const QColor& ground, qreal begin = 0);
+                 const QColor& pale, const QColor& background, qreal begin = 0);
 /// Puts the slices into the order in which their voters stand around `centre`. Returns the `begin` with which they
 /// point at their voters best. Requires: each slice has a voter with a place in the layout.
-qreal turnToNodes(std::vector<SliceItem>& slices, QPointF center, const Layout& layout);
+qreal alignSlicesToVoters(std::vector<SliceItem>& slices, QPointF center, const Layout& layout);
 void paintPies(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme);
 /// Centre of the pie chart of proposal `i`. Proposals stand in a row on the island of their leader.
 QPointF piePoint(const Layout& layout, const std::vector<PieItem>& pies, std::size_t i);
@@ -74,6 +74,6 @@ QString pieTitle(const PieItem& pie, bool alone, qreal width);
 /// Bounding boxes of the pie charts, with their labels.
 std::vector<QRectF> pieBoxes(const Layout& layout, const std::vector<PieItem>& pies);
 /// The room for the proposals of the leaders, whether they propose or not. Neither scissors nor labels stand there.
-std::vector<QRectF> proposalRooms(const Scene& scene, const Layout& layout);
+std::vector<QRectF> proposalAreas(const Scene& scene, const Layout& layout);
 
 }  // namespace qs::app

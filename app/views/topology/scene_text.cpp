@@ -1,7 +1,7 @@
 #include "app/views/topology/scene_text.h"
 
 #include "app/model/clients/client_info.h"
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "app/model/store/text.h"
 #include "app/model/store/txn_text.h"
 #include "app/model/text/paxos_text.h"
@@ -24,23 +24,23 @@ QString milliseconds(VirtualTime span) {
 
 // --- Short words ---------------------------------------------------------------------------------------------------
 
-QString SceneText::details(const NodeView& n) {
+QString SceneText::details(const NodeState& n) {
     if (!n.alive || n.zab.role == trace::Role::Down || n.zab.role == trace::Role::Looking) return {};
     if (n.zab.phase == trace::Phase::Discovery) return tr("discovery");
     if (n.zab.phase == trace::Phase::Synchronization) return tr("syncing");
     return n.zab.epoch == Epoch{} ? QString() : tr("epoch %1").arg(n.zab.epoch.value);  // an AP store has none
 }
 
-QString SceneText::vote(const NodeView& n) {
+QString SceneText::vote(const NodeState& n) {
     return tr("votes for %1").arg(n.zab.vote.leader.value);
 }
 
-QString SceneText::title(const ProposalView& p) {
-    if (p.endsSession) return tr("close session");
-    return (p.committed ? tr("%1 committed") : tr("%1 proposed")).arg(spelt(p.zxid));
+QString SceneText::title(const ProposalState& p) {
+    if (p.closesSession) return tr("close session");
+    return (p.committed ? tr("%1 committed") : tr("%1 proposed")).arg(toQString(p.zxid));
 }
 
-QString SceneText::share(const ProposalView& p, const Membership& membership) {
+QString SceneText::ackCount(const ProposalState& p, const Membership& membership) {
     return tr("%1 of %2 ACKs").arg(p.confirmed().intersect(membership.voters).size()).arg(membership.voters.size());
 }
 
@@ -66,19 +66,19 @@ QString SceneText::disk(trace::DiskState disk) {
     return {};
 }
 
-QStringList SceneText::faults(const NodeView& n) {
+QStringList SceneText::faults(const NodeState& n) {
     QStringList out;
     for (const trace::DiskChanged& fault : n.disk.changes())
         out << disk(fault.state);
     if (n.cost.us != 0) out << tr("slow: %1 ms/event").arg(milliseconds(n.cost));
-    if (n.ahead.us != 0) out << tr("wall clock %1").arg(offset(n.ahead));
+    if (n.clockOffset.us != 0) out << tr("wall clock %1").arg(offset(n.clockOffset));
     if (n.clockPerMille != 1000) out << tr("clock rate %1%").arg(n.clockPerMille / 10.0, 0, 'g', 4);
     return out;
 }
 
 QString SceneText::hold(const trace::HoldChanged& h, const trace::Tables& tables) {
-    QString what = h.anyKind ? tr("all") : latin(toString(h.kind));
-    if (h.zxid != Zxid{}) what += QLatin1Char(' ') + spelt(h.zxid);
+    QString what = h.anyKind ? tr("all") : fromLatin1(toString(h.kind));
+    if (h.zxid != Zxid{}) what += QLatin1Char(' ') + toQString(h.zxid);
     const std::string& path = tables.text(h.path);
     if (!path.empty()) what += QLatin1Char(' ') + QString::fromStdString(path);
     return tr("%1→%2 held: %3").arg(nameOf(h.from, tables), nameOf(h.to, tables), what);
@@ -139,12 +139,12 @@ QString SceneText::timer(TimerKind kind) {
 }
 
 QString SceneText::nodes(NodeSet set) {
-    return set.empty() ? tr("none") : listed(set);
+    return set.empty() ? tr("none") : nodeListText(set);
 }
 
 // --- Sentences -----------------------------------------------------------------------------------------------------
 
-QString SceneText::sentence(const NodeView& n) {
+QString SceneText::summary(const NodeState& n) {
     if (!n.alive) return tr("Node %1 is down. Data synced to its disk is preserved.").arg(n.id.value);
     if (n.frozen)
         return tr("Node %1 is frozen. It processes nothing, and the other nodes are not notified.").arg(n.id.value);
@@ -153,21 +153,21 @@ QString SceneText::sentence(const NodeView& n) {
             return tr("Node %1 is the leader in epoch %2. Its last zxid is %3.")
                 .arg(n.id.value)
                 .arg(n.zab.epoch.value)
-                .arg(spelt(n.logged));
+                .arg(toQString(n.logged));
         case trace::Role::Following:
         case trace::Role::Observing:
             return tr("Node %1 is following node %2 in epoch %3. Its last zxid is %4.")
                 .arg(n.id.value)
                 .arg(n.zab.leader.value)
                 .arg(n.zab.epoch.value)
-                .arg(spelt(n.logged));
+                .arg(toQString(n.logged));
         case trace::Role::Looking:
             return n.zab.vote.leader
                        ? tr("Node %1 is LOOKING in election round %2. It votes for node %3, whose last zxid is %4.")
                              .arg(n.id.value)
                              .arg(n.zab.vote.round)
                              .arg(n.zab.vote.leader.value)
-                             .arg(spelt(n.zab.vote.zxid))
+                             .arg(toQString(n.zab.vote.zxid))
                        : tr("Node %1 is looking for a leader.").arg(n.id.value);
         case trace::Role::Down:
             break;
@@ -176,48 +176,48 @@ QString SceneText::sentence(const NodeView& n) {
 }
 
 /// The last transactions in the log of the node, oldest first, and up to where they are applied.
-QString SceneText::log(const NodeView& n, const trace::Tables& tables) {
+QString SceneText::log(const NodeState& n, const trace::Tables& tables) {
     constexpr qsizetype MaxEntries = 4;
     QStringList last;
     trace::TxnRef at = n.log;
     for (; at && last.size() < MaxEntries; at = tables.previous(at))
-        last.prepend(spelt(tables.zxid(at)));
+        last.prepend(toQString(tables.zxid(at)));
     if (last.isEmpty()) return tr("The log is empty.");
     if (at) last.prepend(u"..."_s);
     const QString text = last.join(u", "_s);
     if (!n.alive) return tr("On disk: %1").arg(text);
     if (n.applied >= tables.zxid(n.log)) return tr("Log: %1 (all applied)").arg(text);
-    return tr("Log: %1 (applied up to %2)").arg(text, spelt(n.applied));
+    return tr("Log: %1 (applied up to %2)").arg(text, toQString(n.applied));
 }
 
 /// The votes that the looking node has received for its own election round, and its own vote: a line for each
 /// candidate.
-QStringList SceneText::votes(const NodeView& n, const Membership& membership) {
+QStringList SceneText::votes(const NodeState& n, const Membership& membership) {
     if (!n.alive || n.zab.role != trace::Role::Looking || !n.zab.vote.leader) return {};
     std::map<std::pair<NodeId, Zxid>, NodeSet> voters;
     voters[{n.zab.vote.leader, n.zab.vote.zxid}].insert(n.id);
-    for (const auto& [peer, vote] : n.zab.heard)
+    for (const auto& [peer, vote] : n.zab.peerVote)
         if (peer != n.id && vote.leader && vote.round == n.zab.vote.round)
             voters[{vote.leader, vote.zxid}].insert(peer);
     QStringList out;
     for (const auto& [candidate, who] : voters) {
         const QString line = membership.isQuorum(who) ? tr("Votes for node %1 (last zxid %2): %3 (quorum)")
                                                       : tr("Votes for node %1 (last zxid %2): %3 (no quorum)");
-        out << line.arg(candidate.first.value).arg(spelt(candidate.second), listed(who));
+        out << line.arg(candidate.first.value).arg(toQString(candidate.second), nodeListText(who));
     }
     return out;
 }
 
-QStringList SceneText::state(const NodeView& n, const TraceIndex& index) {
+QStringList SceneText::state(const NodeState& n, const TraceIndex& index) {
     QStringList lines;
     if (index.setting().protocol == Protocol::Paxos) {
         const QString name = nameOf(n.id, index.tables());
         if (!n.alive) lines << tr("Node %1 is down. Data synced to its disk is preserved.").arg(name);
         if (n.frozen)
             lines << tr("Node %1 is frozen. It processes nothing, and the other nodes are not notified.").arg(name);
-        return lines << explainPaxosNode(n.id, index);
+        return lines << paxosNodeToolTip(n.id, index);
     }
-    lines << sentence(n) << votes(n, index.membership()) << log(n, index.tables());
+    lines << summary(n) << votes(n, index.membership()) << log(n, index.tables());
     if (n.alive) {
         const auto folded = static_cast<quint32>(n.tree.digest() ^ (n.tree.digest() >> 32));
         lines << tr("Data tree digest: %1").arg(folded, 8, 16, QLatin1Char('0'));
@@ -225,7 +225,7 @@ QStringList SceneText::state(const NodeView& n, const TraceIndex& index) {
     return lines;
 }
 
-QString SceneText::explain(const NodeView& n, const TraceIndex& index, VirtualTime now) {
+QString SceneText::toolTip(const NodeState& n, const TraceIndex& index, VirtualTime now) {
     QStringList lines = state(n, index);
     lines << faults(n);
     for (const TimerArc& arc : timerArcs(n, now))
@@ -233,26 +233,26 @@ QString SceneText::explain(const NodeView& n, const TraceIndex& index, VirtualTi
     return lines.join(QLatin1Char('\n'));
 }
 
-QString SceneText::explain(const FlightView& f, const TraceIndex& index, VirtualTime now, bool byHand) {
+QString SceneText::toolTip(const InFlightMessage& f, const TraceIndex& index, VirtualTime now, bool isManual) {
     const trace::Record record{f.sent, f.startAt, 0, f.from, f.message};
     const QString receiver = nameOf(f.message.to, index.tables());
     QString content = RecordText::describe(record, index.tables());
-    if (const QString way = u" -> "_s + receiver; content.endsWith(way)) content.chop(way.size());
+    if (const QString suffix = u" -> "_s + receiver; content.endsWith(suffix)) content.chop(suffix.size());
     QStringList lines{tr("%1 → %2: %3").arg(nameOf(f.from, index.tables()), receiver, content)};
     const VirtualTime sent = index.records().contains(f.sent) ? index.records().at(f.sent).at : f.startAt;
     lines << tr("Sent %1 ms ago.").arg(milliseconds(now - sent));
-    lines << (f.held   ? tr("Blocked by a cut link or a hold. Delivery resumes when that is cleared.")
-              : byHand ? tr("Waiting for manual delivery.")
-                       : tr("Arrives in %1 ms.")
-                             .arg(milliseconds(VirtualTime{std::max<std::int64_t>(0, (f.endAt - now).us)})));
+    lines << (f.held     ? tr("Blocked by a cut link or a hold. Delivery resumes when that is cleared.")
+              : isManual ? tr("Waiting for manual delivery.")
+                         : tr("Arrives in %1 ms.")
+                               .arg(milliseconds(VirtualTime{std::max<std::int64_t>(0, (f.endAt - now).us)})));
     return lines.join(QLatin1Char('\n'));
 }
 
-QString SceneText::explain(const ProposalView& p, const TraceIndex& index) {
+QString SceneText::toolTip(const ProposalState& p, const TraceIndex& index) {
     const NodeSet voters = index.membership().voters;
     const NodeSet acked = p.acked.intersect(voters);
     const NodeSet durable = p.durable.intersect(voters);
-    QStringList lines{tr("Proposal %1: %2").arg(spelt(p.zxid), TxnText::describe(index.tables().txn(p.txn)->body))};
+    QStringList lines{tr("Proposal %1: %2").arg(toQString(p.zxid), TxnText::describe(index.tables().txn(p.txn)->body))};
     lines << tr("Proposed by node %1, %2 ms ago.").arg(p.leader.value).arg(milliseconds(index.now() - p.proposedAt));
     lines << tr("On disk at: %1").arg(nodes(durable));
     lines << tr("Leader has ACKs from: %1").arg(nodes(acked));
@@ -266,17 +266,17 @@ QString SceneText::explain(const ProposalView& p, const TraceIndex& index) {
     return lines.join(QLatin1Char('\n'));
 }
 
-QString SceneText::explain(const ClientView& c, const RequestTracker& requests) {
+QString SceneText::toolTip(const ClientConnectionState& c, const RequestTracker& requests) {
     QStringList lines{tr("%1, on node %2").arg(shortSessionName(c.session, requests), QString::number(c.node.value))};
-    if (isWindowClient(requests.clientOf(c.session))) lines << tr("The Write button uses this client.");
+    if (isGuiClient(requests.clientOf(c.session))) lines << tr("The Write button uses this client.");
     if (c.external) lines << tr("This is an external client.");
-    lines << tr("Session %1, timeout %2 ms.").arg(spelt(c.session)).arg(c.timeoutMs);
+    lines << tr("Session %1, timeout %2 ms.").arg(toQString(c.session)).arg(c.timeoutMs);
     return lines.join(QLatin1Char('\n'));
 }
 
-QString SceneText::explain(SideStatus state) {
+QString SceneText::toolTip(SideStatus state) {
     switch (state) {
-        case SideStatus::CanWrite:
+        case SideStatus::HasQuorum:
             return tr("This side has a quorum and an active leader, so writes are committed.");
         case SideStatus::Electing:
             return tr("This side has a quorum but no active leader yet. Clients wait until one is elected.");
@@ -287,19 +287,19 @@ QString SceneText::explain(SideStatus state) {
             return tr(
                 "The nodes on this side have not yet detected the loss of quorum. They still accept writes but cannot "
                 "commit them.");
-        case SideStatus::ReadsOnly:
+        case SideStatus::ReadOnly:
             return tr("This side has no quorum. It serves reads from local data, which may be stale.");
-        case SideStatus::Unconfirmed:
+        case SideStatus::CannotAcknowledge:
             return tr(
                 "This side has too few nodes to acknowledge requests. It still stores writes, which may win when the "
                 "partition heals.");
-        case SideStatus::Refuses:
+        case SideStatus::NoQuorum:
             return tr("This side has no quorum, so its nodes do not serve clients.");
     }
     return {};
 }
 
-QString SceneText::cut(const QString& age) {
+QString SceneText::partitionToolTip(const QString& age) {
     return tr("Partitioned for %1. No messages pass between the sides.").arg(age);
 }
 
@@ -313,7 +313,7 @@ QStringList SceneText::faults(DirectedLink link, const TraceIndex& index) {
     return out;
 }
 
-QString SceneText::explain(DirectedLink link, const TraceIndex& index) {
+QString SceneText::toolTip(DirectedLink link, const TraceIndex& index) {
     const auto [from, to] = link;
     const bool isPaxos = index.setting().protocol == Protocol::Paxos;
     const QString open = isPaxos ? tr("Link %1 → %2: messages may be dropped, duplicated or reordered.")
@@ -325,21 +325,21 @@ QString SceneText::explain(DirectedLink link, const TraceIndex& index) {
     return (QStringList{text} + faults(link, index)).join(u'\n');
 }
 
-QString SceneText::all(const TraceIndex& index, const RequestTracker& requests) {
-    QStringList parts{tr("At %1:").arg(spelt(index.now()))};
+QString SceneText::describeAll(const TraceIndex& index, const RequestTracker& requests) {
+    QStringList parts{tr("At %1:").arg(toQString(index.now()))};
     for (const auto& [id, node] : index.nodes())
-        parts << explain(node, index, index.now());
+        parts << toolTip(node, index, index.now());
     for (const auto& [from, a] : index.nodes())
         for (const auto& [to, b] : index.nodes()) {
             const DirectedLink link{from, to};
-            if (index.linkCut(from, to) || !faults(link, index).empty()) parts << explain(link, index);
+            if (index.linkCut(from, to) || !faults(link, index).empty()) parts << toolTip(link, index);
         }
-    for (const ProposalView& proposal : index.proposals())
-        parts << explain(proposal, index);
-    for (const auto& [sent, flight] : index.flights())
-        if (!trace::isHeartbeat(flight.message.kind)) parts << explain(flight, index, index.now());
+    for (const ProposalState& proposal : index.proposals())
+        parts << toolTip(proposal, index);
+    for (const auto& [sent, flight] : index.inFlightMessages())
+        if (!trace::isHeartbeat(flight.message.kind)) parts << toolTip(flight, index, index.now());
     for (const auto& [connection, client] : index.clients())
-        parts << explain(client, requests);
+        parts << toolTip(client, requests);
     return parts.join(u"\n\n"_s) + u'\n';
 }
 

@@ -10,8 +10,8 @@ namespace {
 
 /// True if the timer matters in the present role of the node. The timer for empty containers is left out: by default it
 /// runs for a minute, so its arc would seem to stand still.
-bool concerns(TimerKind kind, const NodeView& node) {
-    return kind != TimerKind::ContainerTick && runsInRole(kind, node);
+bool isRelevant(TimerKind kind, const NodeState& node) {
+    return kind != TimerKind::ContainerTick && isTimerActiveInRole(kind, node);
 }
 
 QColor colorOf(TimerKind kind, const Theme& theme) {
@@ -40,14 +40,14 @@ QColor colorOf(TimerKind kind, const Theme& theme) {
 
 }  // namespace
 
-std::vector<TimerArc> timerArcs(const NodeView& node, VirtualTime now) {
+std::vector<TimerArc> timerArcs(const NodeState& node, VirtualTime now) {
     std::vector<TimerArc> arcs;
     if (!node.alive) return arcs;
     for (const auto& [kind, timer] : node.timers) {
         const auto whole = (timer.due - timer.setAt).us;
-        if (timer.due <= now || whole <= 0 || !concerns(kind, node)) continue;
-        const double left = static_cast<double>((timer.due - now).us) / static_cast<double>(whole);
-        arcs.push_back({kind, std::clamp(left, 0.0, 1.0), timer.due});
+        if (timer.due <= now || whole <= 0 || !isRelevant(kind, node)) continue;
+        const double remaining = static_cast<double>((timer.due - now).us) / static_cast<double>(whole);
+        arcs.push_back({kind, std::clamp(remaining, 0.0, 1.0), timer.due});
     }
     std::sort(arcs.begin(), arcs.end(), [](const TimerArc& a, const TimerArc& b) { return a.due < b.due; });
     if (arcs.size() > MaxTimerArcs) arcs.resize(MaxTimerArcs);
@@ -56,13 +56,14 @@ std::vector<TimerArc> timerArcs(const NodeView& node, VirtualTime now) {
 
 void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, QPointF center, qreal nodeRadius,
                     const Theme& theme) {
-    constexpr int Turn = 360 * 16;
+    constexpr int FullCircle = 360 * 16;
     qreal r = nodeRadius - 5;
     p.setBrush(Qt::NoBrush);
     for (const TimerArc& arc : arcs) {
         p.setPen(QPen(colorOf(arc.kind, theme), 2.2, Qt::SolidLine, Qt::FlatCap));
         // The remaining part of the circle, clockwise from the top.
-        p.drawArc(QRectF(center.x() - r, center.y() - r, 2 * r, 2 * r), Turn / 4, -static_cast<int>(arc.left * Turn));
+        p.drawArc(QRectF(center.x() - r, center.y() - r, 2 * r, 2 * r), FullCircle / 4,
+                  -static_cast<int>(arc.remaining * FullCircle));
         r -= 3.6;
     }
 }

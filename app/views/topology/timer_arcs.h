@@ -12,14 +12,14 @@ namespace qs::app {
 
 struct TimerArc {
     TimerKind kind;
-    double left = 0;  ///< remaining part of the timer's duration, 0 to 1
+    double remaining = 0;  ///< remaining part of the timer's duration, 0 to 1
     VirtualTime due;
 };
 
 inline constexpr std::size_t MaxTimerArcs = 3;
 /// The timers that matter in the node's present role, by due time; at most MaxTimerArcs. Overdue timers are left out:
 /// the trace does not record re-arming, so their new due time is unknown.
-std::vector<TimerArc> timerArcs(const NodeView& node, VirtualTime now);
+std::vector<TimerArc> timerArcs(const NodeState& node, VirtualTime now);
 
 /// Paints the arcs from the rim inwards, the first of them outermost.
 void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, QPointF center, qreal nodeRadius,

@@ -10,8 +10,8 @@
 #include <utility>
 
 #include "app/common/save_file.h"
-#include "app/model/run/arrival.h"
-#include "app/ui/style/type.h"
+#include "app/model/run/manual_delivery.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/views/topology/paxos_layout.h"
 #include "app/views/topology/scene_painter.h"
@@ -25,11 +25,11 @@ namespace {
 
 constexpr qreal ZoomStep = 1.2;
 // On a canvas that is larger than this in both directions, the whole picture grows, up to MaxFitScale times.
-constexpr qreal UsualWidth = 1004;
-constexpr qreal UsualHeight = 600;
+constexpr qreal BaseWidth = 1004;
+constexpr qreal BaseHeight = 600;
 constexpr qreal MaxFitScale = 1.5;
-constexpr qreal NodeSpot = 2.2;  ///< radius of the spotlight on a node, as a multiple of the node radius
-constexpr int GlideMs = 300;
+constexpr qreal NodeSpotlightRatio = 2.2;  ///< radius of the spotlight on a node, as a multiple of the node radius
+constexpr int AnimationMs = 300;
 /// With reduced motion, virtual time between two paintings that differ in the remaining time of the timers alone.
 constexpr VirtualTime ReducedMotionStep = VirtualTime::ofMs(250);
 
@@ -41,7 +41,8 @@ QImage imageOf(QWidget& widget) {
 }
 
 /// Returns the client whose symbol is at a point of the scene, or null.
-const ClientView* clientAt(const Scene& scene, const Layout& layout, const TraceIndex& index, QPointF point) {
+const ClientConnectionState* clientAt(const Scene& scene, const Layout& layout, const TraceIndex& index,
+                                      QPointF point) {
     for (const NodeItem& node : scene.nodes) {
         for (std::size_t i = 0; i < std::min(node.clients.size(), MaxSatellites); ++i) {
             const QPointF d = satellitePoint(layout, node, i) - point;
@@ -54,11 +55,11 @@ const ClientView* clientAt(const Scene& scene, const Layout& layout, const Trace
 }
 
 /// Returns the proposal whose pie chart is at a point of the scene, or null.
-const ProposalView* proposalAt(const Scene& scene, const Layout& layout, const TraceIndex& index, QPointF point) {
+const ProposalState* proposalAt(const Scene& scene, const Layout& layout, const TraceIndex& index, QPointF point) {
     for (std::size_t i = 0; i < scene.pies.size(); ++i) {
         const QPointF d = piePoint(layout, scene.pies, i) - point;
         if (std::hypot(d.x(), d.y()) > pieRadius(layout) + 2) continue;
-        for (const ProposalView& p : index.proposals())
+        for (const ProposalState& p : index.proposals())
             if (p.txn == scene.pies[i].txn) return &p;
     }
     return nullptr;
@@ -80,12 +81,12 @@ TopologyCanvas::TopologyCanvas(const TraceIndex& index, ViewState& state, Comman
     setAccessibleName(tr("Topology"));
     setAccessibleDescription(
         tr("Nodes and links. Press Left or Right to select a node, and Up or Down to select one of its links."));
-    m_glide.setStartValue(0.0);
-    m_glide.setEndValue(1.0);
-    m_glide.setDuration(GlideMs);
-    m_glide.setEasingCurve(QEasingCurve::InOutCubic);
-    connect(&m_glide, &QVariantAnimation::valueChanged, this, [this](const QVariant& done) {
-        m_layout = between(m_from, m_to, done.toReal());
+    m_animation.setStartValue(0.0);
+    m_animation.setEndValue(1.0);
+    m_animation.setDuration(AnimationMs);
+    m_animation.setEasingCurve(QEasingCurve::InOutCubic);
+    connect(&m_animation, &QVariantAnimation::valueChanged, this, [this](const QVariant& done) {
+        m_layout = interpolate(m_from, m_to, done.toReal());
         m_cache.invalidate();
         update();
     });
@@ -112,7 +113,7 @@ void TopologyCanvas::addViewActions() {
     };
     addZoom(tr("Zoom &in"), {Qt::Key_Plus, Qt::Key_Equal}, [this] { zoomBy(1, rect().center()); });
     addZoom(tr("Zoom &out"), {Qt::Key_Minus}, [this] { zoomBy(-1, rect().center()); });
-    addZoom(tr("Fit to &window"), {Qt::Key_0}, [this] { setCamera({m_fit, {}}); });
+    addZoom(tr("Fit to &window"), {Qt::Key_0}, [this] { setCamera({m_fitScale, {}}); });
     m_viewActions << new QAction(this);
     m_viewActions.last()->setSeparator(true);
     const auto addExport = [this](const QString& text, const QString& name, const QString& keys, auto slot) {
@@ -123,7 +124,8 @@ void TopologyCanvas::addViewActions() {
         m_viewActions << action;
     };
     addExport(tr("Copy as &text"), u"copyAsText"_s, u"Ctrl+Shift+C"_s, [this] {
-        QApplication::clipboard()->setText(SceneText::all(m_index, m_requests ? *m_requests : RequestTracker()));
+        QApplication::clipboard()->setText(
+            SceneText::describeAll(m_index, m_requests ? *m_requests : RequestTracker()));
     });
     addExport(tr("Co&py image"), u"copyPicture"_s, u"Ctrl+Alt+C"_s,
               [this] { QApplication::clipboard()->setImage(imageOf(*this)); });
@@ -151,16 +153,16 @@ void TopologyCanvas::setTime(VirtualTime time) {
     repaintChanges(false);
 }
 
-void TopologyCanvas::setPaused(bool stands, bool byUser) {
-    if (stands == m_paused && (stands && byUser) == m_pausedByUser) return;
-    m_paused = stands;
-    m_pausedByUser = stands && byUser;
+void TopologyCanvas::setPaused(bool paused, bool byUser) {
+    if (paused == m_paused && (paused && byUser) == m_pausedByUser) return;
+    m_paused = paused;
+    m_pausedByUser = paused && byUser;
     invalidateScene();
 }
 
-void TopologyCanvas::setByHand(bool on, bool marksNext) {
-    m_byHand = on;
-    m_marksNext = marksNext;
+void TopologyCanvas::setManualDelivery(bool on, bool highlightNext) {
+    m_manualDelivery = on;
+    m_highlightNext = highlightNext;
     update();
 }
 
@@ -169,8 +171,8 @@ void TopologyCanvas::setReducedMotion(bool reduced) {
     update();
 }
 
-void TopologyCanvas::setCovered(const QRectF& box) {
-    if (std::exchange(m_covered, box) != box) update();
+void TopologyCanvas::setOverlayRect(const QRectF& box) {
+    if (std::exchange(m_overlayRect, box) != box) update();
 }
 
 void TopologyCanvas::setSpotlight(bool on) {
@@ -182,26 +184,26 @@ void TopologyCanvas::setSpotlight(bool on) {
 
 void TopologyCanvas::relayout() {
     constexpr qreal Steps = 20;  // of the factor; it grows by such steps, so that a small change of size moves little
-    const qreal room = std::min(width() / UsualWidth, height() / UsualHeight) / typeScale();
-    const qreal fit = std::clamp(std::floor(room * Steps) / Steps, 1.0, MaxFitScale);
-    m_camera = {m_camera.scale * fit / m_fit, m_camera.shift};
-    m_fit = fit;
+    const qreal ratio = std::min(width() / BaseWidth, height() / BaseHeight) / fontScale();
+    const qreal fit = std::clamp(std::floor(ratio * Steps) / Steps, 1.0, MaxFitScale);
+    m_camera = {m_camera.scale * fit / m_fitScale, m_camera.shift};
+    m_fitScale = fit;
     m_isSceneStale = true;  // its cards need new places
     placeNodes(false);
 }
 
 /// Places the nodes for the present size and sides. `glide`: they move there in view.
-void TopologyCanvas::placeNodes(bool glide) {
-    m_glide.stop();
-    const QSizeF area = QSizeF(size()) / m_fit;
+void TopologyCanvas::placeNodes(bool animate) {
+    m_animation.stop();
+    const QSizeF area = QSizeF(size()) / m_fitScale;
     const trace::EnsembleSettings& setting = m_index.setting();
-    m_to = setting.protocol == Protocol::Paxos ? paxosLayoutOf(setting.paxos, area, typeScale())
-                                               : layoutOf(setting.membership, m_sides, area, typeScale());
-    m_from = glide ? m_layout : m_to;
-    m_layout = glide ? between(m_from, m_to, 0) : m_to;
+    m_to = setting.protocol == Protocol::Paxos ? paxosLayoutOf(setting.paxos, area, fontScale())
+                                               : layoutOf(setting.membership, m_sides, area, fontScale());
+    m_from = animate ? m_layout : m_to;
+    m_layout = animate ? interpolate(m_from, m_to, 0) : m_to;
     m_cards.reset();
     resetCaches();
-    if (glide) m_glide.start();
+    if (animate) m_animation.start();
 }
 
 void TopologyCanvas::setCamera(const Camera& camera) {
@@ -237,26 +239,27 @@ void TopologyCanvas::invalidateScene() {
 }
 
 /// Recomputes the scene if it is stale. If `glide` is true, a partition or heal animates the nodes.
-void TopologyCanvas::refreshScene(bool glide) {
+void TopologyCanvas::refreshScene(bool animate) {
     if (!std::exchange(m_isSceneStale, false)) return;
     const SceneFocus focus{m_input.focused(), m_input.isFocusVisible() && hasFocus(), m_input.hovered(),
                            m_pausedByUser && m_index.isLive()};
     m_scene = m_requests ? sceneOf(m_index, m_state, focus, *m_requests) : sceneOf(m_index, m_state, focus);
-    m_traffic = m_flights.traffic(m_scene.passages);
+    m_traffic = m_flights.traffic(m_scene.visibleLinks);
     std::vector<NodeSet> sides;
     for (const SideItem& side : m_scene.sides)
         sides.push_back(side.nodes);
     if (sides != m_sides) {
         m_sides = std::move(sides);
-        placeNodes(glide && !m_reducedMotion && std::ranges::any_of(m_cache.scene().nodes, &NodeItem::alive));
+        placeNodes(animate && !m_reducedMotion && std::ranges::any_of(m_cache.scene().nodes, &NodeItem::alive));
     }
-    m_cards.place(m_scene, m_cache.scene(), m_to, QRectF({}, QSizeF(size()) / m_fit), m_index.shown().isLeaderless());
+    m_cards.placeAll(m_scene, m_cache.scene(), m_to, QRectF({}, QSizeF(size()) / m_fitScale),
+                     m_index.shown().isLeaderless());
 }
 
 /// Schedules a repaint of whatever has changed since the last frame. A hidden canvas catches up when it is shown.
-void TopologyCanvas::repaintChanges(bool glide) {
+void TopologyCanvas::repaintChanges(bool animate) {
     if (!isVisible()) return;
-    refreshScene(glide);
+    refreshScene(animate);
     const bool messagesMoved = !m_reducedMotion && std::min(m_paintedTime, m_time) < m_traffic.until;
     if (messagesMoved || m_traffic != m_paintedTraffic || m_scene != m_cache.scene()) return update();
     const bool skipsTimers = m_reducedMotion && m_time >= m_paintedTime && m_time - m_paintedTime < ReducedMotionStep;
@@ -264,14 +267,22 @@ void TopologyCanvas::repaintChanges(bool glide) {
         update(m_camera.transform().mapRect(box).toAlignedRect());
 }
 
-FlightLayer::Look TopologyCanvas::flightLook() const {
+FlightLayer::PaintContext TopologyCanvas::flightContext() const {
     // While Paxos messages are delivered manually, the next message is marked instead of the selected one.
     quint64 marked = m_state.selectedRecord();
-    if (m_byHand && m_marksNext && m_scene.paxos && m_index.isLive())
-        if (const FlightView* next = nextByHand(m_index.live(), marked)) marked = next->sent;
+    if (m_manualDelivery && m_highlightNext && m_scene.paxos && m_index.isLive())
+        if (const InFlightMessage* next = nextToDeliver(m_index.live(), marked)) marked = next->sent;
     const bool isStopped = m_paused || !m_index.isLive();
-    return {m_scene,        m_layout, m_camera,  m_time,         m_cache.taken(), m_camera.toScene(m_covered),
-            m_cache.ties(), marked,   isStopped, m_reducedMotion};
+    return {m_scene,
+            m_layout,
+            m_camera,
+            m_time,
+            m_cache.occupiedAreas(),
+            m_camera.toScene(m_overlayRect),
+            m_cache.connectors(),
+            marked,
+            isStopped,
+            m_reducedMotion};
 }
 
 void TopologyCanvas::paintEvent(QPaintEvent*) {
@@ -283,7 +294,7 @@ void TopologyCanvas::paintEvent(QPaintEvent*) {
     p.setTransform(m_camera.transform(), true);
     m_clocks.paint(p, m_scene, m_layout, m_time, m_theme);
     p.restore();
-    m_flights.paint(p, flightLook());
+    m_flights.paint(p, flightContext());
     m_paintedTime = m_time;
     m_paintedTraffic = m_traffic;
     if (m_spotlight) paintSpotlight(p, rect(), spot(), m_theme);
@@ -292,8 +303,8 @@ void TopologyCanvas::paintEvent(QPaintEvent*) {
 /// The spotlight: on the selected message while it is in flight, otherwise on the focused node or the middle of the
 /// focused link.
 Spot TopologyCanvas::spot() const {
-    const qreal node = m_layout.nodeRadius * m_camera.scale * NodeSpot;
-    if (const auto message = m_flights.pointOf(m_state.selectedRecord(), flightLook())) return {*message, node / 2};
+    const qreal node = m_layout.nodeRadius * m_camera.scale * NodeSpotlightRatio;
+    if (const auto message = m_flights.pointOf(m_state.selectedRecord(), flightContext())) return {*message, node / 2};
     return {focusedItem().second ? pointOf(focusedItem(), 0.5) : pointOf(focusedNode()), node};
 }
 
@@ -306,53 +317,53 @@ TopologyCanvas::Hit TopologyCanvas::hitAt(QPointF point) const {
         hit.node = hit.card->node;  // A click on a card selects its node, which keeps the card open.
         return hit;
     }
-    if ((hit.flight = m_flights.at(scene, flightLook()))) return hit;
+    if ((hit.flight = m_flights.at(scene, flightContext()))) return hit;
     if ((hit.client = clientAt(m_cache.scene(), m_layout, m_index, scene))) return hit;
     if ((hit.proposal = proposalAt(m_cache.scene(), m_layout, m_index, scene))) return hit;
     if ((hit.node = nodeAt(m_layout, scene))) return hit;
     hit.link = linkAt(m_layout, scene);
-    if (hit.link && !mayTalk(hit.link->first, hit.link->second, m_index.setting().paxos)) hit.link.reset();
+    if (hit.link && !canCommunicate(hit.link->first, hit.link->second, m_index.setting().paxos)) hit.link.reset();
     return hit;
 }
 
-std::optional<ChosenClient> TopologyCanvas::clientOf(const Hit& hit) const {
+std::optional<SelectedClient> TopologyCanvas::clientOf(const Hit& hit) const {
     if (const ClientCard* card = hit.card)
-        return ChosenClient{card->name, card->symbol.external ? card->symbol.connection : ConnectionId()};
-    const ClientView* client = hit.client;
+        return SelectedClient{card->name, card->symbol.external ? card->symbol.connection : ConnectionId()};
+    const ClientConnectionState* client = hit.client;
     if (!client || !m_requests) return {};
-    if (client->external) return ChosenClient{m_requests->externalName(client->session), client->connection};
+    if (client->external) return SelectedClient{m_requests->externalName(client->session), client->connection};
     const std::string& name = m_requests->clientOf(client->session);
-    return name.empty() ? std::nullopt : std::optional(ChosenClient{name, {}});
+    return name.empty() ? std::nullopt : std::optional(SelectedClient{name, {}});
 }
 
-QString TopologyCanvas::explain(DirectedLink item) const {
-    return item.second ? SceneText::explain(item, m_index)
-                       : SceneText::explain(m_index.node(item.first), m_index, m_time);
+QString TopologyCanvas::toolTipFor(DirectedLink item) const {
+    return item.second ? SceneText::toolTip(item, m_index)
+                       : SceneText::toolTip(m_index.node(item.first), m_index, m_time);
 }
 
-QString TopologyCanvas::explain(QPointF point) const {
+QString TopologyCanvas::toolTipFor(QPointF point) const {
     const Hit hit = hitAt(point);
     if (hit.card) return QStringList{hit.card->client, hit.card->request, hit.card->response}.join(u'\n').trimmed();
-    if (hit.flight) return SceneText::explain(*hit.flight, m_index, m_time, m_byHand);
+    if (hit.flight) return SceneText::toolTip(*hit.flight, m_index, m_time, m_manualDelivery);
     static const RequestTracker noRequests;
-    if (hit.client) return SceneText::explain(*hit.client, m_requests ? *m_requests : noRequests);
-    if (hit.proposal) return SceneText::explain(*hit.proposal, m_index);
-    if (!hit.item()) return explainBackground(m_camera.toScene(point));
+    if (hit.client) return SceneText::toolTip(*hit.client, m_requests ? *m_requests : noRequests);
+    if (hit.proposal) return SceneText::toolTip(*hit.proposal, m_index);
+    if (!hit.item()) return backgroundToolTip(m_camera.toScene(point));
     const auto note = hit.node ? m_notes.find(*hit.node) : m_notes.end();
     const bool hasNote =
         note != m_notes.end() && !note->second.isEmpty() && m_index.isLive() && m_index.node(*hit.node).alive;
-    return explain(*hit.item()) + (hasNote ? u'\n' + note->second : QString());
+    return toolTipFor(*hit.item()) + (hasNote ? u'\n' + note->second : QString());
 }
 
 /// Text for the title of an island, or for the cut between two.
-QString TopologyCanvas::explainBackground(QPointF scene) const {
+QString TopologyCanvas::backgroundToolTip(QPointF scene) const {
     for (std::size_t i = 0; i < m_cache.scene().sides.size(); ++i) {
         QRectF title = m_layout.sides[i].box;
         title.setHeight(SideTitleHeight * m_layout.scale);
-        if (title.contains(scene)) return SceneText::explain(m_cache.scene().sides[i].state);
+        if (title.contains(scene)) return SceneText::toolTip(m_cache.scene().sides[i].state);
     }
     for (const QRectF& gap : gapsOf(m_layout))
-        if (gap.contains(scene)) return SceneText::cut(m_clocks.partitionAge(m_scene, m_time));
+        if (gap.contains(scene)) return SceneText::partitionToolTip(m_clocks.partitionAge(m_scene, m_time));
     return {};
 }
 

@@ -29,10 +29,10 @@ public:
     void setTime(VirtualTime time);
     /// While virtual time stands, every message shows its direction. `byUser`: the user has paused it, and the cards of
     /// clients that wait say so; false: it stands until the user has read a sentence.
-    void setPaused(bool stands, bool byUser = true);
-    /// While messages wait until the user delivers them, their tool tips say so. `marksNext`: the message of Paxos that
-    /// comes next is marked; false: only a selected one is.
-    void setByHand(bool on, bool marksNext = true);
+    void setPaused(bool paused, bool byUser = true);
+    /// While messages wait until the user delivers them, their tool tips say so. `highlightNext`: the message of Paxos
+    /// that comes next is marked; false: only a selected one is.
+    void setManualDelivery(bool on, bool highlightNext = true);
     /// With reduced motion, messages are counted badges at the ends of their links, and nodes jump to their places.
     void setReducedMotion(bool reduced);
     /// Sets a line for the tool tip of each node, such as the CPU use of its process. The lines hold for the present
@@ -41,9 +41,9 @@ public:
     /// Sets the requests of the run, for the cards of clients. Requires: `requests` outlives the canvas.
     void setRequests(const RequestTracker& requests) { m_requests = &requests; }
     /// Sets a function that adds to the menu what clients can do at a node.
-    void setClientMenu(std::function<void(QMenu&, NodeId)> fill) { m_commands.nodeActions = std::move(fill); }
+    void setNodeMenuFiller(std::function<void(QMenu&, NodeId)> fill) { m_commands.nodeActions = std::move(fill); }
     /// Sets a function that fills the menu of a client.
-    void setClientActs(std::function<void(QMenu&, const ChosenClient&)> fill) {
+    void setClientMenuFiller(std::function<void(QMenu&, const SelectedClient&)> fill) {
         m_commands.clientActions = std::move(fill);
     }
     /// Darkens everything except the selected message or the focused node or link.
@@ -68,18 +68,18 @@ public:
     /// Whether a card of a client is painted there, in widget coordinates.
     bool hasCardIn(const QRectF& box) const { return m_cards.intersects(m_camera.toScene(box)); }
     /// Keeps the labels of messages out of a box that another widget covers, in widget coordinates; empty: none does.
-    void setCovered(const QRectF& box);
+    void setOverlayRect(const QRectF& box);
     /// Text of the tool tip at a point in widget coordinates; empty over the background.
-    QString explain(QPointF point) const;
+    QString toolTipFor(QPointF point) const;
     /// Returns a description of a link, or of a node if the second end is none.
-    QString explain(DirectedLink item) const;
+    QString toolTipFor(DirectedLink item) const;
 
     /// The topmost item at a point. At most one member is set, except that a card also counts as its node.
     struct Hit {
         const ClientCard* card = nullptr;
-        const FlightView* flight = nullptr;
-        const ClientView* client = nullptr;
-        const ProposalView* proposal = nullptr;
+        const InFlightMessage* flight = nullptr;
+        const ClientConnectionState* client = nullptr;
+        const ProposalState* proposal = nullptr;
         std::optional<NodeId> node;
         std::optional<DirectedLink> link;
         std::optional<DirectedLink> item() const { return node ? DirectedLink{*node, {}} : link; }
@@ -87,7 +87,7 @@ public:
     /// `point` is in widget coordinates.
     Hit hitAt(QPointF point) const;
     /// Returns the client whose card or symbol was hit, or nullopt if there is none or the client has no name.
-    std::optional<ChosenClient> clientOf(const Hit& hit) const;
+    std::optional<SelectedClient> clientOf(const Hit& hit) const;
 
     QSize sizeHint() const override { return {900, 620}; }
     QSize minimumSizeHint() const override { return {320, 200}; }
@@ -100,34 +100,34 @@ protected:
 private:
     void addViewActions();
     void invalidateScene();
-    void refreshScene(bool glide = false);
-    void repaintChanges(bool glide);
+    void refreshScene(bool animate = false);
+    void repaintChanges(bool animate);
     void relayout();
-    void placeNodes(bool glide);
+    void placeNodes(bool animate);
     void resetCaches();
-    FlightLayer::Look flightLook() const;
+    FlightLayer::PaintContext flightContext() const;
     Spot spot() const;
-    QString explainBackground(QPointF scene) const;
+    QString backgroundToolTip(QPointF scene) const;
 
     const TraceIndex& m_index;
     const ViewState& m_state;
     const RequestTracker* m_requests = nullptr;  ///< If null, clients have no cards.
     Theme m_theme = lightTheme();
     std::map<NodeId, QString> m_notes;
-    QRectF m_covered;  ///< See setCovered().
+    QRectF m_overlayRect;  ///< See setOverlayRect().
     bool m_paused = false;
     bool m_pausedByUser = false;
-    bool m_byHand = false;
-    bool m_marksNext = true;
+    bool m_manualDelivery = false;
+    bool m_highlightNext = true;
     bool m_reducedMotion = false;
     bool m_spotlight = false;
 
     std::vector<NodeSet> m_sides;  ///< The sides of the partition for which m_to was computed.
     Layout m_from;
     Layout m_to;
-    Layout m_layout;  ///< Between m_from and m_to while m_glide runs, otherwise m_to.
-    QVariantAnimation m_glide;
-    qreal m_fit = 1;  ///< The magnification of the whole scene on a large canvas.
+    Layout m_layout;  ///< Between m_from and m_to while m_animation runs, otherwise m_to.
+    QVariantAnimation m_animation;
+    qreal m_fitScale = 1;  ///< The magnification of the whole scene on a large canvas.
     Camera m_camera;
 
     VirtualTime m_time;

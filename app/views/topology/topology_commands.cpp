@@ -4,10 +4,10 @@
 #include <QMenu>
 #include <algorithm>
 
-#include "app/model/run/arrival.h"
+#include "app/model/run/manual_delivery.h"
 #include "app/model/text/paxos_text.h"
 #include "app/ui/style/icons.h"
-#include "app/views/topology/fault_acts.h"
+#include "app/views/topology/fault_actions.h"
 
 namespace qs::app {
 
@@ -44,26 +44,26 @@ void TopologyCommands::addShortcuts(QWidget& widget, const std::function<Directe
     });
 }
 
-void TopologyCommands::deliver(const FlightView& message) const {
-    const command::Command arrival = arrivalOf(message.from, message.message, message.sent);
-    if (m_sink.whyNot(arrival).isEmpty()) m_sink.submit(arrival);
+void TopologyCommands::deliver(const InFlightMessage& message) const {
+    const command::Command arrival = deliverCommand(message.from, message.message, message.sent);
+    if (m_sink.disabledReason(arrival).isEmpty()) m_sink.submit(arrival);
 }
 
-void TopologyCommands::fillClientMenu(QMenu& menu, const ChosenClient& client) const {
+void TopologyCommands::fillClientMenu(QMenu& menu, const SelectedClient& client) const {
     menu.setToolTipsVisible(true);
     const QString name = QString::fromStdString(client.name);
     addMenuTitle(menu, client.externalConnection ? name : tr("Client %1").arg(name));
     clientActions(menu, client);
 }
 
-QAction* TopologyCommands::offer(QMenu& menu, const QString& text, const command::Command& command,
-                                 bool possible) const {
+QAction* TopologyCommands::addCommand(QMenu& menu, const QString& text, const command::Command& command,
+                                      bool enabled) const {
     QAction* action = menu.addAction(text);
-    const QString whyNot = m_sink.whyNot(command);
+    const QString reason = m_sink.disabledReason(command);
     // Commands identify nodes by number, but the Paxos view shows only their names.
     const bool hasNumbers = m_index.setting().protocol != Protocol::Paxos;
-    action->setToolTip(!whyNot.isEmpty() ? whyNot : hasNumbers ? commandText(command) : QString());
-    action->setEnabled(possible && whyNot.isEmpty());
+    action->setToolTip(!reason.isEmpty() ? reason : hasNumbers ? commandText(command) : QString());
+    action->setEnabled(enabled && reason.isEmpty());
     QObject::connect(action, &QAction::triggered, action, [this, command] { m_sink.submit(command); });
     return action;
 }
@@ -77,17 +77,17 @@ void TopologyCommands::fillMenu(QMenu& menu, DirectedLink item) const {
         return;
     }
     addMenuTitle(menu, tr("Node %1").arg(nameOf(item.first, m_index.tables())));
-    const NodeView& node = m_index.node(item.first);
+    const NodeState& node = m_index.node(item.first);
     if (nodeActions) {
         const auto before = menu.actions().size();
         nodeActions(menu, node.id);
         if (menu.actions().size() > before) menu.addSeparator();
     }
-    for (const FaultAct& act : faultActsOf(node, m_index.shown()))
-        offer(menu, act.text, act.command, act.isPossible)->setIcon(lineIcon(act.icon));
+    for (const FaultAction& fault : faultActionsFor(node, m_index.shown()))
+        addCommand(menu, fault.text, fault.command, fault.isEnabled)->setIcon(lineIcon(fault.icon));
     menu.addSeparator();
     if (m_index.setting().protocol != Protocol::Paxos) {
-        menu.addAction(lineIcon(Icon::Logs), tr("Show transaction log"), &menu, [this, id = node.id] {
+        menu.addAction(lineIcon(Icon::TransactionLog), tr("Show transaction log"), &menu, [this, id = node.id] {
             m_state.selectNode(id);
             emit m_state.panelRequested(QStringLiteral("logs"));
         });
@@ -95,27 +95,27 @@ void TopologyCommands::fillMenu(QMenu& menu, DirectedLink item) const {
     fillMoreFaults(*menu.addMenu(tr("More faults")), node);
 }
 
-void TopologyCommands::fillMessageMenu(QMenu& menu, const FlightView& message) const {
+void TopologyCommands::fillMessageMenu(QMenu& menu, const InFlightMessage& message) const {
     menu.setToolTipsVisible(true);
     addMenuTitle(menu, QStringLiteral("%1, %2 → %3")
                            .arg(labelOf(message), nameOf(message.from, m_index.tables()),
                                 nameOf(message.message.to, m_index.tables())));
-    const command::Deliver arrival = arrivalOf(message.from, message.message, message.sent);
-    offer(menu, tr("Deliver"), arrival, true);
-    offer(menu, tr("Drop"), command::Drop{arrival.messages}, true);
-    offer(menu, tr("Duplicate"), command::Duplicate{arrival.messages}, true);
+    const command::Deliver arrival = deliverCommand(message.from, message.message, message.sent);
+    addCommand(menu, tr("Deliver"), arrival, true);
+    addCommand(menu, tr("Drop"), command::Drop{arrival.messages}, true);
+    addCommand(menu, tr("Duplicate"), command::Duplicate{arrival.messages}, true);
 }
 
-void TopologyCommands::fillMoreFaults(QMenu& menu, const NodeView& node) const {
+void TopologyCommands::fillMoreFaults(QMenu& menu, const NodeState& node) const {
     menu.setToolTipsVisible(true);
     const command::Selection it = command::selectNode(node.id);
-    offer(menu, tr("Power off"), command::PowerOff{it}, node.alive);
+    addCommand(menu, tr("Power off"), command::PowerOff{it}, node.alive);
     fillDiskMenu(*menu.addMenu(tr("Disk")), node);
     menu.addSeparator();
     const auto& cuts = m_index.cuts();
     const bool cut = std::any_of(cuts.begin(), cuts.end(),
                                  [&](const auto& link) { return link.first == node.id || link.second == node.id; });
-    offer(menu, tr("Heal this node's links"), command::Heal{it, {NodeSelector::all()}, true}, cut);
+    addCommand(menu, tr("Heal this node's links"), command::Heal{it, {NodeSelector::all()}, true}, cut);
 }
 
 void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
@@ -123,43 +123,44 @@ void TopologyCommands::fillLinkMenu(QMenu& menu, DirectedLink link) const {
     const NodeId b = link.second;
     const QString from = nameOf(a, m_index.tables());
     const QString to = nameOf(b, m_index.tables());
-    const bool there = m_index.linkCut(a, b);
+    const bool forward = m_index.linkCut(a, b);
     const bool back = m_index.linkCut(b, a);
-    offer(menu, tr("Cut %1 → %2").arg(from, to), cutOf(link, false), !there);
-    offer(menu, tr("Cut %1 ↔ %2").arg(from, to), cutOf(link, true), !there || !back);
+    addCommand(menu, tr("Cut %1 → %2").arg(from, to), cutOf(link, false), !forward);
+    addCommand(menu, tr("Cut %1 ↔ %2").arg(from, to), cutOf(link, true), !forward || !back);
     menu.addSeparator();
-    offer(menu, tr("Heal %1 → %2").arg(from, to), command::Heal{command::selectNode(a), command::selectNode(b), false},
-          there);
-    offer(menu, tr("Heal %1 ↔ %2").arg(from, to), command::Heal{command::selectNode(a), command::selectNode(b), true},
-          there || back);
+    addCommand(menu, tr("Heal %1 → %2").arg(from, to),
+               command::Heal{command::selectNode(a), command::selectNode(b), false}, forward);
+    addCommand(menu, tr("Heal %1 ↔ %2").arg(from, to),
+               command::Heal{command::selectNode(a), command::selectNode(b), true}, forward || back);
     menu.addSeparator();
     command::MessageSelector messages;
     messages.from = command::selectNode(a);
     messages.to = command::selectNode(b);
     const auto ofLink = [&](const trace::HoldChanged& h) { return h.from == a && h.to == b && h.anyKind; };
     const bool held = std::any_of(m_index.holds().begin(), m_index.holds().end(), ofLink);
-    const bool waits = std::any_of(m_index.flights().begin(), m_index.flights().end(), [&](const auto& f) {
-        return f.second.held && f.second.from == a && f.second.message.to == b;
-    });
-    offer(menu, tr("Hold messages from %1 to %2").arg(from, to), command::Hold{messages}, !held);
-    offer(menu, tr("Release messages"), command::Release{messages}, held);
-    offer(menu, tr("Deliver next held message"), command::Deliver{messages}, waits && !m_index.linkCut(a, b));
+    const bool waits =
+        std::any_of(m_index.inFlightMessages().begin(), m_index.inFlightMessages().end(),
+                    [&](const auto& f) { return f.second.held && f.second.from == a && f.second.message.to == b; });
+    addCommand(menu, tr("Hold messages from %1 to %2").arg(from, to), command::Hold{messages}, !held);
+    addCommand(menu, tr("Release messages"), command::Release{messages}, held);
+    addCommand(menu, tr("Deliver next held message"), command::Deliver{messages}, waits && !m_index.linkCut(a, b));
     menu.addSeparator();
     const bool delayed = m_index.delays().contains(link);
-    offer(menu, delayed ? tr("Remove delay") : tr("Delay by 200 ms"),
-          command::Delay{command::selectNode(a), command::selectNode(b), false, VirtualTime::ofMs(delayed ? 0 : 200),
-                         command::LatencyDistribution::None},
-          true);
-    offer(menu, tr("Clog for 2 s"),
-          command::Clog{command::selectNode(a), command::selectNode(b), false, VirtualTime::ofMs(2000)}, true);
-    offer(menu, tr("Break connection"), command::Reset{command::selectNode(a), command::selectNode(b), true}, true);
+    addCommand(menu, delayed ? tr("Remove delay") : tr("Delay by 200 ms"),
+               command::Delay{command::selectNode(a), command::selectNode(b), false,
+                              VirtualTime::ofMs(delayed ? 0 : 200), command::LatencyDistribution::None},
+               true);
+    addCommand(menu, tr("Clog for 2 s"),
+               command::Clog{command::selectNode(a), command::selectNode(b), false, VirtualTime::ofMs(2000)}, true);
+    addCommand(menu, tr("Break connection"), command::Reset{command::selectNode(a), command::selectNode(b), true},
+               true);
 }
 
-void TopologyCommands::fillDiskMenu(QMenu& menu, const NodeView& node) const {
+void TopologyCommands::fillDiskMenu(QMenu& menu, const NodeState& node) const {
     using What = command::DiskFault::Kind;
     menu.setToolTipsVisible(true);
-    const auto fault = [&](const QString& text, What what, bool possible, std::uint32_t number = 0) {
-        offer(menu, text, command::DiskFault{command::selectNode(node.id), what, number, {}}, possible);
+    const auto fault = [&](const QString& text, What what, bool enabled, std::uint32_t number = 0) {
+        addCommand(menu, text, command::DiskFault{command::selectNode(node.id), what, number, {}}, enabled);
     };
     fault(tr("Power loss on next write"), What::PowerOff, node.alive);
     fault(tr("Full"), What::Full, !node.disk.has(trace::DiskState::Full));

@@ -27,20 +27,20 @@ public:
     void addShortcuts(QWidget& widget, const std::function<DirectedLink()>& focused) const;
     void fillMenu(QMenu& menu, DirectedLink item) const;
     /// Only for Paxos, which tolerates the loss and duplication of any message.
-    void fillMessageMenu(QMenu& menu, const FlightView& message) const;
+    void fillMessageMenu(QMenu& menu, const InFlightMessage& message) const;
     /// Requires `clientActions`.
-    void fillClientMenu(QMenu& menu, const ChosenClient& client) const;
+    void fillClientMenu(QMenu& menu, const SelectedClient& client) const;
     /// Delivers the message now, if the backend allows that.
-    void deliver(const FlightView& message) const;
+    void deliver(const InFlightMessage& message) const;
 
     std::function<void(QMenu&, NodeId)> nodeActions;  ///< Adds client requests to a node's menu. Optional.
-    std::function<void(QMenu&, const ChosenClient&)> clientActions;  ///< Fills a client's menu. Optional.
+    std::function<void(QMenu&, const SelectedClient&)> clientActions;  ///< Fills a client's menu. Optional.
 
 private:
-    void fillMoreFaults(QMenu& menu, const NodeView& node) const;
+    void fillMoreFaults(QMenu& menu, const NodeState& node) const;
     void fillLinkMenu(QMenu& menu, DirectedLink link) const;
-    void fillDiskMenu(QMenu& menu, const NodeView& node) const;
-    QAction* offer(QMenu& menu, const QString& text, const command::Command& command, bool possible) const;
+    void fillDiskMenu(QMenu& menu, const NodeState& node) const;
+    QAction* addCommand(QMenu& menu, const QString& text, const command::Command& command, bool enabled) const;
 
     const TraceIndex& m_index;
     ViewState& m_state;

@@ -65,7 +65,7 @@ bool TopologyInput::eventFilter(QObject*, QEvent* event) {
             return true;
         case QEvent::ToolTip: {
             const auto* help = static_cast<QHelpEvent*>(event);
-            QToolTip::showText(help->globalPos(), m_canvas.explain(help->pos()), &m_canvas);  // Empty text hides it.
+            QToolTip::showText(help->globalPos(), m_canvas.toolTipFor(help->pos()), &m_canvas);  // Empty text hides it.
             return true;
         }
         case QEvent::FocusIn: {
@@ -84,7 +84,7 @@ bool TopologyInput::eventFilter(QObject*, QEvent* event) {
 void TopologyInput::setFocused(DirectedLink item) {
     m_focused = item;
     m_state.selectNode(item.second ? NodeId{} : item.first);
-    m_canvas.setAccessibleDescription(m_canvas.explain(item));
+    m_canvas.setAccessibleDescription(m_canvas.toolTipFor(item));
     emit changed();
 }
 
@@ -171,7 +171,7 @@ void TopologyInput::moveFocus(QPoint direction) {
 void TopologyInput::openTip() {
     const QPoint position =
         (m_focused.second ? m_canvas.pointOf(m_focused, 0.5) : m_canvas.pointOf(m_focused.first)).toPoint();
-    m_tip = {position, m_canvas.explain(position), QDeadlineTimer(TipDurationMs)};
+    m_tip = {position, m_canvas.toolTipFor(position), QDeadlineTimer(TipDurationMs)};
     QToolTip::showText(m_canvas.mapToGlobal(position), m_tip.text, &m_canvas, {}, TipDurationMs);
     m_tipTimer.start(TipRefreshMs);
 }
@@ -180,7 +180,7 @@ void TopologyInput::refreshTip() {
     const auto remainingMs = static_cast<int>(m_tip.deadline.remainingTime());
     const bool isOpen = QToolTip::isVisible() && QToolTip::text() == m_tip.text;
     if (!isOpen || remainingMs <= 0) return m_tipTimer.stop();
-    m_tip.text = m_canvas.explain(m_tip.position);
+    m_tip.text = m_canvas.toolTipFor(m_tip.position);
     QToolTip::showText(m_canvas.mapToGlobal(m_tip.position), m_tip.text, &m_canvas, {}, remainingMs);
 }
 

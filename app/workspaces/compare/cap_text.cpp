@@ -13,23 +13,23 @@ class CapText {
 };
 
 /// Empty: every request was answered.
-QString availabilityGivenUp(const CutCost& cost, int servers) {
+QString availabilityGivenUp(const PartitionCost& cost, int servers) {
     if (cost.requests.succeeded == cost.requests.due) return {};
     if (cost.noWrite.empty()) return CapText::tr("availability briefly");
     if (cost.noWrite.size() == servers) return CapText::tr("availability on all nodes");
-    return CapText::tr("availability on %1").arg(atNodes(cost.noWrite));
+    return CapText::tr("availability on %1").arg(nodesText(cost.noWrite));
 }
 
 /// Empty: no client can tell that anything was given up.
-QString consistencyGivenUp(const CutCost& cost) {
+QString consistencyGivenUp(const PartitionCost& cost) {
     const bool losesWrites = cost.lost + cost.atRisk > 0;
-    if (cost.oldReads == 0) return losesWrites ? CapText::tr("acknowledged writes") : QString();
-    return losesWrites || cost.isForked ? CapText::tr("consistency") : CapText::tr("fresh reads");
+    if (cost.staleReads == 0) return losesWrites ? CapText::tr("acknowledged writes") : QString();
+    return losesWrites || cost.hasDiverged ? CapText::tr("consistency") : CapText::tr("fresh reads");
 }
 
 }  // namespace
 
-QString capMeaning() {
+QString capExplanation() {
     return CapText::tr(
         "CAP does not mean picking two out of three. Network partitions (P) happen. During a partition, no system can "
         "both respond to every request on every node (availability, A) and behave like a single copy of the data "
@@ -37,20 +37,20 @@ QString capMeaning() {
         "up only fresh reads still keeps writes in a single order, but may return stale values.");
 }
 
-QString conclusionOn(const ComparisonState& state, std::size_t cut) {
+QString capConclusion(const ComparisonState& state, std::size_t partition) {
     NodeSet stopped;
-    for (const ComparedSystem& system : state.systems)
-        stopped = stopped.unite(system.metrics.cuts.at(cut).stopped);
-    const QString sizes = sizesOf(state.cuts[cut]);
+    for (const SystemState& system : state.systems)
+        stopped = stopped.unite(system.metrics.partitionCosts.at(partition).stopped);
+    const QString sizes = sideSizesText(state.partitions[partition]);
     const QString sentence = stopped.empty()
                                  ? CapText::tr("CAP, partition %1: %2.").arg(sizes)
-                                 : CapText::tr("CAP, partition %1 with %2 down: %3.").arg(sizes, atNodes(stopped));
+                                 : CapText::tr("CAP, partition %1 with %2 down: %3.").arg(sizes, nodesText(stopped));
     QStringList parts;
-    for (const ComparedSystem& system : state.systems) {
+    for (const SystemState& system : state.systems) {
         const auto servers = static_cast<int>(system.scene.nodes.size());
-        const CutCost& cost = system.metrics.cuts.at(cut);
-        if (!cost.isTelling) return sentence.arg(CapText::tr("too few requests so far to measure the impact"));
-        const QString name = systemCalled(system.plan);
+        const PartitionCost& cost = system.metrics.partitionCosts.at(partition);
+        if (!cost.isConclusive) return sentence.arg(CapText::tr("too few requests so far to measure the impact"));
+        const QString name = systemNameInSentence(system.plan);
         const QString first = availabilityGivenUp(cost, servers);
         const QString second = consistencyGivenUp(cost);
         if (first.isEmpty() && second.isEmpty()) {
@@ -64,9 +64,10 @@ QString conclusionOn(const ComparisonState& state, std::size_t cut) {
     return sentence.arg(parts.join(CapText::tr("; ", "clause separator")));
 }
 
-QString conclusionOf(const ComparisonState& state) {
-    const compare::Partition* cut = state.lastCut();
-    return cut ? conclusionOn(state, static_cast<std::size_t>(cut - state.cuts.data()))
+QString latestCapConclusion(const ComparisonState& state) {
+    const compare::Partition* partition = state.lastPartition();
+    return partition
+               ? capConclusion(state, static_cast<std::size_t>(partition - state.partitions.data()))
                : CapText::tr("CAP is about what a system gives up during a network partition. None has occurred yet.");
 }
 

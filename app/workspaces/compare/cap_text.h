@@ -7,10 +7,10 @@
 namespace qs::app {
 
 /// The theorem in a few sentences, with the words that the conclusions use.
-QString capMeaning();
+QString capExplanation();
 /// One sentence on all systems during `moment.cuts[cut]`.
-QString conclusionOn(const ComparisonState& state, std::size_t cut);
+QString capConclusion(const ComparisonState& state, std::size_t partition);
 /// The same for the last cut that had begun at the moment shown. Without one, the sentence says that there was none.
-QString conclusionOf(const ComparisonState& state);
+QString latestCapConclusion(const ComparisonState& state);
 
 }  // namespace qs::app

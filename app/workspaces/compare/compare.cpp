@@ -8,12 +8,12 @@ namespace qs::app {
 
 Workspace compareWorkspace(LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
                            std::function<void(const scenario::Scenario&)> explore) {
-    const auto make = [&live, comparison = std::move(comparison), explore = std::move(explore)] {
+    const auto createPage = [&live, comparison = std::move(comparison), explore = std::move(explore)] {
         auto* page = new ComparePage(comparison->run(), live);
         QObject::connect(page, &ComparePage::exploreRequested, page, explore);
         return page;
     };
-    return {QStringLiteral("compare"), ComparePage::tr("Compare"), 4, make, {}, false, false};
+    return {QStringLiteral("compare"), ComparePage::tr("Compare"), 4, createPage, {}, false, false};
 }
 
 }  // namespace qs::app

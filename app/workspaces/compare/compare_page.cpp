@@ -10,17 +10,17 @@
 #include "app/model/store/command_sink.h"
 #include "app/ui/frame/playback_controls.h"
 #include "app/ui/frame/window_frame.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/style/type.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/file_dialog.h"
 #include "app/ui/widgets/label.h"
 #include "app/workspaces/compare/cap_text.h"
-#include "app/workspaces/compare/compare_band.h"
 #include "app/workspaces/compare/compare_pane.h"
 #include "app/workspaces/compare/compare_report.h"
 #include "app/workspaces/compare/compare_text.h"
+#include "app/workspaces/compare/compare_timeline.h"
 
 namespace qs::app {
 
@@ -28,21 +28,21 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int LookEveryMs = 50;
+constexpr int ComparePollMs = 50;
 constexpr std::size_t MaxListedLostWrites = 4;  ///< lost writes that are listed
 constexpr int ConclusionHeight = 28;
-constexpr int RoomForNotes = 680;  ///< least height of a window in which the meters have their details
-constexpr int RoomForTime = 640;   ///< least height of a window on stage that has the row of the time
+constexpr int MinHeightForDetails = 680;  ///< least height of a window in which the meters have their details
+constexpr int MinHeightForTimeBar = 640;  ///< least height of a window on stage that has the row of the time
 constexpr int TimeMargin = 16;
-constexpr int BandGap = 24;  ///< between the buttons of the time and the band
+constexpr int TimelineGap = 24;  ///< between the buttons of the time and the band
 
 /// Returns the systems that a pane can show. All have the voters, seed, link delay and fsync time of `like`.
-std::vector<compare::SystemPlan> offeredSystems(const compare::SystemPlan& like) {
+std::vector<compare::SystemPlan> availableSystems(const compare::SystemPlan& base) {
     compare::SystemPlan zab;
-    zab.config.voters = like.config.voters;
-    zab.config.seed = like.config.seed;
-    zab.config.latency = like.config.latency;
-    zab.config.fsync = like.config.fsync;
+    zab.config.voters = base.config.voters;
+    zab.config.seed = base.config.seed;
+    zab.config.latency = base.config.latency;
+    zab.config.fsync = base.config.fsync;
     compare::SystemPlan synced = zab;
     synced.syncsReads = true;
     compare::SystemPlan readOnly = zab;
@@ -56,7 +56,7 @@ std::vector<compare::SystemPlan> offeredSystems(const compare::SystemPlan& like)
     return {zab, synced, readOnly, store, siblings, leaderless};
 }
 
-std::vector<ComparePane*> panesOf(const compare::Plan& plan, QWidget* page) {
+std::vector<ComparePane*> createPanes(const compare::Plan& plan, QWidget* page) {
     std::vector<ComparePane*> out;
     for (const compare::SystemPlan& system : plan.systems)
         out.push_back(new ComparePane(system, page));
@@ -65,20 +65,21 @@ std::vector<ComparePane*> panesOf(const compare::Plan& plan, QWidget* page) {
 
 }  // namespace
 
-ComparePage::ComparePage(ComparedRun& run, LiveStatus& live, QWidget* parent)
+ComparePage::ComparePage(ComparisonSession& run, LiveStatus& live, QWidget* parent)
     : QWidget(parent),
       m_live(live),
       m_run(run),
       m_pause(new PauseAction(this)),
       m_why(named(new QAction(lineIcon(Icon::Cause), tr("Why?"), this), u"compareWhy"_s)),
-      m_present(named(new QAction(lineIcon(Icon::Forward), tr("Go to live"), this), u"comparePresent"_s)),
-      m_panes(panesOf(run.thread.plan(), this)),  // before the buttons, as the Tab key goes to them from the pictures
+      m_goLive(named(new QAction(lineIcon(Icon::Forward), tr("Go to live"), this), u"comparePresent"_s)),
+      m_panes(
+          createPanes(run.thread.plan(), this)),  // before the buttons, as the Tab key goes to them from the pictures
       m_conclusion(named(new ElidedLabel(this), u"compareConclusion"_s)),
-      m_sentence(new SentenceBar({nullptr, nullptr, m_why, m_present}, this)),
-      m_row(new CompareRow(run.thread.plan().load, this)),
+      m_caption(new CaptionBar({nullptr, nullptr, m_why, m_goLive}, this)),
+      m_row(new CompareButtonRow(run.thread.plan().load, this)),
       m_playback(new PlaybackControls(u"compare"_s, m_pause, this)),
-      m_band(new CompareBand(this)),
-      m_time(makeTime()) {
+      m_timeline(new CompareTimeline(this)),
+      m_timeBar(createTimeBar()) {
     setObjectName(u"comparePage"_s);
     m_conclusion->setContentsMargins(TimeMargin, 0, TimeMargin, 0);
     m_conclusion->setAutoFillBackground(true);
@@ -86,29 +87,30 @@ ComparePage::ComparePage(ComparedRun& run, LiveStatus& live, QWidget* parent)
     panes->setSpacing(1);  // for the line between them
     for (ComparePane* pane : m_panes)
         panes->addWidget(pane, 1);
-    vbox(this, NoMargins, {{panes, 1}, m_conclusion, m_sentence, m_row, m_time})->setSpacing(0);
-    connect(m_row, &CompareRow::startRequested, this, &ComparePage::start);
-    connect(m_row, &CompareRow::presetRequested, this, qOverload<Preset>(&ComparePage::bring));
-    connect(m_row, &CompareRow::healRequested, this, &ComparePage::heal);
-    connect(m_row, &CompareRow::reportRequested, this, &ComparePage::saveReport);
-    connect(m_band, &CompareBand::seekRequested, this, [this](VirtualTime moment) { showPast({moment}); });
+    vbox(this, NoMargins, {{panes, 1}, m_conclusion, m_caption, m_row, m_timeBar})->setSpacing(0);
+    connect(m_row, &CompareButtonRow::startRequested, this, &ComparePage::start);
+    connect(m_row, &CompareButtonRow::presetRequested, this, qOverload<FaultPreset>(&ComparePage::injectFault));
+    connect(m_row, &CompareButtonRow::healRequested, this, &ComparePage::heal);
+    connect(m_row, &CompareButtonRow::reportRequested, this, &ComparePage::saveReport);
+    connect(m_timeline, &CompareTimeline::seekRequested, this, [this](VirtualTime moment) { showHistory({moment}); });
     for (std::size_t i = 0; i < m_panes.size(); ++i)
         connectPane(i);
-    makeActions();
-    m_looks.setInterval(LookEveryMs);
-    connect(&m_looks, &QTimer::timeout, this, &ComparePage::look);
+    setUpActions();
+    m_pollTimer.setInterval(ComparePollMs);
+    connect(&m_pollTimer, &QTimer::timeout, this, &ComparePage::pollState);
     setFocusProxy(m_panes.front()->topologyView());
     refresh();
 }
 
 void ComparePage::connectPane(std::size_t system) {
     const ComparePane* pane = m_panes[system];
-    connect(&pane->systems(), &QMenu::aboutToShow, this, [this, system] { offerSystems(system); });
+    connect(&pane->systemMenu(), &QMenu::aboutToShow, this, [this, system] { populateSystemMenu(system); });
     connect(pane, &ComparePane::faultRequested, this, [this](const QString& fault) { execute({fault}); });
     connect(pane, &ComparePane::exploreRequested, this, [this, system] {
-        if (refuseWhileBusy()) return;
-        emit exploreRequested(
-            m_run.thread.alone(system, m_shown && m_shown->isPast() ? m_shown->now : VirtualTime::never()));
+        if (warnIfBusy()) return;
+        emit exploreRequested(m_run.thread.exportScenario(
+            system,
+            m_displayedState && m_displayedState->isViewingHistory() ? m_displayedState->now : VirtualTime::never()));
     });
     connect(pane, &ComparePane::plotsRequested, this, [this](bool on) {
         for (ComparePane* each : m_panes)
@@ -116,157 +118,159 @@ void ComparePage::connectPane(std::size_t system) {
     });
 }
 
-void ComparePage::offerSystems(std::size_t pane) {
+void ComparePage::populateSystemMenu(std::size_t pane) {
     const std::vector<compare::SystemPlan>& shown = m_run.thread.plan().systems;
-    QMenu& menu = m_panes[pane]->systems();
+    QMenu& menu = m_panes[pane]->systemMenu();
     menu.clear();
     delete menu.findChild<QActionGroup*>();
-    auto* marks = new QActionGroup(&menu);
-    for (const compare::SystemPlan& each : offeredSystems(shown[pane])) {
+    auto* group = new QActionGroup(&menu);
+    for (const compare::SystemPlan& each : availableSystems(shown[pane])) {
         const auto isSame = [&each](const compare::SystemPlan& s) {
             return compare::format(s) == compare::format(each);
         };
-        QAction* action = menu.addAction(systemName(each), this, [this, pane, each] { choose(pane, each); });
+        QAction* action = menu.addAction(systemName(each), this, [this, pane, each] { selectSystem(pane, each); });
         action->setCheckable(true);
-        action->setActionGroup(marks);
+        action->setActionGroup(group);
         action->setChecked(isSame(shown[pane]));
         action->setEnabled(action->isChecked() || std::ranges::none_of(shown, isSame));
-        action->setToolTip(action->isEnabled() ? systemMeaning(each) : tr("Already shown in the other pane."));
+        action->setToolTip(action->isEnabled() ? systemDescription(each) : tr("Already shown in the other pane."));
     }
     menu.addSeparator();
     menu.addAction(ComparePane::tr("Open in Explore"), m_panes[pane], &ComparePane::exploreRequested);
 }
 
-void ComparePage::choose(std::size_t pane, const compare::SystemPlan& system) {
+void ComparePage::selectSystem(std::size_t pane, const compare::SystemPlan& system) {
     compare::Plan plan = m_run.thread.plan();
     if (compare::format(plan.systems[pane]) == compare::format(system)) return;
     plan.systems[pane] = system;
-    showPresent();
-    m_run.thread.begin(std::move(plan), m_run.hasBegun ? m_run.thread.newest() : nullptr);
-    setTime();
+    goLive();
+    m_run.thread.begin(std::move(plan), m_run.hasStarted ? m_run.thread.latestState() : nullptr);
+    updateRunning();
 }
 
-void ComparePage::makeActions() {
+void ComparePage::setUpActions() {
     m_why->setToolTip(tr("Show the reads and writes behind the metrics, including anomalies and lost writes"));
-    m_present->setToolTip(tr("Return to the live state"));
+    m_goLive->setToolTip(tr("Return to the live state"));
     connect(m_pause, &QAction::triggered, this, [this] { setPaused(!m_run.isPaused); });
-    connect(m_why, &QAction::triggered, this, &ComparePage::showWhy);
-    connect(m_present, &QAction::triggered, this, &ComparePage::showPresent);
+    connect(m_why, &QAction::triggered, this, &ComparePage::showWhyMenu);
+    connect(m_goLive, &QAction::triggered, this, &ComparePage::goLive);
 }
 
 void ComparePage::execute(const QStringList& commands) {
-    std::vector<compare::TimedCommand> orders;
+    std::vector<compare::TimedCommand> timedCommands;
     for (const QString& each : commands)
-        orders.push_back({{}, each.toStdString()});
-    showPresent();
-    m_run.thread.execute(orders);
+        timedCommands.push_back({{}, each.toStdString()});
+    goLive();
+    m_run.thread.execute(timedCommands);
 }
 
-QWidget* ComparePage::makeTime() {
+QWidget* ComparePage::createTimeBar() {
     auto* out = new QWidget(this);
     out->setBackgroundRole(QPalette::Base);
     out->setAutoFillBackground(true);
     addAction(m_pause);
     m_playback->clock().setToolTip(tr("Virtual time, shared by both systems"));
-    auto* row = hbox(out, {TimeMargin, 3, 0, 3}, {m_playback, {m_band, 1}});
-    row->setSpacing(BandGap);
+    auto* row = hbox(out, {TimeMargin, 3, 0, 3}, {m_playback, {m_timeline, 1}});
+    row->setSpacing(TimelineGap);
     return out;
 }
 
-void ComparePage::setHeights() {
-    const bool isLow = window()->height() < scaled(WindowFrame::LowWindow);
+void ComparePage::updateHeights() {
+    const bool isCompact = window()->height() < scaled(WindowFrame::CompactWindowHeight);
     for (ComparePane* pane : m_panes)
-        pane->dress(isLow, m_isOnStage || window()->height() < scaled(RoomForNotes));
-    m_conclusion->setFont(typeFont(Type::Text));
+        pane->setLayoutMode(isCompact, m_isPresenting || window()->height() < scaled(MinHeightForDetails));
+    m_conclusion->setFont(uiFont(FontSize::Body));
     m_conclusion->setFixedHeight(scaled(ConclusionHeight));
-    m_time->setVisible(!m_isOnStage || window()->height() >= scaled(RoomForTime));
-    m_sentence->setFixedHeight(scaled(isLow ? SentenceBar::LowHeight : SentenceBar::Height));
-    m_row->setFixedHeight(scaled(isLow ? ButtonRow::LowHeight : ButtonRow::Height));
-    m_time->setFixedHeight(scaled(isLow ? WindowFrame::LowTimeHeight : WindowFrame::TimeHeight));
+    m_timeBar->setVisible(!m_isPresenting || window()->height() >= scaled(MinHeightForTimeBar));
+    m_caption->setFixedHeight(scaled(isCompact ? CaptionBar::CompactHeight : CaptionBar::Height));
+    m_row->setFixedHeight(scaled(isCompact ? ButtonRow::CompactHeight : ButtonRow::Height));
+    m_timeBar->setFixedHeight(scaled(isCompact ? WindowFrame::CompactTimeBarHeight : WindowFrame::TimeBarHeight));
 }
 
-void ComparePage::setOnStage(bool on) {
-    m_isOnStage = on;
-    m_row->setOnStage(on);
-    setHeights();
+void ComparePage::setPresenterMode(bool on) {
+    m_isPresenting = on;
+    m_row->setPresenterMode(on);
+    updateHeights();
     refresh();
 }
 
-std::vector<ComparePage::StageKey> ComparePage::stageKeys() {
+std::vector<ComparePage::PresenterKey> ComparePage::presenterKeys() {
     return {
         {Qt::Key_S, tr("start or start over"), [](ComparePage& page) { page.start(); }},
         {Qt::Key_Period, tr("pause or resume (also Space)"), [](ComparePage& page) { page.m_pause->trigger(); }},
-        {Qt::Key_C, tr("partition 3 | 2"), [](ComparePage& page) { page.bring(Preset::LeaderWithThree); }},
-        {Qt::Key_M, tr("partition 2 | 2 | 1 (no majority)"), [](ComparePage& page) { page.bring(Preset::NoMajority); }},
+        {Qt::Key_C, tr("partition 3 | 2"), [](ComparePage& page) { page.injectFault(FaultPreset::LeaderWithThree); }},
+        {Qt::Key_M, tr("partition 2 | 2 | 1 (no majority)"),
+         [](ComparePage& page) { page.injectFault(FaultPreset::NoMajority); }},
         {Qt::Key_K, tr("crash the leader's node in both systems"),
-         [](ComparePage& page) { page.bring(u"kill"_s, true); }},
+         [](ComparePage& page) { page.injectFault(u"kill"_s, true); }},
         {Qt::Key_F, tr("freeze the leader's node in both systems"),
-         [](ComparePage& page) { page.bring(u"freeze"_s, true); }},
-        {Qt::Key_T, tr("thaw all nodes"), [](ComparePage& page) { page.bring(u"thaw"_s, false); }},
-        {Qt::Key_R, tr("Restart all crashed nodes"), [](ComparePage& page) { page.bring(u"restart"_s, false); }},
+         [](ComparePage& page) { page.injectFault(u"freeze"_s, true); }},
+        {Qt::Key_T, tr("thaw all nodes"), [](ComparePage& page) { page.injectFault(u"thaw"_s, false); }},
+        {Qt::Key_R, tr("Restart all crashed nodes"), [](ComparePage& page) { page.injectFault(u"restart"_s, false); }},
         {Qt::Key_H, tr("heal all faults"), [](ComparePage& page) { page.heal(); }}};
 }
 
 void ComparePage::heal() {
-    if (!m_row->takesFaults()) return;
-    QStringList remedies;
-    if (m_shown->faults.isEmpty()) remedies << u"heal all"_s;  // takes back the faults that are still to come
-    for (const command::Command& each : remediesOf(m_shown->faults))
-        remedies << commandText(each);
-    execute(remedies);
+    if (!m_row->canInjectFaults()) return;
+    QStringList recoveryCommands;
+    if (m_displayedState->faults.isEmpty())
+        recoveryCommands << u"heal all"_s;  // takes back the faults that are still to come
+    for (const command::Command& each : recoveryCommandsFor(m_displayedState->faults))
+        recoveryCommands << commandText(each);
+    execute(recoveryCommands);
 }
 
-void ComparePage::bring(Preset preset) {
-    if (m_row->takesFaults()) m_run.thread.execute(ordersOf(preset, *m_shown));
+void ComparePage::injectFault(FaultPreset preset) {
+    if (m_row->canInjectFaults()) m_run.thread.execute(commandsOf(preset, *m_displayedState));
 }
 
-void ComparePage::bring(const QString& verb, bool ofLeader) {
-    if (m_row->takesFaults())
-        execute({verb + u' ' + (ofLeader ? QString::number(leaderIn(*m_shown).value) : u"all"_s)});
+void ComparePage::injectFault(const QString& verb, bool leaderOnly) {
+    if (m_row->canInjectFaults())
+        execute({verb + u' ' + (leaderOnly ? QString::number(leaderIn(*m_displayedState).value) : u"all"_s)});
 }
 
 void ComparePage::start() {
-    if (m_run.hasBegun) m_run.thread.beginAnew();
-    m_run.hasBegun = true;
+    if (m_run.hasStarted) m_run.thread.restart();
+    m_run.hasStarted = true;
     setPaused(false);
 }
 
 void ComparePage::setPaused(bool paused) {
     m_run.isPaused = paused;
-    m_run.goesOnLater = false;
-    setTime();
+    m_run.resumeWhenLive = false;
+    updateRunning();
 }
 
-void ComparePage::showPast(const HistoryCursor& moment, const QString& event) {
-    if (!m_run.hasBegun || !m_shown || moment.at >= m_shown->newest) return;
+void ComparePage::showHistory(const HistoryCursor& moment, const QString& event) {
+    if (!m_run.hasStarted || !m_displayedState || moment.at >= m_displayedState->liveTime) return;
     m_eventAt = moment.at;
     m_event = event;
-    const bool ran = !m_run.isPaused || m_run.goesOnLater;
+    const bool wasRunning = !m_run.isPaused || m_run.resumeWhenLive;
     setPaused(true);
-    m_run.goesOnLater = ran;
-    m_run.thread.show(moment);
+    m_run.resumeWhenLive = wasRunning;
+    m_run.thread.requestState(moment);
 }
 
-void ComparePage::showPresent() {
-    m_run.thread.show({});
-    if (m_run.goesOnLater) setPaused(false);
+void ComparePage::goLive() {
+    m_run.thread.requestState({});
+    if (m_run.resumeWhenLive) setPaused(false);
 }
 
-void ComparePage::showWhy() {
+void ComparePage::showWhyMenu() {
     auto* menu = named(new QMenu(this), u"compareReasons"_s);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     const auto add = [&](const QString& text, const HistoryCursor& moment) {
-        menu->addAction(text, this, [this, moment, text] { showPast(moment, text); });
+        menu->addAction(text, this, [this, moment, text] { showHistory(moment, text); });
     };
-    for (const ComparedSystem& system : m_latest->systems) {
-        if (!system.breach.empty()) addMenuTitle(*menu, anomalyText(system));
-        for (const compare::Operation& op : system.breach) {
+    for (const SystemState& system : m_latest->systems) {
+        if (!system.counterexample.empty()) addMenuTitle(*menu, anomalyText(system));
+        for (const compare::Operation& op : system.counterexample) {
             const VirtualTime seen = op.outcome == compare::Outcome::Ok ? op.completedAt : op.invokedAt;
             add(operationText(op), {seen, op.key});
         }
         if (!system.lost.empty()) addMenuTitle(*menu, tr("%1: most recent lost writes").arg(systemName(system.plan)));
         const std::span last = std::span(system.lost).last(std::min(system.lost.size(), MaxListedLostWrites));
-        const compare::LostWrite* example = exampleIn(system, *m_latest);
+        const compare::LostWrite* example = exampleLostWrite(system, *m_latest);
         const auto addLost = [&add](const compare::LostWrite& lost) {
             add(lostWriteText(lost), {std::max(lost.at, lost.write.completedAt), lost.write.key});
         };
@@ -275,49 +279,50 @@ void ComparePage::showWhy() {
             addLost(lost);
     }
     const QSize size = menu->sizeHint();
-    menu->popup(m_sentence->mapToGlobal(m_sentence->rect().topRight()) - QPoint(size.width(), size.height()));
+    menu->popup(m_caption->mapToGlobal(m_caption->rect().topRight()) - QPoint(size.width(), size.height()));
 }
 
 /// After a system is replaced, the thread repeats the whole run. Reading the run then would block the window.
-bool ComparePage::refuseWhileBusy() {
-    if (m_run.thread.newest()) return false;
-    emit m_live.noticed(tr("The comparison is still being computed. Try again in a moment."));
+bool ComparePage::warnIfBusy() {
+    if (m_run.thread.latestState()) return false;
+    emit m_live.noticePosted(tr("The comparison is still being computed. Try again in a moment."));
     return true;
 }
 
 void ComparePage::saveReport() {
-    if (refuseWhileBusy()) return;
+    if (warnIfBusy()) return;
     const QString filter = tr("Web page (*.html);;PDF (*.pdf)");
     const QString file =
         FileDialog(this, tr("Save report"), filter, tr("comparison", "file name") + u".html"_s).getFileName();
     if (file.isEmpty()) return;
-    const QString problem = writeReport(file, *m_run.thread.present());
+    const QString problem = writeReport(file, *m_run.thread.liveState());
     if (problem.isEmpty()) m_row->setSavedReport(file);
-    emit m_live.noticed(problem.isEmpty() ? tr("Saved: %1").arg(file)
-                                          : tr("Could not save the report: %1").arg(problem));
+    emit m_live.noticePosted(problem.isEmpty() ? tr("Saved: %1").arg(file)
+                                               : tr("Could not save the report: %1").arg(problem));
 }
 
-void ComparePage::setTime() {
-    m_run.thread.setRunning(isVisible() && m_run.hasBegun && !m_run.isPaused);
+void ComparePage::updateRunning() {
+    m_run.thread.setRunning(isVisible() && m_run.hasStarted && !m_run.isPaused);
     refresh();
 }
 
-void ComparePage::look() {
-    const ComparisonStatePtr newest = m_run.thread.newest();
-    if (!newest || newest == m_shown) return;
+void ComparePage::pollState() {
+    const ComparisonStatePtr newest = m_run.thread.latestState();
+    if (!newest || newest == m_displayedState) return;
     for (std::size_t i = 0; i < m_panes.size(); ++i)
-        if (isAwaited(i, newest.get()) != isAwaited(i, m_shown.get())) m_panes[i]->setSystem(newest->systems[i].plan);
-    m_shown = newest;
-    if (!m_shown->isPast()) m_latest = m_shown;
-    const bool glides = !m_live.looks().reducedMotion;
+        if (isReplayPending(i, newest.get()) != isReplayPending(i, m_displayedState.get()))
+            m_panes[i]->setSystem(newest->systems[i].plan);
+    m_displayedState = newest;
+    if (!m_displayedState->isViewingHistory()) m_latest = m_displayedState;
+    const bool animate = !m_live.appearance().reducedMotion;
     for (std::size_t i = 0; i < m_panes.size(); ++i)
-        m_panes[i]->showComparison(*m_shown, i, glides);
-    m_band->showComparison(m_shown);
+        m_panes[i]->showComparison(*m_displayedState, i, animate);
+    m_timeline->showComparison(m_displayedState);
     refresh();
 }
 
 /// Whether the moment still has another system in that pane than the one that was chosen.
-bool ComparePage::isAwaited(std::size_t pane, const ComparisonState* moment) const {
+bool ComparePage::isReplayPending(std::size_t pane, const ComparisonState* moment) const {
     const compare::SystemPlan& chosen = m_run.thread.plan().systems[pane];
     return moment && compare::format(moment->systems[pane].plan) != compare::format(chosen);
 }
@@ -325,48 +330,50 @@ bool ComparePage::isAwaited(std::size_t pane, const ComparisonState* moment) con
 /// Shows what depends on the moment, and on whether time runs.
 void ComparePage::refresh() {
     const bool isPaused = m_run.isPaused;
-    m_row->refresh(m_shown.get(), m_run.hasBegun);
-    if (m_time->isHidden() && isPaused && m_run.hasBegun) m_row->setStatusText(tr("Paused. Press Space to resume."));
+    m_row->refresh(m_displayedState.get(), m_run.hasStarted);
+    if (m_timeBar->isHidden() && isPaused && m_run.hasStarted)
+        m_row->setStatusText(tr("Paused. Press Space to resume."));
     m_pause->showPaused(isPaused);
-    m_pause->setEnabled(isVisible() && m_run.hasBegun && m_shown && !m_shown->isOver);
-    m_why->setEnabled(m_latest && std::ranges::any_of(m_latest->systems, [](const ComparedSystem& system) {
-                          return !system.breach.empty() || !system.lost.empty();
+    m_pause->setEnabled(isVisible() && m_run.hasStarted && m_displayedState && !m_displayedState->isFinished);
+    m_why->setEnabled(m_latest && std::ranges::any_of(m_latest->systems, [](const SystemState& system) {
+                          return !system.counterexample.empty() || !system.lost.empty();
                       }));
-    m_present->setEnabled(m_shown && m_shown->isPast());
-    if (!m_shown) return;
-    m_conclusion->setText(conclusionOf(*m_shown));
-    m_conclusion->setToolTip(m_conclusion->text() + u"\n\n"_s + capMeaning());
-    for (std::size_t i = 0; i < m_panes.size() && m_run.hasBegun; ++i)
-        if (isAwaited(i, m_shown.get()))
-            return m_sentence->say({tr("Please wait."),
-                                    asSentence(tr("%1 is replaying the same run", "a system name")
-                                                   .arg(systemCalled(m_run.thread.plan().systems[i]))),
-                                    {}});
-    m_sentence->say(sentenceOf(*m_shown, m_run.hasBegun, m_shown->now == m_eventAt ? m_event : QString()));
-    m_playback->showTime(m_shown->now.us, 1);
+    m_goLive->setEnabled(m_displayedState && m_displayedState->isViewingHistory());
+    if (!m_displayedState) return;
+    m_conclusion->setText(latestCapConclusion(*m_displayedState));
+    m_conclusion->setToolTip(m_conclusion->text() + u"\n\n"_s + capExplanation());
+    for (std::size_t i = 0; i < m_panes.size() && m_run.hasStarted; ++i)
+        if (isReplayPending(i, m_displayedState.get()))
+            return m_caption->setCaption({tr("Please wait."),
+                                          asSentence(tr("%1 is replaying the same run", "a system name")
+                                                         .arg(systemNameInSentence(m_run.thread.plan().systems[i]))),
+                                          {}});
+    m_caption->setCaption(comparisonCaption(*m_displayedState, m_run.hasStarted,
+                                            m_displayedState->now == m_eventAt ? m_event : QString()));
+    m_playback->showTime(m_displayedState->now.us, 1);
 }
 
 void ComparePage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    m_looks.start();
-    showPresent();  // also as the window may have another language than when the last moment was made
-    setTime();
+    m_pollTimer.start();
+    goLive();  // also as the window may have another language than when the last moment was made
+    updateRunning();
 }
 
 void ComparePage::hideEvent(QHideEvent* event) {
     QWidget::hideEvent(event);
-    m_looks.stop();
-    setTime();
+    m_pollTimer.stop();
+    updateRunning();
 }
 
 void ComparePage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    setHeights();
+    updateHeights();
 }
 
 void ComparePage::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) setHeights();
+    if (event->type() == QEvent::FontChange) updateHeights();
 }
 
 void ComparePage::paintEvent(QPaintEvent*) {

@@ -7,7 +7,7 @@
 #include <QWidget>
 
 #include "app/model/run/live_status.h"
-#include "app/workspaces/compare/compare_row.h"
+#include "app/workspaces/compare/compare_button_row.h"
 #include "app/workspaces/compare/shared_comparison.h"
 
 class QAction;
@@ -15,30 +15,30 @@ class QLabel;
 
 namespace qs::app {
 
-class CompareBand;
+class CompareTimeline;
 class ComparePane;
 class PauseAction;
 class PlaybackControls;
-class SentenceBar;
+class CaptionBar;
 
 class ComparePage : public QWidget {
     Q_OBJECT
 public:
     /// Requires: `run` and `live` outlive the page.
-    ComparePage(ComparedRun& run, LiveStatus& live, QWidget* parent = nullptr);
+    ComparePage(ComparisonSession& run, LiveStatus& live, QWidget* parent = nullptr);
 
     /// A single key that acts on the comparison in presenter mode.
-    struct StageKey {
+    struct PresenterKey {
         int key;  ///< a Qt::Key
-        QString meaning;
-        void (*act)(ComparePage&);
+        QString description;
+        void (*handler)(ComparePage&);
     };
-    static std::vector<StageKey> stageKeys();
+    static std::vector<PresenterKey> presenterKeys();
     /// `on`: the page is shown to an audience, and notes and side matter give their room to the pictures.
-    void setOnStage(bool on);
+    void setPresenterMode(bool on);
 
     /// The moment on the screen; null: the systems have not started yet.
-    const ComparisonStatePtr& shown() const { return m_shown; }
+    const ComparisonStatePtr& displayedState() const { return m_displayedState; }
     ComparisonThread& comparison() { return m_run.thread; }
 
 signals:
@@ -55,53 +55,53 @@ protected:
 private:
     void connectPane(std::size_t system);
     /// Fills the menu of a pane with the systems that it can show.
-    void offerSystems(std::size_t pane);
+    void populateSystemMenu(std::size_t pane);
     /// Puts another system into that pane, and lets it go through the same run.
-    void choose(std::size_t pane, const compare::SystemPlan& system);
-    QWidget* makeTime();
-    void makeActions();
-    void setHeights();
+    void selectSystem(std::size_t pane, const compare::SystemPlan& system);
+    QWidget* createTimeBar();
+    void setUpActions();
+    void updateHeights();
     void start();
     void heal();
     /// Makes the fault, if one can be made at the moment shown.
-    void bring(Preset preset);
-    /// The same for a command on nodes. `ofLeader`: it is for the leader alone, else for all.
-    void bring(const QString& verb, bool ofLeader);
+    void injectFault(FaultPreset preset);
+    /// The same for a command on nodes. `leaderOnly`: it is for the leader alone, else for all.
+    void injectFault(const QString& verb, bool leaderOnly);
     void setPaused(bool paused);
     /// Lets time run or stand, as the user wants it and as the page is seen.
-    void setTime();
+    void updateRunning();
     /// Shows a moment of the past, and lets time stand there. `event`: what happened then; may be empty.
-    void showPast(const HistoryCursor& moment, const QString& event = {});
+    void showHistory(const HistoryCursor& moment, const QString& event = {});
     /// Returns from there. Time runs if it did so before.
-    void showPresent();
+    void goLive();
     /// Lists the operations that prove what a system does not promise.
-    void showWhy();
+    void showWhyMenu();
     /// Gives all systems these commands now.
     void execute(const QStringList& commands);
-    bool refuseWhileBusy();
+    bool warnIfBusy();
     void saveReport();
-    bool isAwaited(std::size_t pane, const ComparisonState* moment) const;
-    void look();
+    bool isReplayPending(std::size_t pane, const ComparisonState* moment) const;
+    void pollState();
     void refresh();
 
     LiveStatus& m_live;
-    ComparedRun& m_run;
-    ComparisonStatePtr m_shown;
+    ComparisonSession& m_run;
+    ComparisonStatePtr m_displayedState;
     ComparisonStatePtr m_latest;  ///< the last moment on the screen that was the present
     VirtualTime m_eventAt = VirtualTime::never();
     QString m_event;  ///< what happened at m_eventAt
-    bool m_isOnStage = false;
+    bool m_isPresenting = false;
     PauseAction* m_pause;
     QAction* m_why;
-    QAction* m_present;
+    QAction* m_goLive;
     std::vector<ComparePane*> m_panes;
     QLabel* m_conclusion;
-    SentenceBar* m_sentence;
-    CompareRow* m_row;
+    CaptionBar* m_caption;
+    CompareButtonRow* m_row;
     PlaybackControls* m_playback;
-    CompareBand* m_band;
-    QWidget* m_time;
-    QTimer m_looks;
+    CompareTimeline* m_timeline;
+    QWidget* m_timeBar;
+    QTimer m_pollTimer;
 };
 
 }  // namespace qs::app

@@ -4,7 +4,7 @@
 #include <QPushButton>
 #include <QToolButton>
 
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/workspaces/compare/compare_text.h"
@@ -50,7 +50,7 @@ ComparePane::ComparePane(const compare::SystemPlan& system, QWidget* parent)
     connect(m_plotsButton, &QPushButton::clicked, this, &ComparePane::plotsRequested);
     connect(m_explore, &QPushButton::clicked, this, &ComparePane::exploreRequested);
     showPlots(false);
-    dress(false, false);
+    setLayoutMode(false, false);
 }
 
 QPushButton* ComparePane::makeButton(const QString& name, const QString& text, const QString& tip) {
@@ -60,25 +60,25 @@ QPushButton* ComparePane::makeButton(const QString& name, const QString& text, c
     return button;
 }
 
-void ComparePane::dress(bool isLow, bool isBrief) {
-    m_name->setFont(typeFont(Type::Heading, true));
-    m_description->setFont(typeFont(Type::Text));
+void ComparePane::setLayoutMode(bool isCompact, bool isBrief) {
+    m_name->setFont(uiFont(FontSize::Heading, true));
+    m_description->setFont(uiFont(FontSize::Body));
     m_name->setFixedHeight(scaled(PaneHeaderHeight));
     m_explore->setVisible(!isBrief);
     m_metrics->setBrief(isBrief);
     m_metrics->setFixedHeight((isBrief ? BriefMetricRows : MetricRows) *
-                              scaled(isLow ? MetricTable::LowRowHeight : MetricTable::RowHeight));
+                              scaled(isCompact ? MetricTable::CompactRowHeight : MetricTable::RowHeight));
 }
 
 void ComparePane::setSystem(const compare::SystemPlan& system) {
     m_name->setText(systemName(system));
     m_description->setText(systemSummary(system));
-    m_description->setToolTip(systemMeaning(system));
+    m_description->setToolTip(systemDescription(system));
     m_name->setToolTip(m_description->toolTip() + u"\n\n"_s +
                        tr("Click to replay the same run on a different system."));
 }
 
-QMenu& ComparePane::systems() const {
+QMenu& ComparePane::systemMenu() const {
     return *m_name->menu();
 }
 
@@ -95,10 +95,10 @@ void ComparePane::showPlots(bool on) {
     hidden->hide();
 }
 
-void ComparePane::showComparison(const ComparisonState& state, std::size_t system, bool glides) {
-    m_topologyView->showSystem(state.systems[system], glides);
+void ComparePane::showComparison(const ComparisonState& state, std::size_t system, bool animate) {
+    m_topologyView->showSystem(state.systems[system], animate);
     m_plots->showComparison(state, system);
-    m_metrics->setLines(metricRowsOf(state.systems[system], state));
+    m_metrics->setMetrics(metricRowsOf(state.systems[system], state));
 }
 
 }  // namespace qs::app

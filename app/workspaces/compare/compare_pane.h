@@ -23,15 +23,15 @@ public:
 
     QWidget* topologyView() const;
     /// The menu below the name, for other systems.
-    QMenu& systems() const;
+    QMenu& systemMenu() const;
     void setSystem(const compare::SystemPlan& system);
     /// Shows the system of that number.
-    void showComparison(const ComparisonState& state, std::size_t system, bool glides);
+    void showComparison(const ComparisonState& state, std::size_t system, bool animate);
     /// `on`: the plots stand in the place of the picture.
     void showPlots(bool on);
-    /// `isLow`: the window is low, and the rows of the meters with it. `isBrief`: notes and side matter give their room
-    /// to the picture.
-    void dress(bool isLow, bool isBrief);
+    /// `isCompact`: the window is low, and the rows of the meters with it. `isBrief`: notes and side matter give their
+    /// room to the picture.
+    void setLayoutMode(bool isCompact, bool isBrief);
 
 signals:
     void faultRequested(const QString& command);

@@ -17,13 +17,13 @@
 
 #include "app/common/save_file.h"
 #include "app/model/store/text.h"
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/views/history/charts/axis_scale.h"
 #include "app/workspaces/compare/cap_text.h"
-#include "app/workspaces/compare/compare_band.h"
 #include "app/workspaces/compare/compare_text.h"
+#include "app/workspaces/compare/compare_timeline.h"
 #include "app/workspaces/compare/distance_plots.h"
-#include "app/workspaces/compare/followed_run.h"
+#include "app/workspaces/compare/indexed_run.h"
 #include "engine/base/check.h"
 #include "engine/base/io/read_file.h"
 #include "engine/base/printable.h"
@@ -37,7 +37,7 @@ namespace {
 constexpr int PageWidth = 900;   ///< size at which pictures are drawn, in pixels
 constexpr int PaperWidth = 600;  ///< room for them on a sheet of paper; a browser shows them in their own size
 constexpr qreal TextPoints = 10;
-constexpr int BandLine = 30;  ///< height of a line in the picture of the story
+constexpr int TimelineRowHeight = 30;  ///< height of a line in the picture of the story
 constexpr int PlotHeight = 230;
 
 class Report {
@@ -45,27 +45,29 @@ class Report {
 public:
     /// The figures of the report speak of the whole run.
     explicit Report(const ComparisonState& state) : m_state(std::make_shared<ComparisonState>(state)) {
-        for (ComparedSystem& system : m_state->systems) {
-            system.metrics.lately = system.metrics.whole;
+        for (SystemState& system : m_state->systems) {
+            system.metrics.recent = system.metrics.overall;
             system.metrics.writes = system.metrics.allWrites;
             system.metrics.reads = system.metrics.allReads;
         }
     }
 
     QString title() const {
-        const QString name = inWindowLanguage(m_state->plan.name);
+        const QString name = translated(m_state->plan.name);
         return name.isEmpty() ? tr("Comparison") : name;
     }
 
     QString body() const {
-        const QString systems = perSystem([](const ComparedSystem& system) { return systemMeaning(system.plan); });
+        const QString systems = perSystem([](const SystemState& system) { return systemDescription(system.plan); });
         return u"<h1>%1</h1>\n"_s.arg(title().toHtmlEscaped()) + question() +
                section(tr("CAP trade-offs in this run"), conclusions()) +
-               section(tr("Systems compared"), systems + setting()) + section(tr("Results by partition"), cuts()) +
-               section(tr("Availability over time"), story() + legend()) +
-               section(tr("Summary of the run"), perSystem(verdictOf)) + section(tr("Metrics"), figures()) +
-               section(tr("Evidence"), proofs()) + section(tr("Effect of distance"), plots()) +
-               section(tr("Reproducing this run"), recipe()) + section(tr("Metric definitions"), meanings());
+               section(tr("Systems compared"), systems + setup()) +
+               section(tr("Results by partition"), partitionTable()) +
+               section(tr("Availability over time"), timelineImage() + legend()) +
+               section(tr("Summary of the run"), perSystem(runSummary)) + section(tr("Metrics"), metricTable()) +
+               section(tr("Evidence"), evidence()) + section(tr("Effect of distance"), plots()) +
+               section(tr("Reproducing this run"), reproductionSteps()) +
+               section(tr("Metric definitions"), metricDefinitions());
     }
 
 private:
@@ -81,11 +83,11 @@ private:
     }
 
     QString question() const {
-        const QString text = inWindowLanguage(m_state->plan.question);
+        const QString text = translated(m_state->plan.question);
         return text.isEmpty() ? QString() : paragraph(text, "question");
     }
 
-    QString setting() const {
+    QString setup() const {
         const compare::Workload& load = m_state->plan.load;
         const QString fault = faultText(*m_state);
         const QString end =
@@ -102,26 +104,26 @@ private:
     }
 
     /// Places in `cuts` of those that lasted. Several commands of one moment leave others between them.
-    std::vector<std::size_t> lastingCuts() const {
+    std::vector<std::size_t> nonEmptyPartitions() const {
         std::vector<std::size_t> out;
-        for (std::size_t i = 0; i < m_state->cuts.size(); ++i)
-            if (m_state->cuts[i].since < m_state->cuts[i].until) out.push_back(i);
+        for (std::size_t i = 0; i < m_state->partitions.size(); ++i)
+            if (m_state->partitions[i].since < m_state->partitions[i].until) out.push_back(i);
         return out;
     }
 
     QString conclusions() const {
         QStringList out;
-        for (const std::size_t cut : lastingCuts())
-            out << paragraph(conclusionOn(*m_state, cut), "conclusion");
-        if (out.isEmpty()) out << paragraph(conclusionOf(*m_state), "conclusion");
+        for (const std::size_t cut : nonEmptyPartitions())
+            out << paragraph(capConclusion(*m_state, cut), "conclusion");
+        if (out.isEmpty()) out << paragraph(latestCapConclusion(*m_state), "conclusion");
         out.removeDuplicates();
-        return out.join(QString()) + paragraph(capMeaning());
+        return out.join(QString()) + paragraph(capExplanation());
     }
 
     /// Returns one paragraph for each system, with its name and the result of `describe`.
-    QString perSystem(QString (*describe)(const ComparedSystem&)) const {
+    QString perSystem(QString (*describe)(const SystemState&)) const {
         QString out;
-        for (const ComparedSystem& system : m_state->systems)
+        for (const SystemState& system : m_state->systems)
             out += definition(systemName(system.plan), describe(system));
         return out;
     }
@@ -129,7 +131,7 @@ private:
     /// The beginning of a table with a column for each system.
     QString tableHead() const {
         QString out = u"<table class=\"lined\" width=\"100%\" cellspacing=\"0\">\n<tr><td></td>"_s;
-        for (const ComparedSystem& system : m_state->systems)
+        for (const SystemState& system : m_state->systems)
             out += u"<td><b>%1</b></td>"_s.arg(systemName(system.plan).toHtmlEscaped());
         return out + u"</tr>\n"_s;
     }
@@ -140,31 +142,31 @@ private:
             details.join(u'\n').toHtmlEscaped().replace(u'\n', u"<br>"_s));
     }
 
-    static QString cellOf(const CutCost& cost) {
+    static QString cellOf(const PartitionCost& cost) {
         QStringList details;
-        if (!cost.noWrite.empty()) details << tr("no writes acknowledged on %1").arg(atNodes(cost.noWrite));
-        if (!cost.stopped.empty()) details << tr("excluded while crashed or frozen: %1").arg(atNodes(cost.stopped));
-        details << tr("stale reads: %1").arg(cost.oldReads)
+        if (!cost.noWrite.empty()) details << tr("no writes acknowledged on %1").arg(nodesText(cost.noWrite));
+        if (!cost.stopped.empty()) details << tr("excluded while crashed or frozen: %1").arg(nodesText(cost.stopped));
+        details << tr("stale reads: %1").arg(cost.staleReads)
                 << (cost.atRisk > 0 ? tr("writes at risk: %1").arg(cost.atRisk) : tr("lost writes: %1").arg(cost.lost));
         return cell(
             cost.requests.due == 0 ? tr("no requests to measure") : tr("%1% available").arg(cost.requests.percent()),
             details, cost.requests.succeeded < cost.requests.due);
     }
 
-    QString cuts() const {
+    QString partitionTable() const {
         QString rows;
-        for (const std::size_t i : lastingCuts()) {
-            const compare::Partition& cut = m_state->cuts[i];
+        for (const std::size_t i : nonEmptyPartitions()) {
+            const compare::Partition& cut = m_state->partitions[i];
             QStringList sides;
             for (const NodeSet& side : cut.sides)
-                sides << listed(side);
+                sides << nodeListText(side);
             const QString time = tr("%1 to %2 s")
                                      .arg(inSeconds(cut.since), 0, 'f', 1)
                                      .arg(inSeconds(std::min(cut.until, m_state->now)), 0, 'f', 1);
             rows += u"<tr>"_s +
-                    cell(tr("Partition %1").arg(sizesOf(cut)), {tr("nodes %1").arg(sides.join(u" | "_s)), time});
-            for (const ComparedSystem& system : m_state->systems)
-                rows += cellOf(system.metrics.cuts.at(i));
+                    cell(tr("Partition %1").arg(sideSizesText(cut)), {tr("nodes %1").arg(sides.join(u" | "_s)), time});
+            for (const SystemState& system : m_state->systems)
+                rows += cellOf(system.metrics.partitionCosts.at(i));
             rows += u"</tr>\n"_s;
         }
         if (rows.isEmpty()) return {};
@@ -179,9 +181,9 @@ private:
 
     QString legend() const {
         const Theme light = lightTheme();
-        const auto entry = [](const QColor& ink, const QColor& ground, const QString& text) {
+        const auto entry = [](const QColor& foreground, const QColor& background, const QString& text) {
             return u"<span style=\"color: %1; background-color: %2\">&nbsp;%3&nbsp;</span> "_s.arg(
-                ink.name(), ground.name(), text.toHtmlEscaped());
+                foreground.name(), background.name(), text.toHtmlEscaped());
         };
         return u"<p>%1</p>\n"_s.arg(
             entry(light.good, light.goodSoft, tr("Green: all running nodes respond.")) +
@@ -190,15 +192,16 @@ private:
             tr("Time runs from left to right and ends at the blue line.").toHtmlEscaped());
     }
 
-    QString story() const {
-        CompareBand band;
-        band.showComparison(m_state);
-        return u"<p>%1</p>\n"_s.arg(renderImage(band, BandLine * (static_cast<int>(m_state->systems.size()) + 1)));
+    QString timelineImage() const {
+        CompareTimeline timeline;
+        timeline.showComparison(m_state);
+        return u"<p>%1</p>\n"_s.arg(
+            renderImage(timeline, TimelineRowHeight * (static_cast<int>(m_state->systems.size()) + 1)));
     }
 
-    QString figures() const {
+    QString metricTable() const {
         std::vector<std::vector<MetricRow>> columns;
-        for (const ComparedSystem& system : m_state->systems)
+        for (const SystemState& system : m_state->systems)
             columns.push_back(metricRowsOf(system, *m_state));
         QString out = tableHead();
         for (std::size_t row = 0; row < columns.front().size(); ++row) {
@@ -210,23 +213,23 @@ private:
         return out + u"</table>\n"_s;
     }
 
-    QString proofs() const {
-        constexpr int LostLines = 5;  // for each system
+    QString evidence() const {
+        constexpr int MaxListedLostWrites = 5;  // for each system
         const auto proof = [](const QString& title, const QStringList& lines) {
             return lines.isEmpty() ? QString()
                                    : paragraph(title) + u"<pre>%1</pre>\n"_s.arg(lines.join(u'\n').toHtmlEscaped());
         };
         QString out;
-        for (const ComparedSystem& system : m_state->systems) {
+        for (const SystemState& system : m_state->systems) {
             QStringList operations;
-            for (const compare::Operation& op : system.breach)
+            for (const compare::Operation& op : system.counterexample)
                 operations << operationText(op);
             QStringList lost;
             for (const compare::LostWrite& each : system.lost)
                 lost << lostWriteText(each);
             out += proof(asSentence(anomalyText(system)), operations) +
                    proof(tr("%1: most recent lost writes").arg(systemName(system.plan)),
-                         lost.mid(std::max<qsizetype>(0, lost.size() - LostLines)));
+                         lost.mid(std::max<qsizetype>(0, lost.size() - MaxListedLostWrites)));
         }
         return out;
     }
@@ -243,19 +246,19 @@ private:
         return out.isEmpty() ? out : out + paragraph(tr("Each point represents one node at one distance."), "muted");
     }
 
-    QString recipe() const {
+    QString reproductionSteps() const {
         compare::Plan plan = m_state->plan;
         plan.end = m_state->now;
         // In one language the lines are short enough for a sheet of paper.
-        plan.name = {inWindowLanguage(plan.name).toStdString()};
-        plan.question = {inWindowLanguage(plan.question).toStdString()};
+        plan.name = {translated(plan.name).toStdString()};
+        plan.question = {translated(plan.question).toStdString()};
         std::erase_if(plan.script, [&plan](const compare::TimedCommand& order) { return order.at > plan.end; });
         const QString command = u"quorumscope-sim compare FILE"_s;
         return paragraph(tr("To get exactly the same results, save these lines to a file and run %1.").arg(command)) +
                u"<pre class=\"recipe\">%1</pre>\n"_s.arg(QString::fromStdString(compare::format(plan)).toHtmlEscaped());
     }
 
-    QString meanings() const {
+    QString metricDefinitions() const {
         QString out;
         std::vector<MetricRow> lines = metricRowsOf(m_state->systems.front(), *m_state);
         lines.front().tip =
@@ -270,15 +273,15 @@ private:
 
     /// A view of the window in light colours, at twice its size, so that it is sharp on paper.
     static QString renderImage(QWidget& view, int height) {
-        constexpr int Sharpness = 2;
+        constexpr int PixelRatio = 2;
         const Theme light = lightTheme();
         QPalette palette(light.text, light.surface, light.surface, light.border, light.border, light.text,
                          light.surface);
         palette.setColor(QPalette::Window, light.surface);
         view.setPalette(palette);
         view.resize(scaled(PageWidth), scaled(height));
-        QPixmap pixmap(view.size() * Sharpness);
-        pixmap.setDevicePixelRatio(Sharpness);
+        QPixmap pixmap(view.size() * PixelRatio);
+        pixmap.setDevicePixelRatio(PixelRatio);
         pixmap.fill(light.surface);
         view.render(&pixmap);
         QBuffer png;
@@ -293,7 +296,7 @@ private:
 
 /// Lets a new page begin before what would be torn in two: a paragraph with a picture, a table, or a heading and what
 /// it stands above.
-void keepWhole(QTextDocument& document, QPdfWriter& pdf) {
+void insertPageBreaks(QTextDocument& document, QPdfWriter& pdf) {
     constexpr double MarginInches = 2 / 2.54;  // as QTextDocument::print() has it
     const QTextFrameFormat before = document.rootFrame()->frameFormat();
     QTextFrameFormat format = before;
@@ -312,8 +315,8 @@ void keepWhole(QTextDocument& document, QPdfWriter& pdf) {
             block.isValid() ? layout.blockBoundingRect(block) : layout.frameBoundingRect(it.currentFrame());
         const qreal top = first.isValid() ? layout.blockBoundingRect(first).top() : last.top();
         const qreal end = (std::floor(top / page) + 1) * page - MarginInches * pdf.logicalDpiY();
-        const bool isTorn = last.bottom() > end;
-        if (isTorn && first.isValid() && last.bottom() - top < page) {
+        const bool crossesPageBreak = last.bottom() > end;
+        if (crossesPageBreak && first.isValid() && last.bottom() - top < page) {
             QTextCursor cursor(first);
             QTextBlockFormat breaks;
             breaks.setPageBreakPolicy(QTextFormat::PageBreak_AlwaysBefore);
@@ -328,7 +331,7 @@ void keepWhole(QTextDocument& document, QPdfWriter& pdf) {
 
 }  // namespace
 
-QString reportOf(const ComparisonState& state) {
+QString reportHtml(const ComparisonState& state) {
     QFile file(u":/comparisons/report.html"_s);
     QS_CHECK(file.open(QIODevice::ReadOnly));
     const Report report(state);
@@ -339,7 +342,7 @@ QString reportOf(const ComparisonState& state) {
 }
 
 QString writeReport(const QString& file, const ComparisonState& state) {
-    if (!file.endsWith(u".pdf"_s, Qt::CaseInsensitive)) return saveFile(file, reportOf(state).toUtf8());
+    if (!file.endsWith(u".pdf"_s, Qt::CaseInsensitive)) return saveFile(file, reportHtml(state).toUtf8());
     return saveFile(file, [&state](QIODevice& out) {
         QPdfWriter pdf(&out);
         pdf.setPageSize(QPageSize(QPageSize::A4));
@@ -349,18 +352,18 @@ QString writeReport(const QString& file, const ComparisonState& state) {
         font.setPointSizeF(TextPoints);  // headings are multiples of it, and of no size in pixels
         document.setDefaultFont(font);
         document.setMetaInformation(QTextDocument::CssMedia, u"print"_s);
-        document.setHtml(reportOf(state));
-        keepWhole(document, pdf);
+        document.setHtml(reportHtml(state));
+        insertPageBreaks(document, pdf);
         document.print(&pdf);
     });
 }
 
-QString playAndReport(const QString& comparison, const QString& report) {
+QString runAndWriteReport(const QString& comparison, const QString& report) {
     const auto text = io::readFile(comparison.toStdString(), scenario::MaxScenarioBytes, io::Pipes::Allow);
     const auto plan = text ? compare::parsePlan(*text, comparison.toStdString()) : text.error();
     if (!plan) return QString::fromStdString(plan.error().message());
     constexpr std::uint64_t MaxRecords = 10'000'000;  // The report keeps the traces of all systems in memory.
-    FollowedRun run(*plan, [](std::uint64_t records) { return records > MaxRecords; });
+    IndexedRun run(*plan, [](std::uint64_t records) { return records > MaxRecords; });
     run.runFor(plan->end);
     if (const auto exceeded = run.exceededLimit()) return comparison + u": "_s + QString::fromStdString(*exceeded);
     if (run.isStopped())

@@ -7,10 +7,10 @@
 namespace qs::app {
 
 /// The page as HTML, with its pictures inside.
-QString reportOf(const ComparisonState& state);
+QString reportHtml(const ComparisonState& state);
 /// Writes the report, as PDF if the name ends in ".pdf". Returns what went wrong; empty: nothing did.
 QString writeReport(const QString& file, const ComparisonState& state);
 /// Plays a comparison file to its end, and writes its report. Returns what went wrong; empty: nothing did.
-QString playAndReport(const QString& comparison, const QString& report);
+QString runAndWriteReport(const QString& comparison, const QString& report);
 
 }  // namespace qs::app

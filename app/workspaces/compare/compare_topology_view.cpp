@@ -10,9 +10,9 @@
 
 #include "app/model/store/command_sink.h"
 #include "app/model/store/text.h"
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/value_mark.h"
-#include "app/ui/widgets/open_tip.h"
+#include "app/ui/widgets/tooltip_refresh.h"
 #include "app/views/topology/scene_painter.h"
 #include "app/workspaces/compare/compare_text.h"
 #include "app/workspaces/compare/pane_layout.h"
@@ -23,12 +23,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int GlideMs = 300;
+constexpr int AnimationMs = 300;
 constexpr int ValueHeight = 30;
-constexpr int UsualValueWidth = 132;  ///< so that the width does not change with the value
-constexpr int ValueMargin = 12;       ///< between a value and the lower edge of its island
+constexpr int MinValueWidth = 132;  ///< so that the width does not change with the value
+constexpr int ValueMargin = 12;     ///< between a value and the lower edge of its island
 constexpr int StatusHeight = 28;
-constexpr VirtualTime Farther = VirtualTime::ofMs(100);  ///< delay of a link that the user makes longer
+constexpr VirtualTime AddedLinkDelay = VirtualTime::ofMs(100);  ///< delay of a link that the user makes longer
 
 }  // namespace
 
@@ -37,29 +37,29 @@ CompareTopologyView::CompareTopologyView(const Membership& membership, QWidget* 
     setObjectName(QStringLiteral("comparedPicture"));
     setFocusPolicy(Qt::TabFocus);
     setAccessibleName(tr("Nodes"));
-    m_glide.setStartValue(0.0);
-    m_glide.setEndValue(1.0);
-    m_glide.setDuration(GlideMs);
-    m_glide.setEasingCurve(QEasingCurve::InOutCubic);
-    connect(&m_glide, &QVariantAnimation::valueChanged, this, qOverload<>(&QWidget::update));
+    m_animation.setStartValue(0.0);
+    m_animation.setEndValue(1.0);
+    m_animation.setDuration(AnimationMs);
+    m_animation.setEasingCurve(QEasingCurve::InOutCubic);
+    connect(&m_animation, &QVariantAnimation::valueChanged, this, qOverload<>(&QWidget::update));
 }
 
-void CompareTopologyView::showSystem(const ComparedSystem& system, bool glides) {
-    m_acts = system.acts;
+void CompareTopologyView::showSystem(const SystemState& system, bool animate) {
+    m_faultActions = system.faultActions;
     if (system.scene == m_scene && system.status == m_status && system.values == m_values && system.key == m_key)
         return;
     const bool isFirst = m_scene.nodes.empty();
     const auto sameSides = [](const SideItem& a, const SideItem& b) { return a.nodes == b.nodes; };
-    const bool stays = std::ranges::equal(system.scene.sides, m_scene.sides, sameSides) &&
-                       system.scene.reach.has_value() == m_scene.reach.has_value();
+    const bool isLayoutUnchanged = std::ranges::equal(system.scene.sides, m_scene.sides, sameSides) &&
+                                   system.scene.connectivity.has_value() == m_scene.connectivity.has_value();
     m_scene = system.scene;
     m_status = system.status;
     m_values = system.values;
     m_key = system.key;
-    if (!stays || isFirst) relayout(glides && !isFirst);
+    if (!isLayoutUnchanged || isFirst) relayout(animate && !isFirst);
     setAccessibleDescription(accessibleText());
     update();
-    renewTip(*this);
+    refreshToolTip(*this);
 }
 
 QString CompareTopologyView::accessibleText() const {
@@ -70,31 +70,31 @@ QString CompareTopologyView::accessibleText() const {
 }
 
 /// Without a cut, a sentence stands above the nodes, and the value below them.
-void CompareTopologyView::relayout(bool glides) {
-    m_glide.stop();
-    m_from = m_layout;
+void CompareTopologyView::relayout(bool animate) {
+    m_animation.stop();
+    m_startLayout = m_layout;
     std::vector<NodeSet> sides;
     for (const SideItem& side : m_scene.sides)
         sides.push_back(side.nodes);
     Layout corner;  // that of the words on cuts that make no sides
-    corner.scale = typeScale();
-    const int above = m_scene.reach   ? static_cast<int>(reachBox(m_scene, corner).bottom())
-                      : sides.empty() ? scaled(StatusHeight)
-                                      : 0;
+    corner.scale = fontScale();
+    const int above = m_scene.connectivity ? static_cast<int>(connectivityBox(m_scene, corner).bottom())
+                      : sides.empty()      ? scaled(StatusHeight)
+                                           : 0;
     const QRectF area = QRectF(rect()).adjusted(0, above, 0, 0);
-    m_layout = paneLayoutOf(m_membership, sides, area, scaled(ValueHeight + ValueMargin), typeScale());
-    if (glides) m_glide.start();
+    m_layout = paneLayoutOf(m_membership, sides, area, scaled(ValueHeight + ValueMargin), fontScale());
+    if (animate) m_animation.start();
 }
 
-Layout CompareTopologyView::layoutNow() const {
-    if (m_glide.state() != QAbstractAnimation::Running) return m_layout;
-    return between(m_from, m_layout, m_glide.currentValue().toReal());
+Layout CompareTopologyView::currentLayout() const {
+    if (m_animation.state() != QAbstractAnimation::Running) return m_layout;
+    return interpolate(m_startLayout, m_layout, m_animation.currentValue().toReal());
 }
 
-QPointF CompareTopologyView::valueAt(std::size_t side) const {
+QPointF CompareTopologyView::valuePosition(std::size_t side) const {
     const QRectF sideBox = m_layout.sides[side].box;
-    const QRectF room = sideBox.isNull() ? QRectF(rect()) : sideBox;
-    return {room.center().x(), room.bottom() - scaled(ValueMargin) - scaled(ValueHeight) / 2.0};
+    const QRectF bounds = sideBox.isNull() ? QRectF(rect()) : sideBox;
+    return {bounds.center().x(), bounds.bottom() - scaled(ValueMargin) - scaled(ValueHeight) / 2.0};
 }
 
 bool CompareTopologyView::event(QEvent* event) {
@@ -102,7 +102,7 @@ bool CompareTopologyView::event(QEvent* event) {
     const auto* help = static_cast<QHelpEvent*>(event);
     QString tip;
     for (std::size_t side = 0; side < m_values.size(); ++side)
-        if (m_values[side] && (valueAt(side) - help->pos()).manhattanLength() < scaled(2 * ValueHeight))
+        if (m_values[side] && (valuePosition(side) - help->pos()).manhattanLength() < scaled(2 * ValueHeight))
             tip = valueText(side) + u"\n\n"_s +
                   tr("The value that clients on this side last read from one of their keys. Writes are numbered, so a "
                      "higher number means a later write.");
@@ -115,7 +115,7 @@ bool CompareTopologyView::event(QEvent* event) {
 QString CompareTopologyView::valueText(std::size_t side) const {
     const std::optional<QStringList>& values = m_values[side];
     if (values && !values->isEmpty()) return tr("key %1 = %2").arg(m_key).arg(values->join(u" | "_s));
-    const bool isRefused = !m_scene.sides.empty() && m_scene.sides[side].state == SideStatus::Refuses;
+    const bool isRefused = !m_scene.sides.empty() && m_scene.sides[side].state == SideStatus::NoQuorum;
     return isRefused ? tr("rejected") : tr("no response");
 }
 
@@ -123,24 +123,24 @@ QString CompareTopologyView::valueText(std::size_t side) const {
 void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme& theme) const {
     if (!m_values[side]) return;
     const qreal high = scaled(ValueHeight);
-    const QPointF middle = valueAt(side);
-    const QFont font = typeFont(Type::Text, true);
+    const QPointF middle = valuePosition(side);
+    const QFont font = uiFont(FontSize::Body, true);
     ValueLine line(theme);
     if (m_values[side]->isEmpty()) {
-        line.add(valueText(side), font, theme.bad).paintAround(p, middle);
+        line.add(valueText(side), font, theme.bad).paintCentered(p, middle);
         return;
     }
     const auto same = std::ranges::find(m_values, m_values[side]);
     const auto number = static_cast<int>(same - m_values.begin());
     line.add(ValueItem{{}, number}, font).add(valueText(side), font, valueColor(number, theme));
     const QRectF sideBox = m_layout.sides[side].box;
-    const qreal usual = sideBox.isNull() ? scaled(UsualValueWidth)
-                                         : std::min<qreal>(scaled(UsualValueWidth), sideBox.width() - 2 * ValueMargin);
-    const qreal wide = std::max(line.width() + scaled(ValueMargin), usual);
+    const qreal minWidth = sideBox.isNull() ? scaled(MinValueWidth)
+                                            : std::min<qreal>(scaled(MinValueWidth), sideBox.width() - 2 * ValueMargin);
+    const qreal wide = std::max(line.width() + scaled(ValueMargin), minWidth);
     p.setPen(QPen(valueColor(number, theme), 1.5));
     p.setBrush(theme.surface);
     p.drawRoundedRect(QRectF(middle - QPointF(wide, high) / 2, QSizeF(wide, high)), 6, 6);
-    line.paintAround(p, middle);
+    line.paintCentered(p, middle);
 }
 
 void CompareTopologyView::paintEvent(QPaintEvent*) {
@@ -148,35 +148,35 @@ void CompareTopologyView::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = themeOf(palette());
-    const Layout layout = layoutNow();
+    const Layout layout = currentLayout();
     paintSides(p, m_scene, layout, theme);
     paintLinks(p, m_scene, layout, theme);
     for (const NodeItem& node : m_scene.nodes)
-        paintDisc(p, node, layout, theme, groundOf(m_scene, node.id, theme));
+        paintDisc(p, node, layout, theme, backgroundOf(m_scene, node.id, theme));
     for (std::size_t side = 0; side < m_values.size(); ++side)
         paintValue(p, side, theme);
-    if (hasFocus() && m_hasRing) {
+    if (hasFocus() && m_showsFocusRing) {
         p.setPen(QPen(theme.accent, 2));
         p.setBrush(Qt::NoBrush);
         p.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 6, 6);
     }
-    if (!m_scene.sides.empty() || m_scene.reach) return;
-    p.setFont(typeFont(Type::Text));
+    if (!m_scene.sides.empty() || m_scene.connectivity) return;
+    p.setFont(uiFont(FontSize::Body));
     p.setPen(theme.muted);
     p.drawText(QRect(0, 0, width(), scaled(StatusHeight)), Qt::AlignCenter, m_status);
 }
 
-void CompareTopologyView::offer(QMenu& menu, const FaultAct& act) {
+void CompareTopologyView::addFaultAction(QMenu& menu, const FaultAction& act) {
     const QString command = commandText(act.command);
     QAction* action =
         menu.addAction(lineIcon(act.icon), act.text, this, [this, command] { emit faultRequested(command); });
     action->setToolTip(command);
-    action->setEnabled(act.isPossible);
+    action->setEnabled(act.isEnabled);
 }
 
 void CompareTopologyView::fillMenu(QMenu& menu, NodeId node) {
-    for (const FaultAct& act : m_acts.at(node))
-        offer(menu, act);
+    for (const FaultAction& act : m_faultActions.at(node))
+        addFaultAction(menu, act);
 }
 
 void CompareTopologyView::fillMenu(QMenu& menu, DirectedLink link) {
@@ -186,12 +186,12 @@ void CompareTopologyView::fillMenu(QMenu& menu, DirectedLink link) {
     const auto item = std::ranges::find_if(
         m_scene.links, [&ends](const LinkItem& each) { return DirectedLink(each.from, each.to) == ends; });
     const bool isCut = item != m_scene.links.end() && item->isCut();
-    const bool isLong = item != m_scene.links.end() && item->isFaulty();
-    offer(menu, isCut ? FaultAct{Icon::Heal, tr("Heal"), command::Heal{one, other, true}}
-                      : FaultAct{Icon::Split, tr("Cut"), command::Cut{one, other, true}});
-    offer(menu,
-          {Icon::Slow, isLong ? tr("Remove delay") : tr("Delay by 100 ms each way"),
-           command::Delay{one, other, true, isLong ? VirtualTime() : Farther, command::LatencyDistribution::None}});
+    const bool isDelayed = item != m_scene.links.end() && item->isFaulty();
+    addFaultAction(menu, isCut ? FaultAction{Icon::Heal, tr("Heal"), command::Heal{one, other, true}}
+                               : FaultAction{Icon::Partition, tr("Cut"), command::Cut{one, other, true}});
+    addFaultAction(menu, {Icon::Slow, isDelayed ? tr("Remove delay") : tr("Delay by 100 ms each way"),
+                          command::Delay{one, other, true, isDelayed ? VirtualTime() : AddedLinkDelay,
+                                         command::LatencyDistribution::None}});
 }
 
 /// The menu of what is under the mouse. By keyboard, each node has a menu of its own.
@@ -199,7 +199,7 @@ void CompareTopologyView::contextMenuEvent(QContextMenuEvent* event) {
     const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
     const auto node = nodeAt(m_layout, event->pos());
     const auto link = linkAt(m_layout, event->pos());
-    if (m_acts.empty() || (!byKey && !node && !link)) return event->ignore();
+    if (m_faultActions.empty() || (!byKey && !node && !link)) return event->ignore();
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setToolTipsVisible(true);
@@ -207,17 +207,17 @@ void CompareTopologyView::contextMenuEvent(QContextMenuEvent* event) {
         for (const NodeItem& each : m_scene.nodes)
             fillMenu(*menu->addMenu(tr("Node &%1").arg(each.name)), each.id);
     } else if (node) {
-        addMenuTitle(*menu, tr("Node %1 (both systems)").arg(spelt(*node)));
+        addMenuTitle(*menu, tr("Node %1 (both systems)").arg(toQString(*node)));
         fillMenu(*menu, *node);
     } else {
-        addMenuTitle(*menu, tr("Link %1 ↔ %2 (both systems)").arg(spelt(link->first), spelt(link->second)));
+        addMenuTitle(*menu, tr("Link %1 ↔ %2 (both systems)").arg(toQString(link->first), toQString(link->second)));
         fillMenu(*menu, *link);
     }
     menu->popup(byKey ? mapToGlobal(rect().center()) : event->globalPos());
 }
 
 void CompareTopologyView::focusInEvent(QFocusEvent* event) {
-    m_hasRing = event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
+    m_showsFocusRing = event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
     QWidget::focusInEvent(event);
 }
 

@@ -17,7 +17,7 @@ public:
     explicit CompareTopologyView(const Membership& membership, QWidget* parent = nullptr);
 
     /// `glides`: nodes move to new places in view.
-    void showSystem(const ComparedSystem& system, bool glides);
+    void showSystem(const SystemState& system, bool animate);
     const Layout& nodeLayout() const { return m_layout; }
 
 signals:
@@ -33,13 +33,13 @@ protected:
     void focusInEvent(QFocusEvent* event) override;
 
 private:
-    void relayout(bool glides);
-    Layout layoutNow() const;
-    void offer(QMenu& menu, const FaultAct& act);
+    void relayout(bool animate);
+    Layout currentLayout() const;
+    void addFaultAction(QMenu& menu, const FaultAction& act);
     void fillMenu(QMenu& menu, NodeId node);
     void fillMenu(QMenu& menu, DirectedLink link);
     /// The middle of the value of a side.
-    QPointF valueAt(std::size_t side) const;
+    QPointF valuePosition(std::size_t side) const;
     /// The register and what the clients of a side found in it: "key 0 = 153 | 162".
     QString valueText(std::size_t side) const;
     void paintValue(QPainter& p, std::size_t side, const Theme& theme) const;
@@ -47,15 +47,15 @@ private:
     QString accessibleText() const;
 
     const Membership m_membership;
-    bool m_hasRing = false;  ///< the keyboard came here by the Tab key, so that its place has to be seen
+    bool m_showsFocusRing = false;  ///< the keyboard came here by the Tab key, so that its place has to be seen
     Scene m_scene;
     QString m_status;
-    std::uint32_t m_key = ShownRegister;
+    std::uint32_t m_key = DefaultRegister;
     std::vector<std::optional<QStringList>> m_values;
-    std::map<NodeId, std::vector<FaultAct>> m_acts;
-    Layout m_from;
-    Layout m_layout;            ///< places of the nodes, to which they glide
-    QVariantAnimation m_glide;  ///< part of the way, 0 to 1
+    std::map<NodeId, std::vector<FaultAction>> m_faultActions;
+    Layout m_startLayout;
+    Layout m_layout;                ///< places of the nodes, to which they glide
+    QVariantAnimation m_animation;  ///< part of the way, 0 to 1
 };
 
 }  // namespace qs::app

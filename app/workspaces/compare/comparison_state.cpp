@@ -14,17 +14,17 @@ class ComparisonStateText {
     Q_DECLARE_TR_FUNCTIONS(CompareText)
 };
 
-constexpr VirtualTime Lately = VirtualTime::ofMs(2000);
-constexpr std::size_t AReadAndAWrite = 2;  ///< number of requests to a server that tell how it serves
+constexpr VirtualTime RecentWindow = VirtualTime::ofMs(2000);
+constexpr std::size_t MinRequestsPerServer = 2;  ///< number of requests to a server that tell how it serves
 constexpr VirtualTime MinSpanLength = VirtualTime::ofMs(500);
 
-bool isDone(const compare::Operation& op, VirtualTime deadline) {
+bool succeededInTime(const compare::Operation& op, VirtualTime deadline) {
     return op.outcome == compare::Outcome::Ok && op.completedAt - op.invokedAt <= deadline;
 }
 
 /// Whether the request failed because its server was crashed or frozen. availabilityOf() excludes the same requests.
 bool isExcluded(const compare::Operation& op, VirtualTime deadline) {
-    return !isDone(op, deadline) && op.serverStoppedAt - op.invokedAt < deadline;
+    return !succeededInTime(op, deadline) && op.serverStoppedAt - op.invokedAt < deadline;
 }
 
 bool hasRunningNode(const Scene& scene, const NodeSet& side) {
@@ -38,7 +38,7 @@ bool isPending(const compare::Operation& op, VirtualTime deadline, VirtualTime n
 }
 
 /// The time since which there are these sides, or have been others.
-VirtualTime sidesSince(const std::vector<compare::Partition>& cuts, VirtualTime now) {
+VirtualTime lastPartitionChange(const std::vector<compare::Partition>& cuts, VirtualTime now) {
     VirtualTime out;
     for (const compare::Partition& cut : cuts) {
         if (cut.since <= now) out = cut.since;
@@ -48,14 +48,14 @@ VirtualTime sidesSince(const std::vector<compare::Partition>& cuts, VirtualTime 
 }
 
 /// `since`: reads from before are left out.
-std::optional<QStringList> seenAt(const NodeSet& servers, std::uint32_t key, const compare::History& history,
-                                  VirtualTime deadline, VirtualTime since, VirtualTime now) {
+std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t key, const compare::History& history,
+                                          VirtualTime deadline, VirtualTime since, VirtualTime now) {
     for (auto op = history.rbegin(); op != history.rend() && op->invokedAt >= since; ++op) {
         if (op->isWrite || op->key != key || !servers.contains(op->node) || op->invokedAt > now) continue;
         if (op->outcome == compare::Outcome::Ok && op->completedAt <= now) {
-            QStringList out{spelt(op->value)};
+            QStringList out{toQString(op->value)};
             for (const std::string& value : op->siblings)
-                out << spelt(value);
+                out << toQString(value);
             return out;
         }
         if (!isPending(*op, deadline, now) && !isExcluded(*op, deadline)) return QStringList();
@@ -64,10 +64,10 @@ std::optional<QStringList> seenAt(const NodeSet& servers, std::uint32_t key, con
 }
 
 /// The scene without messages, proposals and clients, which come and go faster than anybody could follow.
-Scene stillSceneOf(const TraceIndex& index) {
-    const ViewState nothingChosen;
-    Scene out = sceneOf(index, nothingChosen, {});
-    out.passages = {};
+Scene staticSceneOf(const TraceIndex& index) {
+    const ViewState noSelection;
+    Scene out = sceneOf(index, noSelection, {});
+    out.visibleLinks = {};
     out.pies.clear();
     out.cards.clear();
     for (NodeItem& node : out.nodes) {
@@ -83,15 +83,15 @@ Scene stillSceneOf(const TraceIndex& index) {
 }
 
 /// Finds the servers whose writes take much longer than those of all, as if they were far away.
-void noteSlow(SystemMetrics& out, const compare::History& history, VirtualTime since) {
+void findSlowServers(SystemMetrics& out, const compare::History& history, VirtualTime since) {
     std::map<NodeId, compare::History> writes;
     for (const compare::Operation& op : history)
         if (op.isWrite && op.invokedAt >= since) writes[op.node].push_back(op);
     for (const auto& [node, own] : writes) {
         const VirtualTime median = compare::latencyOf(own, true).median;
         if (median <= out.writes.median + out.writes.median) continue;
-        out.slow.insert(node);
-        out.slowest = std::max(out.slowest, median);
+        out.slowServers.insert(node);
+        out.maxMedianLatency = std::max(out.maxMedianLatency, median);
     }
 }
 
@@ -108,37 +108,37 @@ std::vector<std::string> lastSiblings(const compare::History& history, const com
 }
 
 /// `ages`: readStaleness() of the history. The writes that are lost or at risk are left at 0.
-CutCost costOf(const compare::Partition& cut, const compare::History& history, const std::vector<VirtualTime>& ages,
-               VirtualTime deadline, VirtualTime now) {
+PartitionCost costOf(const compare::Partition& cut, const compare::History& history,
+                     const std::vector<VirtualTime>& ages, VirtualTime deadline, VirtualTime now) {
     const VirtualTime end = std::min(cut.until, now);
     const compare::Availability requested = compare::availabilityOf(history, deadline, cut.since, end);
-    CutCost out;
+    PartitionCost out;
     out.requests = requested.overall;
     out.stopped = requested.stopped;
-    out.isTelling = requested.overall.due > 0 && std::ranges::all_of(requested.byServer, [](const auto& server) {
-                        return server.second.due >= AReadAndAWrite;
-                    });
+    out.isConclusive = requested.overall.due > 0 && std::ranges::all_of(requested.byServer, [](const auto& server) {
+                           return server.second.due >= MinRequestsPerServer;
+                       });
     for (const auto& [node, writes] : requested.writes)
         if (writes.succeeded == 0) out.noWrite.insert(node);
     std::map<std::uint32_t, NodeSet> writers;  // by register
     for (std::size_t i = 0; i < history.size() && history[i].invokedAt < end; ++i) {
         const compare::Operation& op = history[i];
         if (op.invokedAt < cut.since || op.completedAt > end || op.outcome != compare::Outcome::Ok) continue;
-        if (ages[i] > VirtualTime{}) ++out.oldReads;
+        if (ages[i] > VirtualTime{}) ++out.staleReads;
         if (op.isWrite) writers[op.key].insert(op.node);
     }
     for (const auto& [key, nodes] : writers)
         for (const NodeSet& side : cut.sides)
-            if (!nodes.intersect(side).empty() && !nodes.without(side).empty()) out.isForked = true;
+            if (!nodes.intersect(side).empty() && !nodes.without(side).empty()) out.hasDiverged = true;
     return out;
 }
 
 /// A lost write counts for the first cut that lasted until its answer or longer.
-std::vector<CutCost> costsOf(const compare::System& system, VirtualTime deadline) {
+std::vector<PartitionCost> costsOf(const compare::System& system, VirtualTime deadline) {
     const std::vector<compare::Partition>& cuts = system.partitions();
     if (cuts.empty()) return {};
     const std::vector<VirtualTime> ages = compare::readStaleness(system.history());
-    std::vector<CutCost> out;
+    std::vector<PartitionCost> out;
     for (const compare::Partition& cut : cuts)
         out.push_back(costOf(cut, system.history(), ages, deadline, system.simulator().now()));
     for (const compare::LostWrite& lost : compare::lostWrites(system.history(), system.lineage(), cuts)) {
@@ -159,28 +159,28 @@ SystemMetrics metricsOf(const compare::System& system, VirtualTime deadline) {
     const VirtualTime now = system.simulator().now();
     SystemMetrics out;
     // Without its first moment the span has the same number of requests at any time.
-    const VirtualTime from = now - deadline - Lately + VirtualTime{1};
+    const VirtualTime from = now - deadline - RecentWindow + VirtualTime{1};
     const VirtualTime changed = system.changedAt();
-    out.isSinceChange = changed > from;
-    out.lately = compare::availabilityOf(history, deadline, std::max(from, changed), now);
+    out.isSinceFaultChange = changed > from;
+    out.recent = compare::availabilityOf(history, deadline, std::max(from, changed), now);
     for (const NodeId node : system.simulator().membership().all().nodes())
         if (system.simulator().alive(node) && !system.simulator().frozen(node) &&
-            out.lately.byServer[node].due < AReadAndAWrite) {
-            out.lately = {};
+            out.recent.byServer[node].due < MinRequestsPerServer) {
+            out.recent = {};
             break;
         }
-    out.whole = compare::availabilityOf(history, deadline, {}, now);
+    out.overall = compare::availabilityOf(history, deadline, {}, now);
     out.consistency = compare::classifyConsistency(history, lineage);
-    out.oldReads = compare::countStaleReads(history);
-    out.cuts = costsOf(system, deadline);
+    out.staleReads = compare::countStaleReads(history);
+    out.partitionCosts = costsOf(system, deadline);
     if (!cuts.empty() && cuts.back().until.isNever())
-        out.atRisk = out.cuts.back().atRisk = compare::atRisk(history, lineage, cuts.back().sides).size();
+        out.atRisk = out.partitionCosts.back().atRisk = compare::atRisk(history, lineage, cuts.back().sides).size();
     out.lost = compare::countLostWrites(history, lineage, cuts);
-    out.settled = lineage.mergeCount();
-    out.siblings = out.settled > 0 ? lastSiblings(history, lineage) : std::vector<std::string>();
+    out.siblingMerges = lineage.mergeCount();
+    out.siblings = out.siblingMerges > 0 ? lastSiblings(history, lineage) : std::vector<std::string>();
     out.writes = compare::latencyOf(history, true, changed);
     out.reads = compare::latencyOf(history, false, changed);
-    noteSlow(out, history, changed);
+    findSlowServers(out, history, changed);
     out.allWrites = compare::latencyOf(history, true);
     out.allReads = compare::latencyOf(history, false);
     return out;
@@ -215,7 +215,7 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
             }
             due.insert(op->node);
             if (op->isWrite) receivedWrite.insert(op->node);
-            if (!isDone(*op, deadline) || waitedForHealing(*op)) continue;
+            if (!succeededInTime(*op, deadline) || waitedForHealing(*op)) continue;
             responded.insert(op->node);
             if (op->isWrite) wrote.insert(op->node);
         }
@@ -228,11 +228,12 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
             continue;
         }
         span.stopped = previous.stopped.unite(excluded).without(due);
-        span.silent = previous.silent.unite(due).without(responded).without(span.stopped);
-        span.readsOnly = receivedWrite.intersect(responded).without(wrote);
-        const bool goesOn = !out.empty() && out.back().until == span.from && out.back().silent == span.silent &&
-                            out.back().readsOnly == span.readsOnly && out.back().stopped == span.stopped;
-        if (goesOn) {
+        span.unavailable = previous.unavailable.unite(due).without(responded).without(span.stopped);
+        span.readOnly = receivedWrite.intersect(responded).without(wrote);
+        const bool extendsPrevious = !out.empty() && out.back().until == span.from &&
+                                     out.back().unavailable == span.unavailable &&
+                                     out.back().readOnly == span.readOnly && out.back().stopped == span.stopped;
+        if (extendsPrevious) {
             out.back().until = span.until;
         } else {
             out.push_back(span);
@@ -241,46 +242,47 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
     return out;
 }
 
-const compare::Partition* ComparisonState::lastCut() const {
-    const auto next = std::ranges::upper_bound(cuts, now, {}, &compare::Partition::since);
-    return next == cuts.begin() ? nullptr : &*(next - 1);
+const compare::Partition* ComparisonState::lastPartition() const {
+    const auto next = std::ranges::upper_bound(partitions, now, {}, &compare::Partition::since);
+    return next == partitions.begin() ? nullptr : &*(next - 1);
 }
 
-const compare::Partition* ComparisonState::cut() const {
-    const compare::Partition* last = lastCut();
+const compare::Partition* ComparisonState::activePartition() const {
+    const compare::Partition* last = lastPartition();
     return last && now < last->until ? last : nullptr;
 }
 
-VirtualTime ComparisonState::nextCommand() const {
+VirtualTime ComparisonState::nextCommandTime() const {
     const auto next = std::ranges::upper_bound(plan.script, now, {}, &compare::TimedCommand::at);
     return next == plan.script.end() ? VirtualTime::never() : next->at;
 }
 
-const compare::QuorumDistances& ComparisonState::distance() const {
+const compare::QuorumDistances& ComparisonState::currentDistances() const {
     return *(std::ranges::upper_bound(distances, now, {}, &compare::QuorumDistances::since) - 1);
 }
 
-ComparedSystem comparedSystemOf(const compare::System& system, const TraceIndex& index, VirtualTime deadline,
-                                std::uint32_t key) {
+SystemState systemStateOf(const compare::System& system, const TraceIndex& index, VirtualTime deadline,
+                          std::uint32_t key) {
     const VirtualTime now = index.now();
-    ComparedSystem out;
+    SystemState out;
     out.plan = system.plan();
     out.key = key;
-    out.scene = stillSceneOf(index);
+    out.scene = staticSceneOf(index);
     out.status = statusSentence(index.shown(), index.membership());
     std::vector<NodeSet> sides;
     for (const SideItem& side : out.scene.sides)
         sides.push_back(side.nodes);
     if (sides.empty()) sides.push_back(index.membership().all());
     for (const NodeSet& side : sides)
-        out.values.push_back(seenAt(side, key, system.history(), deadline, sidesSince(system.partitions(), now), now));
+        out.values.push_back(
+            lastReadResult(side, key, system.history(), deadline, lastPartitionChange(system.partitions(), now), now));
     // One register is read too seldom to tell in time that a side no longer answers.
     for (std::size_t i = 0; i < out.scene.sides.size(); ++i)
-        if (out.scene.sides[i].state == SideStatus::Refuses) out.values[i] = QStringList();
+        if (out.scene.sides[i].state == SideStatus::NoQuorum) out.values[i] = QStringList();
     for (std::size_t i = 0; i < sides.size(); ++i)
         if (!hasRunningNode(out.scene, sides[i])) out.values[i].reset();
     for (const auto& [id, node] : index.nodes())
-        out.acts[id] = faultActsOf(node, index.shown());
+        out.faultActions[id] = faultActionsFor(node, index.shown());
     out.availability = availabilitySpans(system.history(), system.partitions(), deadline, system.simulator().now());
     out.served = compare::metricsByDistance(system);
     out.lost = compare::lostWrites(system.history(), system.lineage(), system.partitions());

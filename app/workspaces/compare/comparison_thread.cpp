@@ -4,7 +4,7 @@
 #include <chrono>
 #include <utility>
 
-#include "app/workspaces/compare/followed_run.h"
+#include "app/workspaces/compare/indexed_run.h"
 
 namespace qs::app {
 
@@ -17,13 +17,13 @@ constexpr milliseconds Tick{20};
 constexpr milliseconds MaxTick{100};  ///< a slow machine lets time pass more slowly, never in leaps
 constexpr milliseconds StateInterval{250};
 /// After making a moment the thread runs on for this many times as long, as the history that it judges grows.
-constexpr int RunsFactor = 4;
+constexpr int RunToBuildRatio = 4;
 
-std::unique_ptr<FollowedRun> begun(compare::Plan plan, const ComparisonState* like,
-                                   FollowedRun::ShouldStop shouldStop) {
-    if (like) plan.script = like->plan.script;
-    auto out = std::make_unique<FollowedRun>(plan, std::move(shouldStop));
-    if (like) out->reach(like->newest);
+std::unique_ptr<IndexedRun> startRun(compare::Plan plan, const ComparisonState* previous,
+                                     IndexedRun::ShouldStop stopCondition) {
+    if (previous) plan.script = previous->plan.script;
+    auto out = std::make_unique<IndexedRun>(plan, std::move(stopCondition));
+    if (previous) out->fastForward(previous->liveTime);
     return out;
 }
 
@@ -31,12 +31,12 @@ std::unique_ptr<FollowedRun> begun(compare::Plan plan, const ComparisonState* li
 
 ComparisonThread::ComparisonThread(compare::Plan plan)
     : m_plan(std::make_shared<const compare::Plan>(std::move(plan))) {
-    m_orders.plan = m_plan;
-    m_thread = std::thread(&ComparisonThread::work, this);
+    m_requests.plan = m_plan;
+    m_thread = std::thread(&ComparisonThread::runLoop, this);
 }
 
 ComparisonThread::~ComparisonThread() {
-    post([](Orders& orders) { orders.ends = true; });
+    post([](Requests& requests) { requests.shouldStop = true; });
     m_thread.join();
 }
 
@@ -44,119 +44,120 @@ template <class F>
 void ComparisonThread::post(F&& change) {
     {
         const std::lock_guard lock(m_mutex);
-        change(m_orders);
+        change(m_requests);
     }
-    m_ordered.notify_one();
+    m_wakeUp.notify_one();
 }
 
-void ComparisonThread::beginAnew() {
+void ComparisonThread::restart() {
     begin(*m_plan, nullptr);
 }
 
-void ComparisonThread::begin(compare::Plan plan, const ComparisonStatePtr& like) {
+void ComparisonThread::begin(compare::Plan plan, const ComparisonStatePtr& previous) {
     m_plan = std::make_shared<const compare::Plan>(std::move(plan));
-    post([this, &like](Orders& orders) {
-        orders.beginsAnew = true;
-        orders.plan = m_plan;
-        orders.like = like;
-        orders.commands.clear();
-        orders.past.reset();
-        m_newest.reset();
+    post([this, &previous](Requests& requests) {
+        requests.shouldRestart = true;
+        requests.plan = m_plan;
+        requests.previous = previous;
+        requests.commands.clear();
+        requests.cursor.reset();
+        m_latestState.reset();
     });
 }
 
 void ComparisonThread::setRunning(bool on) {
-    post([on](Orders& orders) {
-        orders.looks = orders.looks || orders.runs != on;  // what is shown is where time stands
-        orders.runs = on;
-        if (on) orders.past.reset();
+    post([on](Requests& requests) {
+        requests.needsState = requests.needsState || requests.isRunning != on;  // what is shown is where time stands
+        requests.isRunning = on;
+        if (on) requests.cursor.reset();
     });
 }
 
 void ComparisonThread::setSpeed(double speed) {
-    post([speed](Orders& orders) { orders.speed = speed; });
+    post([speed](Requests& requests) { requests.speed = speed; });
 }
 
-void ComparisonThread::execute(const std::vector<compare::TimedCommand>& given) {
-    post([&given](Orders& orders) {
-        orders.commands.insert(orders.commands.end(), given.begin(), given.end());
-        orders.past.reset();
+void ComparisonThread::execute(const std::vector<compare::TimedCommand>& commands) {
+    post([&commands](Requests& requests) {
+        requests.commands.insert(requests.commands.end(), commands.begin(), commands.end());
+        requests.cursor.reset();
     });
 }
 
-void ComparisonThread::show(std::optional<HistoryCursor> past) {
-    post([past](Orders& orders) {
-        orders.past = past;
-        orders.looks = true;
+void ComparisonThread::requestState(std::optional<HistoryCursor> cursor) {
+    post([cursor](Requests& requests) {
+        requests.cursor = cursor;
+        requests.needsState = true;
     });
 }
 
-ComparisonStatePtr ComparisonThread::newest() const {
+ComparisonStatePtr ComparisonThread::latestState() const {
     const std::lock_guard lock(m_mutex);
-    return m_newest;
+    return m_latestState;
 }
 
-scenario::Scenario ComparisonThread::alone(std::size_t system, VirtualTime until) const {
-    const std::lock_guard lock(m_working);
-    return m_run->alone(system, until);
+scenario::Scenario ComparisonThread::exportScenario(std::size_t system, VirtualTime until) const {
+    const std::lock_guard lock(m_runMutex);
+    return m_run->exportScenario(system, until);
 }
 
-ComparisonStatePtr ComparisonThread::present() const {
-    const std::lock_guard lock(m_working);
+ComparisonStatePtr ComparisonThread::liveState() const {
+    const std::lock_guard lock(m_runMutex);
     return m_run->buildState();
 }
 
-ComparisonThread::Orders ComparisonThread::takeOrders() {
+ComparisonThread::Requests ComparisonThread::takeRequests() {
     std::unique_lock lock(m_mutex);
     const auto hasWork = [this] {
-        return m_orders.ends || m_orders.beginsAnew || !m_orders.commands.empty() || m_orders.looks;
+        return m_requests.shouldStop || m_requests.shouldRestart || !m_requests.commands.empty() ||
+               m_requests.needsState;
     };
-    if (m_orders.runs && !m_stands) {
-        m_ordered.wait_for(lock, Tick, hasWork);
+    if (m_requests.isRunning && !m_isFinished) {
+        m_wakeUp.wait_for(lock, Tick, hasWork);
     } else {
-        m_ordered.wait(lock, [&] { return hasWork() || (m_orders.runs && !m_stands); });
+        m_wakeUp.wait(lock, [&] { return hasWork() || (m_requests.isRunning && !m_isFinished); });
     }
-    Orders out = m_orders;
-    m_orders.beginsAnew = false;
-    m_orders.like.reset();
-    m_orders.looks = false;
-    m_orders.commands.clear();
+    Requests out = m_requests;
+    m_requests.shouldRestart = false;
+    m_requests.previous.reset();
+    m_requests.needsState = false;
+    m_requests.commands.clear();
     return out;
 }
 
-void ComparisonThread::work() {
+void ComparisonThread::runLoop() {
     const auto isObsolete = [this](std::uint64_t) {
         const std::lock_guard lock(m_mutex);
-        return m_orders.ends || m_orders.beginsAnew;
+        return m_requests.shouldStop || m_requests.shouldRestart;
     };
-    bool ran = false;
+    bool wasRunning = false;
     Clock::time_point last;
     Clock::time_point nextStateTime;
     for (;;) {
-        const Orders orders = takeOrders();
-        if (orders.ends) return;
-        const std::lock_guard working(m_working);
+        const Requests requests = takeRequests();
+        if (requests.shouldStop) return;
+        const std::lock_guard working(m_runMutex);
         const Clock::time_point now = Clock::now();
-        if (orders.beginsAnew) m_run = begun(*orders.plan, orders.like.get(), isObsolete);
-        if (orders.runs && ran && !orders.beginsAnew) {
+        if (requests.shouldRestart) m_run = startRun(*requests.plan, requests.previous.get(), isObsolete);
+        if (requests.isRunning && wasRunning && !requests.shouldRestart) {
             const Clock::duration passed = std::min<Clock::duration>(now - last, MaxTick);
             const double wallUs = std::chrono::duration<double, std::micro>(passed).count();
-            m_run->runFor(VirtualTime{static_cast<std::int64_t>(wallUs * orders.speed)});
+            m_run->runFor(VirtualTime{static_cast<std::int64_t>(wallUs * requests.speed)});
         }
         if (m_run->isStopped()) continue;
-        if (!orders.commands.empty()) m_run->execute(orders.commands);
-        const bool isNew =
-            orders.beginsAnew || !orders.commands.empty() || orders.looks || orders.runs != ran || m_run->isOver();
+        if (!requests.commands.empty()) m_run->execute(requests.commands);
+        const bool isNew = requests.shouldRestart || !requests.commands.empty() || requests.needsState ||
+                           requests.isRunning != wasRunning || m_run->isFinished();
         last = now;
-        ran = orders.runs;
+        wasRunning = requests.isRunning;
         if (!isNew && now < nextStateTime) continue;
-        const Clock::time_point begun = Clock::now();
-        const ComparisonStatePtr state = m_run->buildState(orders.past);
+        const Clock::time_point buildStart = Clock::now();
+        const ComparisonStatePtr state = m_run->buildState(requests.cursor);
         const Clock::time_point done = Clock::now();
-        nextStateTime = done + std::max<Clock::duration>(StateInterval, (done - begun) * RunsFactor);
+        nextStateTime = done + std::max<Clock::duration>(StateInterval, (done - buildStart) * RunToBuildRatio);
         const std::lock_guard lock(m_mutex);
-        m_stands = m_run->isOver();
-        if (!m_orders.beginsAnew) m_newest = state;
+        m_isFinished = m_run->isFinished();
+        if (!m_requests.shouldRestart) m_latestState = state;
     }
 }
 

@@ -6,8 +6,8 @@
 #include <algorithm>
 
 #include "app/model/store/text.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/style/type.h"
 #include "app/views/history/charts/axis_scale.h"
 
 namespace qs::app {
@@ -17,8 +17,8 @@ namespace {
 constexpr int LabelsWidth = 44;
 constexpr int LineHeight = 20;
 constexpr int PlotGap = 20;
-constexpr qreal MarkRadius = 4;
-constexpr int Steps = 4;  ///< number of parts into which lines divide an axis
+constexpr qreal PointRadius = 4;
+constexpr int GridDivisions = 4;  ///< number of parts into which lines divide an axis
 
 double millis(VirtualTime t) {
     return inSeconds(t) * 1000;
@@ -43,104 +43,104 @@ std::array<DistancePlots::Plot, 2> DistancePlots::plotsOf(const std::vector<comp
                                  .arg(millis(each.distance), 0, 'f', 0)
                                  .arg(write, 0, 'f', 0)
                                  .arg(age, 0, 'f', 0);
-        out[0].marks.push_back({each.node, {millis(each.distance), write}, text});
-        out[1].marks.push_back({each.node, {write, age}, text});
+        out[0].points.push_back({each.node, {millis(each.distance), write}, text});
+        out[1].points.push_back({each.node, {write, age}, text});
     }
     return out;
 }
 
 void DistancePlots::showComparison(const ComparisonState& state, std::size_t system) {
     m_plots = plotsOf(state.systems[system].served);
-    m_haveMoved = state.distances.size() > 1;
-    for (const ComparedSystem& each : state.systems) {
+    m_hasDistanceChanged = state.distances.size() > 1;
+    for (const SystemState& each : state.systems) {
         const std::array<Plot, 2> plots = plotsOf(each.served);
         for (std::size_t i = 0; i < plots.size(); ++i)
-            for (const Mark& mark : plots[i].marks)
-                m_plots[i].range = m_plots[i].range.expandedTo({mark.at.x(), mark.at.y()});
+            for (const DataPoint& point : plots[i].points)
+                m_plots[i].range = m_plots[i].range.expandedTo({point.at.x(), point.at.y()});
     }
-    const auto rounded = [](qreal max) { return Steps * niceCeiling(max / Steps); };
+    const auto rounded = [](qreal max) { return GridDivisions * niceCeiling(max / GridDivisions); };
     for (Plot& plot : m_plots)
         plot.range = {rounded(plot.range.width()), rounded(plot.range.height())};
     update();
 }
 
-QRectF DistancePlots::roomOf(std::size_t plot) const {
+QRectF DistancePlots::plotRect(std::size_t plot) const {
     const qreal wide = (width() - scaled(PlotGap)) / 2.0;
     const QRectF all(static_cast<qreal>(plot) * (wide + scaled(PlotGap)), 0, wide, height());
     return all.adjusted(scaled(LabelsWidth), scaled(LineHeight + 6), -scaled(12), -2 * scaled(LineHeight));
 }
 
-QPointF DistancePlots::pixelOf(QPointF mark, const Plot& plot, const QRectF& room) {
-    return {room.left() + room.width() * mark.x() / plot.range.width(),
-            room.bottom() - room.height() * mark.y() / plot.range.height()};
+QPointF DistancePlots::toPixel(QPointF point, const Plot& plot, const QRectF& plotArea) {
+    return {plotArea.left() + plotArea.width() * point.x() / plot.range.width(),
+            plotArea.bottom() - plotArea.height() * point.y() / plot.range.height()};
 }
 
-QRectF DistancePlots::labelOf(QPointF mark, const QRectF& room) {
+QRectF DistancePlots::pointLabelRect(QPointF point, const QRectF& plotArea) {
     const QSizeF size(2 * scaled(LineHeight), scaled(LineHeight));
-    const qreal above = mark.y() - MarkRadius - size.height();
-    const qreal left = std::clamp(mark.x() - size.width() / 2, room.left(), room.right() - size.width());
-    return {{left, above < room.top() ? mark.y() + MarkRadius : above}, size};
+    const qreal above = point.y() - PointRadius - size.height();
+    const qreal left = std::clamp(point.x() - size.width() / 2, plotArea.left(), plotArea.right() - size.width());
+    return {{left, above < plotArea.top() ? point.y() + PointRadius : above}, size};
 }
 
-void DistancePlots::paintAxes(QPainter& p, const Plot& plot, const QRectF& room) const {
+void DistancePlots::paintAxes(QPainter& p, const Plot& plot, const QRectF& plotArea) const {
     const Theme theme = themeOf(palette());
     const qreal line = scaled(LineHeight);
-    p.setFont(typeFont(Type::Small));
-    for (int i = 0; i <= Steps; ++i) {
-        const QPointF value(plot.range.width() * i / Steps, plot.range.height() * i / Steps);
-        const QPointF at = pixelOf(value, plot, room);
+    p.setFont(uiFont(FontSize::Small));
+    for (int i = 0; i <= GridDivisions; ++i) {
+        const QPointF value(plot.range.width() * i / GridDivisions, plot.range.height() * i / GridDivisions);
+        const QPointF at = toPixel(value, plot, plotArea);
         p.setPen(i == 0 ? theme.border : theme.grid);
-        p.drawLine(QPointF(room.left(), at.y()), QPointF(room.right(), at.y()));
-        p.drawLine(QPointF(at.x(), room.top()), QPointF(at.x(), room.bottom()));
+        p.drawLine(QPointF(plotArea.left(), at.y()), QPointF(plotArea.right(), at.y()));
+        p.drawLine(QPointF(at.x(), plotArea.top()), QPointF(at.x(), plotArea.bottom()));
         p.setPen(theme.muted);
-        p.drawText(QRectF(room.left() - scaled(LabelsWidth), at.y() - line / 2, scaled(LabelsWidth - 6), line),
+        p.drawText(QRectF(plotArea.left() - scaled(LabelsWidth), at.y() - line / 2, scaled(LabelsWidth - 6), line),
                    Qt::AlignRight | Qt::AlignVCenter, QString::number(value.y()));
-        p.drawText(QRectF(at.x() - line, room.bottom() + 2, 2 * line, line), Qt::AlignCenter,
+        p.drawText(QRectF(at.x() - line, plotArea.bottom() + 2, 2 * line, line), Qt::AlignCenter,
                    QString::number(value.x()));
     }
-    p.setFont(typeFont(Type::Small, true));
+    p.setFont(uiFont(FontSize::Small, true));
     p.setPen(theme.text);
-    p.drawText(QRectF(room.left(), room.top() - line - 6, room.width(), line), Qt::AlignLeft | Qt::AlignVCenter,
-               plot.up);
-    p.drawText(QRectF(room.left(), room.bottom() + line, room.width(), line), Qt::AlignRight | Qt::AlignVCenter,
-               plot.across);
+    p.drawText(QRectF(plotArea.left(), plotArea.top() - line - 6, plotArea.width(), line),
+               Qt::AlignLeft | Qt::AlignVCenter, plot.yTitle);
+    p.drawText(QRectF(plotArea.left(), plotArea.bottom() + line, plotArea.width(), line),
+               Qt::AlignRight | Qt::AlignVCenter, plot.xTitle);
 }
 
 /// The marks of one server follow each other.
-void DistancePlots::paintMarks(QPainter& p, const Plot& plot, const QRectF& room) const {
+void DistancePlots::paintPoints(QPainter& p, const Plot& plot, const QRectF& plotArea) const {
     const Theme theme = themeOf(palette());
-    const Mark* before = nullptr;
-    for (const Mark& mark : plot.marks) {
-        const QPointF at = pixelOf(mark.at, plot, room);
-        if (before && before->node == mark.node) {
+    const DataPoint* before = nullptr;
+    for (const DataPoint& point : plot.points) {
+        const QPointF at = toPixel(point.at, plot, plotArea);
+        if (before && before->node == point.node) {
             p.setPen(QPen(theme.link, 1));
-            p.drawLine(pixelOf(before->at, plot, room), at);
+            p.drawLine(toPixel(before->at, plot, plotArea), at);
         }
-        before = &mark;
+        before = &point;
     }
     p.setPen(QPen(theme.surface, 1));
     p.setBrush(theme.following);
-    for (const Mark& mark : plot.marks)
-        p.drawEllipse(pixelOf(mark.at, plot, room), MarkRadius, MarkRadius);
-    p.setFont(typeFont(Type::Small));
+    for (const DataPoint& point : plot.points)
+        p.drawEllipse(toPixel(point.at, plot, plotArea), PointRadius, PointRadius);
+    p.setFont(uiFont(FontSize::Small));
     p.setPen(theme.text);
     std::vector<QRectF> taken;  // marks at one place have one label
-    for (std::size_t i = 0; i < plot.marks.size(); ++i) {
-        const Mark& mark = plot.marks[i];
-        if (i + 1 < plot.marks.size() && plot.marks[i + 1].node == mark.node) continue;
-        const QRectF label = labelOf(pixelOf(mark.at, plot, room), room);
+    for (std::size_t i = 0; i < plot.points.size(); ++i) {
+        const DataPoint& point = plot.points[i];
+        if (i + 1 < plot.points.size() && plot.points[i + 1].node == point.node) continue;
+        const QRectF label = pointLabelRect(toPixel(point.at, plot, plotArea), plotArea);
         const auto overlaps = [&label](const QRectF& other) { return other.intersects(label); };
         if (std::ranges::any_of(taken, overlaps)) continue;
         taken.push_back(label);
-        p.drawText(label, Qt::AlignCenter, tr("node %1").arg(mark.node.value));
+        p.drawText(label, Qt::AlignCenter, tr("node %1").arg(point.node.value));
     }
 }
 
 void DistancePlots::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
-    if (!m_haveMoved) {
-        p.setFont(typeFont(Type::Text));
+    if (!m_hasDistanceChanged) {
+        p.setFont(uiFont(FontSize::Body));
         p.setPen(themeOf(palette()).muted);
         p.drawText(rect(), Qt::AlignCenter | Qt::TextWordWrap,
                    tr("The distances have not changed yet.\n"
@@ -149,8 +149,8 @@ void DistancePlots::paintEvent(QPaintEvent*) {
     }
     for (std::size_t i = 0; i < m_plots.size(); ++i) {
         if (m_plots[i].range.isEmpty()) return;
-        paintAxes(p, m_plots[i], roomOf(i));
-        paintMarks(p, m_plots[i], roomOf(i));
+        paintAxes(p, m_plots[i], plotRect(i));
+        paintPoints(p, m_plots[i], plotRect(i));
     }
 }
 
@@ -158,10 +158,10 @@ bool DistancePlots::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     QString text;
-    for (std::size_t i = 0; i < m_plots.size() && m_haveMoved; ++i)
-        for (const Mark& mark : m_plots[i].marks)
-            if ((pixelOf(mark.at, m_plots[i], roomOf(i)) - help->pos()).manhattanLength() < 3 * MarkRadius)
-                text = mark.text;
+    for (std::size_t i = 0; i < m_plots.size() && m_hasDistanceChanged; ++i)
+        for (const DataPoint& point : m_plots[i].points)
+            if ((toPixel(point.at, m_plots[i], plotRect(i)) - help->pos()).manhattanLength() < 3 * PointRadius)
+                text = point.text;
     QToolTip::showText(help->globalPos(), text, this);
     return true;
 }

@@ -16,32 +16,32 @@ public:
     /// Shows the system of that number. The axes suit all systems, so that plots beside each other compare.
     void showComparison(const ComparisonState& state, std::size_t system);
     /// Place of the name of a mark, in pixels: above it, or where there is room. Requires: the mark is within `room`.
-    static QRectF labelOf(QPointF mark, const QRectF& room);
+    static QRectF pointLabelRect(QPointF point, const QRectF& plotArea);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
     bool event(QEvent* event) override;
 
 private:
-    struct Mark {
+    struct DataPoint {
         NodeId node;
         QPointF at;  ///< in milliseconds
         QString text;
     };
     struct Plot {
-        QString up;      ///< name of the vertical axis
-        QString across;  ///< name of the horizontal axis
-        std::vector<Mark> marks;
+        QString yTitle;  ///< name of the vertical axis
+        QString xTitle;  ///< name of the horizontal axis
+        std::vector<DataPoint> points;
         QSizeF range;  ///< the axes begin at 0 and end here
     };
     static std::array<Plot, 2> plotsOf(const std::vector<compare::DistanceMetrics>& served);
-    QRectF roomOf(std::size_t plot) const;
-    static QPointF pixelOf(QPointF mark, const Plot& plot, const QRectF& room);
-    void paintAxes(QPainter& p, const Plot& plot, const QRectF& room) const;
-    void paintMarks(QPainter& p, const Plot& plot, const QRectF& room) const;
+    QRectF plotRect(std::size_t plot) const;
+    static QPointF toPixel(QPointF point, const Plot& plot, const QRectF& plotArea);
+    void paintAxes(QPainter& p, const Plot& plot, const QRectF& plotArea) const;
+    void paintPoints(QPainter& p, const Plot& plot, const QRectF& plotArea) const;
 
     std::array<Plot, 2> m_plots;
-    bool m_haveMoved = false;  ///< the nodes were at more than one distance from each other
+    bool m_hasDistanceChanged = false;  ///< the nodes were at more than one distance from each other
 };
 
 }  // namespace qs::app

@@ -7,9 +7,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/style/type.h"
-#include "app/ui/widgets/open_tip.h"
+#include "app/ui/widgets/tooltip_refresh.h"
 
 namespace qs::app {
 
@@ -50,15 +50,15 @@ MetricTable::MetricTable(QWidget* parent) : QWidget(parent) {
     setAccessibleName(tr("Metrics"));
 }
 
-void MetricTable::setLines(std::vector<MetricRow> lines) {
-    if (lines == m_lines) return;
-    m_lines = std::move(lines);
+void MetricTable::setMetrics(std::vector<MetricRow> lines) {
+    if (lines == m_rows) return;
+    m_rows = std::move(lines);
     QStringList text;
-    for (const MetricRow& line : m_lines)
+    for (const MetricRow& line : m_rows)
         text << tr("%1: %2, %3", "metric name, value, details").arg(line.name, line.value, line.details);
     setAccessibleDescription(text.join(u'\n'));
     update();
-    renewTip(*this);
+    refreshToolTip(*this);
 }
 
 void MetricTable::setBrief(bool on) {
@@ -67,9 +67,9 @@ void MetricTable::setBrief(bool on) {
 }
 
 MetricTable::Columns MetricTable::columns() const {
-    const QFontMetrics plain(typeFont(Type::Text));
+    const QFontMetrics plain(uiFont(FontSize::Body));
     int names = 0;
-    for (const MetricRow& line : m_lines)
+    for (const MetricRow& line : m_rows)
         names = std::max(names, plain.horizontalAdvance(line.name));
     Columns out;
     out.value = names + scaled(m_isBrief ? GaugeGap : ColumnGap);
@@ -78,20 +78,20 @@ MetricTable::Columns MetricTable::columns() const {
 }
 
 QRect MetricTable::rowAt(std::size_t row) const {
-    const int abreast = m_isBrief ? 2 : 1;
+    const int perRow = m_isBrief ? 2 : 1;
     const int position = static_cast<int>(row);
-    const QSize size(width() / abreast, height() / ((static_cast<int>(m_lines.size()) + abreast - 1) / abreast));
-    return {QPoint(position % abreast * size.width(), position / abreast * size.height()), size};
+    const QSize size(width() / perRow, height() / ((static_cast<int>(m_rows.size()) + perRow - 1) / perRow));
+    return {QPoint(position % perRow * size.width(), position / perRow * size.height()), size};
 }
 
-QStringList MetricTable::shortened() const {
+QStringList MetricTable::elidedTexts() const {
     const Columns at = columns();
     QStringList out;
-    for (const MetricRow& line : m_lines) {
+    for (const MetricRow& line : m_rows) {
         const int gauge = line.gauge && !m_isBrief ? widthOf(*line.gauge) + scaled(GaugeGap) : 0;
-        const int value = gauge + QFontMetrics(typeFont(Type::Text, true)).horizontalAdvance(line.value);
+        const int value = gauge + QFontMetrics(uiFont(FontSize::Body, true)).horizontalAdvance(line.value);
         if (at.value + value > at.details - scaled(GaugeGap)) out << line.value;
-        if (!m_isBrief && QFontMetrics(typeFont(Type::Table)).horizontalAdvance(line.details) > width() - at.details)
+        if (!m_isBrief && QFontMetrics(uiFont(FontSize::Table)).horizontalAdvance(line.details) > width() - at.details)
             out << line.details;
     }
     return out;
@@ -108,26 +108,26 @@ void MetricTable::paintEvent(QPaintEvent*) {
         p.drawText(box, Qt::AlignVCenter | Qt::TextDontClip,
                    QFontMetrics(font).elidedText(text, Qt::ElideRight, box.width()));
     };
-    for (std::size_t i = 0; i < m_lines.size(); ++i) {
-        const MetricRow& line = m_lines[i];
+    for (std::size_t i = 0; i < m_rows.size(); ++i) {
+        const MetricRow& line = m_rows[i];
         const QRect row = rowAt(i);
         p.fillRect(QRect(0, row.top(), width(), 1), theme.border);
-        draw(row.adjusted(0, 0, at.value - row.width(), 0), typeFont(Type::Text), theme.muted, line.name);
+        draw(row.adjusted(0, 0, at.value - row.width(), 0), uiFont(FontSize::Body), theme.muted, line.name);
         QRect value(row.left() + at.value, row.top(), at.details - at.value - scaled(GaugeGap), row.height());
         if (line.gauge && !m_isBrief) {
             paintGauge(p, *line.gauge, {value.left(), row.center().y()}, theme);
             value.setLeft(value.left() + widthOf(*line.gauge) + scaled(GaugeGap));
         }
-        draw(value, typeFont(Type::Text, true), line.isBad ? theme.bad : theme.text, line.value);
-        if (!m_isBrief) draw(row.adjusted(at.details, 0, 0, 0), typeFont(Type::Table), theme.muted, line.details);
+        draw(value, uiFont(FontSize::Body, true), line.isBad ? theme.bad : theme.text, line.value);
+        if (!m_isBrief) draw(row.adjusted(at.details, 0, 0, 0), uiFont(FontSize::Table), theme.muted, line.details);
     }
 }
 
 bool MetricTable::event(QEvent* event) {
-    if (event->type() != QEvent::ToolTip || m_lines.empty()) return QWidget::event(event);
+    if (event->type() != QEvent::ToolTip || m_rows.empty()) return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
-    for (std::size_t i = 0; i < m_lines.size(); ++i)
-        if (rowAt(i).contains(help->pos())) QToolTip::showText(help->globalPos(), m_lines[i].tip, this);
+    for (std::size_t i = 0; i < m_rows.size(); ++i)
+        if (rowAt(i).contains(help->pos())) QToolTip::showText(help->globalPos(), m_rows[i].tip, this);
     return true;
 }
 

@@ -28,16 +28,16 @@ class MetricTable : public QWidget {
     Q_OBJECT
 public:
     static constexpr int RowHeight = 34;  ///< in pixels, to be scaled
-    static constexpr int LowRowHeight = 28;
+    static constexpr int CompactRowHeight = 28;
 
     explicit MetricTable(QWidget* parent);
 
-    void setLines(std::vector<MetricRow> lines);
+    void setMetrics(std::vector<MetricRow> lines);
     /// `on`: two meters share a row, without their gauges and their details.
     void setBrief(bool on);
-    const std::vector<MetricRow>& lines() const { return m_lines; }
+    const std::vector<MetricRow>& rows() const { return m_rows; }
     /// The words that have too little room, and end in an ellipsis.
-    QStringList shortened() const;
+    QStringList elidedTexts() const;
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -52,7 +52,7 @@ private:
     Columns columns() const;
     QRect rowAt(std::size_t row) const;
 
-    std::vector<MetricRow> m_lines;
+    std::vector<MetricRow> m_rows;
     bool m_isBrief = false;
 };
 

@@ -10,9 +10,9 @@ namespace qs::app {
 namespace {
 
 // Lengths at scale 1.
-constexpr qreal LargestNode = 30;  ///< radius
-constexpr qreal SmallestNode = 10;
-constexpr qreal CutWidth = 32;
+constexpr qreal MaxNodeRadius = 30;  ///< radius
+constexpr qreal MinNodeRadius = 10;
+constexpr qreal PartitionGap = 32;
 constexpr qreal TitledWidth = 172;  ///< width of a side that has room for its sign and its title
 constexpr qreal EdgeGap = 8;
 constexpr std::size_t MaxSidesPerRow = 3;
@@ -35,16 +35,16 @@ std::vector<SideRegion> rowOf(const std::vector<NodeSet>& sides, const QRectF& a
 }
 
 /// The figure that these nodes form on the canvas, stretched into the room. Each of them has room for a crown.
-Centres stretched(const NodeSet& nodes, const QRectF& room, qreal radius) {
-    Membership alone;
-    alone.voters = nodes;
-    Centres out = layoutOf(alone, {}, QSizeF(600, 600)).centers;
+Centres stretchedCenters(const NodeSet& nodes, const QRectF& bounds, qreal radius) {
+    Membership subset;
+    subset.voters = nodes;
+    Centres out = layoutOf(subset, {}, QSizeF(600, 600)).centers;
     QPolygonF figure;
     for (const auto& [node, center] : out)
         figure << center;
     const QRectF from = figure.boundingRect();
     const qreal crown = radius * 0.62 + 6;
-    const QRectF to = room.adjusted(radius + EdgeGap, radius + crown, -radius - EdgeGap, -radius - EdgeGap / 2);
+    const QRectF to = bounds.adjusted(radius + EdgeGap, radius + crown, -radius - EdgeGap, -radius - EdgeGap / 2);
     const qreal wide = std::clamp(to.width(), 0.0, radius * 1.7 * nodes.size());
     const qreal high = std::clamp(to.height(), 0.0, wide * 0.7);
     for (auto& [node, center] : out) {
@@ -56,7 +56,7 @@ Centres stretched(const NodeSet& nodes, const QRectF& room, qreal radius) {
 }
 
 /// Whether the nodes stand apart, and no link between two of them runs through a third.
-bool isClear(const Centres& centres, qreal radius) {
+bool hasNoOverlaps(const Centres& centres, qreal radius) {
     for (const auto& [a, from] : centres) {
         for (const auto& [b, to] : centres) {
             if (a >= b) continue;
@@ -74,19 +74,19 @@ Layout paneLayoutOf(const Membership& membership, const std::vector<NodeSet>& si
                     qreal scale) {
     Layout out = layoutOf(membership, sides, area.size(), scale);
     if (sides.size() > MaxSidesPerRow) return out;
-    if (!sides.empty()) out.sides = rowOf(sides, area.adjusted(2, 2, -2, -EdgeGap), CutWidth * scale);
+    if (!sides.empty()) out.sides = rowOf(sides, area.adjusted(2, 2, -2, -EdgeGap), PartitionGap * scale);
     for (const SideRegion& box : out.sides)
         if (!box.box.isNull()) out.scale = std::clamp(box.box.width() / TitledWidth, 1.0, out.scale);
-    for (out.nodeRadius = LargestNode * scale;; --out.nodeRadius) {
+    for (out.nodeRadius = MaxNodeRadius * scale;; --out.nodeRadius) {
         bool fits = true;
         for (const SideRegion& box : out.sides) {
-            const QRectF room = box.box.isNull() ? area : box.box.adjusted(0, SideTitleHeight * out.scale, 0, 0);
-            const Centres centres = stretched(box.nodes, room.adjusted(0, 0, 0, -below), out.nodeRadius);
-            fits = fits && isClear(centres, out.nodeRadius);
+            const QRectF bounds = box.box.isNull() ? area : box.box.adjusted(0, SideTitleHeight * out.scale, 0, 0);
+            const Centres centres = stretchedCenters(box.nodes, bounds.adjusted(0, 0, 0, -below), out.nodeRadius);
+            fits = fits && hasNoOverlaps(centres, out.nodeRadius);
             for (const auto& [node, center] : centres)
                 out.centers[node] = center;
         }
-        if (fits || out.nodeRadius <= SmallestNode) return out;
+        if (fits || out.nodeRadius <= MinNodeRadius) return out;
     }
 }
 

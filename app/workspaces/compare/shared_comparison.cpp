@@ -9,7 +9,7 @@ namespace qs::app {
 namespace {
 
 /// The comparison with which the workspace opens. It is part of the program.
-compare::Plan suppliedPlan() {
+compare::Plan builtInPlan() {
     const QString name = QStringLiteral(":/comparisons/by_hand.comparison");
     QFile file(name);
     QS_CHECK(file.open(QIODevice::ReadOnly));
@@ -18,8 +18,8 @@ compare::Plan suppliedPlan() {
 
 }  // namespace
 
-ComparedRun& SharedComparison::run() {
-    if (!m_run) m_run = std::make_unique<ComparedRun>(suppliedPlan());
+ComparisonSession& SharedComparison::run() {
+    if (!m_run) m_run = std::make_unique<ComparisonSession>(builtInPlan());
     return *m_run;
 }
 

@@ -7,22 +7,22 @@
 
 namespace qs::app {
 
-struct ComparedRun {
-    explicit ComparedRun(const compare::Plan& plan) : thread(plan) {}
+struct ComparisonSession {
+    explicit ComparisonSession(const compare::Plan& plan) : thread(plan) {}
 
     ComparisonThread thread;
-    bool hasBegun = false;  ///< the user has pressed Start
+    bool hasStarted = false;  ///< the user has pressed Start
     bool isPaused = false;
-    bool goesOnLater = false;  ///< time stands only as long as the past is shown
+    bool resumeWhenLive = false;  ///< time stands only as long as the past is shown
 };
 
 class SharedComparison {
 public:
     /// The systems start with the first call.
-    ComparedRun& run();
+    ComparisonSession& run();
 
 private:
-    std::unique_ptr<ComparedRun> m_run;
+    std::unique_ptr<ComparisonSession> m_run;
 };
 
 }  // namespace qs::app

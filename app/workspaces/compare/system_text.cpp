@@ -76,7 +76,7 @@ QString systemName(const compare::SystemPlan& system) {
     return textsOf(system).name;
 }
 
-QString systemCalled(const compare::SystemPlan& system) {
+QString systemNameInSentence(const compare::SystemPlan& system) {
     return textsOf(system).nameInSentence;
 }
 
@@ -84,7 +84,7 @@ QString systemSummary(const compare::SystemPlan& system) {
     return textsOf(system).summary;
 }
 
-QString systemMeaning(const compare::SystemPlan& system) {
+QString systemDescription(const compare::SystemPlan& system) {
     return textsOf(system).description;
 }
 

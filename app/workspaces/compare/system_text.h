@@ -10,10 +10,10 @@ namespace qs::app {
 /// "ZAB", "AP store" ...
 QString systemName(const compare::SystemPlan& system);
 /// The name within a sentence: "the AP store".
-QString systemCalled(const compare::SystemPlan& system);
+QString systemNameInSentence(const compare::SystemPlan& system);
 /// How the system works, in a few words.
 QString systemSummary(const compare::SystemPlan& system);
 /// The same in a few sentences, with its place in CAP.
-QString systemMeaning(const compare::SystemPlan& system);
+QString systemDescription(const compare::SystemPlan& system);
 
 }  // namespace qs::app

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/code_text.h"
 #include "app/ui/widgets/label.h"

@@ -12,42 +12,42 @@ namespace qs::app {
 
 namespace {
 
-struct CallTexts {
-    Q_DECLARE_TR_FUNCTIONS(CallTexts)
+struct CallStrings {
+    Q_DECLARE_TR_FUNCTIONS(CallStrings)
 };
 
 QString verbOfCall(std::int32_t opcode) {
     const auto verb = verbOf(opcode);
     for (const auto& [word, known] : command::ClientVerbs)
-        if (verb == known) return latin(word);
-    return latin(trace::opcodeName(opcode));
+        if (verb == known) return fromLatin1(word);
+    return fromLatin1(trace::opcodeName(opcode));
 }
 
 QString watchEventText(tree::WatchEventType type) {
     switch (type) {
         case tree::WatchEventType::NodeCreated:
-            return CallTexts::tr("created");
+            return CallStrings::tr("created");
         case tree::WatchEventType::NodeDeleted:
-            return CallTexts::tr("deleted");
+            return CallStrings::tr("deleted");
         case tree::WatchEventType::NodeDataChanged:
-            return CallTexts::tr("data changed");
+            return CallStrings::tr("data changed");
         case tree::WatchEventType::NodeChildrenChanged:
-            return CallTexts::tr("children changed");
+            return CallStrings::tr("children changed");
         default:
-            return latin(tree::toString(type));
+            return fromLatin1(tree::toString(type));
     }
 }
 
 QString callErrorText(tree::ErrorCode error) {
     switch (error) {
         case tree::ErrorCode::NoNode:
-            return CallTexts::tr("no such znode");
+            return CallStrings::tr("no such znode");
         case tree::ErrorCode::NodeExists:
-            return CallTexts::tr("already exists");
+            return CallStrings::tr("already exists");
         case tree::ErrorCode::BadVersion:
-            return CallTexts::tr("version mismatch");
+            return CallStrings::tr("version mismatch");
         case tree::ErrorCode::SessionExpired:
-            return CallTexts::tr("session expired");
+            return CallStrings::tr("session expired");
         default:
             return errorReasonText(error);
     }
@@ -76,25 +76,25 @@ const tree::Txn* txnOf(Zxid zxid, trace::TxnRef last, const trace::Tables& table
 QString elapsedText(VirtualTime span) {
     constexpr std::int64_t Second = 1000;
     const std::int64_t ms = (span.us + 500) / 1000;
-    if (ms < Second) return CallTexts::tr("%1 ms").arg(ms);
-    return CallTexts::tr("%1 s").arg(static_cast<double>(ms) / Second, 0, 'f', 1);
+    if (ms < Second) return CallStrings::tr("%1 ms").arg(ms);
+    return CallStrings::tr("%1 s").arg(static_cast<double>(ms) / Second, 0, 'f', 1);
 }
 
-const tree::Tree& CallReader::treeAfter(trace::TxnRef txn) {
+const tree::Tree& CallFormatter::treeAfter(trace::TxnRef txn) {
     if (!m_tree || txn != m_txn) m_tree = m_run.index.treeAfter(txn);
     m_txn = txn;
     return *m_tree;
 }
 
-std::string CallReader::clientOf(const Call& call) const {
+std::string CallFormatter::clientOf(const Call& call) const {
     const auto* fault = trace::as<trace::ClientLinkChanged>(m_run.index.records().at(call.begin));
     const RequestTracker& requests = m_run.clients.requests;
-    return fault ? requests.presentName(m_run.index.tables().text(fault->client), call.begin)
+    return fault ? requests.currentName(m_run.index.tables().text(fault->client), call.begin)
                  : requests.nameOf(sessionOf(call));
 }
 
-SessionId CallReader::sessionOf(const Call& call) const {
-    if (const SessionId refused = m_run.clients.expiries.refusedBy(call.begin)) return refused;
+SessionId CallFormatter::sessionOf(const Call& call) const {
+    if (const SessionId refused = m_run.clients.expiries.rejectedSession(call.begin)) return refused;
     return std::visit(
         [](const auto& event) {
             if constexpr (requires { event.session; }) return SessionId{event.session};
@@ -103,147 +103,149 @@ SessionId CallReader::sessionOf(const Call& call) const {
         m_run.index.records().at(call.begin).event);
 }
 
-QString CallReader::writtenAs(const tree::Txn& txn, const std::string& path) const {
+QString CallFormatter::writeResultText(const tree::Txn& txn, const std::string& path) const {
     return std::visit(overload{
                           [&path](const tree::CreateTxn& create) {
-                              return create.path == path ? CallTexts::tr("created")
-                                                         : spelt(tree::baseName(create.path));
+                              return create.path == path ? CallStrings::tr("created")
+                                                         : toQString(tree::baseName(create.path));
                           },
-                          [](const tree::SetDataTxn& set) { return CallTexts::tr("version %1").arg(set.version); },
-                          [](const tree::DeleteTxn&) { return CallTexts::tr("deleted"); },
+                          [](const tree::SetDataTxn& set) { return CallStrings::tr("version %1").arg(set.version); },
+                          [](const tree::DeleteTxn&) { return CallStrings::tr("deleted"); },
                           [](const tree::MultiTxn& multi) {
-                              return CallTexts::tr("%n operation(s)", nullptr, static_cast<int>(multi.parts.size()));
+                              return CallStrings::tr("%n operation(s)", nullptr, static_cast<int>(multi.parts.size()));
                           },
-                          [](const auto&) { return CallTexts::tr("done"); },
+                          [](const auto&) { return CallStrings::tr("done"); },
                       },
                       txn.body);
 }
 
-QString CallReader::successText(const Call& call, const trace::ClientCall& clientCall,
-                                const trace::ClientReturn& response) {
+QString CallFormatter::successText(const Call& call, const trace::ClientCall& clientCall,
+                                   const trace::ClientReturn& response) {
     using enum command::ClientVerb;
     const std::string& path = m_run.index.tables().text(clientCall.path);
     const auto verb = verbOf(clientCall.opcode);
     if (verb == Create || verb == Set || verb == Delete || verb == Multi) {
-        const tree::Txn* txn = txnOf(response.zxid, call.seen, m_run.index.tables());
-        return txn ? writtenAs(*txn, path) : CallTexts::tr("done");
+        const tree::Txn* txn = txnOf(response.zxid, call.lastApplied, m_run.index.tables());
+        return txn ? writeResultText(*txn, path) : CallStrings::tr("done");
     }
-    if (verb != Get && verb != Exists && verb != List) return CallTexts::tr("done");
-    const tree::Znode* znode = treeAfter(call.seen).find(path);
-    if (!znode) return CallTexts::tr("done");
-    return verb == List ? CallTexts::tr("%n child(ren)", nullptr, znode->childCount)
-                        : CallTexts::tr("version %1").arg(znode->version);
+    if (verb != Get && verb != Exists && verb != List) return CallStrings::tr("done");
+    const tree::Znode* znode = treeAfter(call.lastApplied).find(path);
+    if (!znode) return CallStrings::tr("done");
+    return verb == List ? CallStrings::tr("%n child(ren)", nullptr, znode->childCount)
+                        : CallStrings::tr("version %1").arg(znode->version);
 }
 
-void CallReader::readRequest(const Call& call, const trace::ClientCall& clientCall, CallText& out) {
+void CallFormatter::formatRequest(const Call& call, const trace::ClientCall& clientCall, CallText& out) {
     const RecordStore& records = m_run.index.records();
     const VirtualTime now = m_run.index.now();
-    const VirtualTime sent = out.at - VirtualTime::ofMs(call.thereMs);
+    const VirtualTime sent = out.at - VirtualTime::ofMs(call.requestDelayMs);
     out.verb = verbOfCall(clientCall.opcode);
-    out.object = spelt(m_run.index.tables().text(clientCall.path));
-    const bool isOver = call.end != 0 && call.end <= m_run.index.shown().seq();
-    const VirtualTime had = isOver ? records.at(call.end).at + VirtualTime::ofMs(call.backMs) : VirtualTime::never();
-    if (had > now) {
-        out.result = isOver ? CallTexts::tr("in flight, delayed") : CallTexts::tr("pending");
-        out.took = elapsedText(now - sent);
+    out.object = toQString(m_run.index.tables().text(clientCall.path));
+    const bool isFinished = call.end != 0 && call.end <= m_run.index.shown().seq();
+    const VirtualTime receivedAt =
+        isFinished ? records.at(call.end).at + VirtualTime::ofMs(call.responseDelayMs) : VirtualTime::never();
+    if (receivedAt > now) {
+        out.result = isFinished ? CallStrings::tr("in flight, delayed") : CallStrings::tr("pending");
+        out.latency = elapsedText(now - sent);
         return;
     }
-    out.took = elapsedText(had - sent);
+    out.latency = elapsedText(receivedAt - sent);
     const auto* response = trace::as<trace::ClientReturn>(records.at(call.end));
     if (!response) {
         out.sign = ResponseStatus::Unknown;
-        out.result = CallTexts::tr("connection loss: unknown");
+        out.result = CallStrings::tr("connection loss: unknown");
         return;
     }
     tree::ErrorCode error = response->error;
     if (error == tree::ErrorCode::Ok && verbOf(clientCall.opcode) == command::ClientVerb::Multi) {
-        const tree::Txn* txn = txnOf(response->zxid, call.seen, m_run.index.tables());
+        const tree::Txn* txn = txnOf(response->zxid, call.lastApplied, m_run.index.tables());
         const auto* multi = txn ? std::get_if<tree::MultiTxn>(&txn->body) : nullptr;
         if (multi && multi->failed()) error = errorOf(*multi);
     }
-    const bool isGood = error == tree::ErrorCode::Ok;
-    out.sign = isGood ? ResponseStatus::Good : ResponseStatus::Bad;
-    out.result = isGood ? successText(call, clientCall, *response) : callErrorText(error);
+    const bool succeeded = error == tree::ErrorCode::Ok;
+    out.sign = succeeded ? ResponseStatus::Success : ResponseStatus::Failure;
+    out.result = succeeded ? successText(call, clientCall, *response) : callErrorText(error);
 }
 
 /// The trace holds no pings, so it does not tell when the leader heard of the session last.
-void CallReader::readExpiry(const Call& call, const trace::SessionExpired& expired, CallText& out) {
+void CallFormatter::formatExpiry(const Call& call, const trace::SessionExpired& expired, CallText& out) {
     const RecordStore& records = m_run.index.records();
     const std::uint64_t cause = records.at(call.begin).cause;
-    const bool isOrdered = records.contains(cause) && trace::as<trace::CommandIssued>(records.at(cause));
-    const tree::SessionInfo* session = treeAfter(call.seen).sessions().find(expired.session);
-    out.object = CallTexts::tr("leader expires the session");
-    out.sign = ResponseStatus::Bad;
-    out.result = isOrdered ? CallTexts::tr("forced by a command")
+    const bool isByCommand = records.contains(cause) && trace::as<trace::CommandIssued>(records.at(cause));
+    const tree::SessionInfo* session = treeAfter(call.lastApplied).sessions().find(expired.session);
+    out.object = CallStrings::tr("leader expires the session");
+    out.sign = ResponseStatus::Failure;
+    out.result = isByCommand ? CallStrings::tr("forced by a command")
                  : session
-                     ? CallTexts::tr("last ping over %1 ago").arg(elapsedText(VirtualTime::ofMs(session->timeoutMs)))
-                     : CallTexts::tr("heartbeat timeout");
+                     ? CallStrings::tr("last ping over %1 ago").arg(elapsedText(VirtualTime::ofMs(session->timeoutMs)))
+                     : CallStrings::tr("heartbeat timeout");
 }
 
 /// A connection that never got its session was an attempt to connect.
-void CallReader::readEnd(const Call& call, const trace::ClientDisconnected& gone, CallText& out) const {
-    const Text& why = m_run.index.tables().translatableText(gone.reason);
-    const ConnectionSpan* span = m_run.clients.sessions.connection(gone.connection);
-    const bool isAttempt = !gone.session || (span && !span->session);
+void CallFormatter::formatDisconnect(const Call& call, const trace::ClientDisconnected& disconnected,
+                                     CallText& out) const {
+    const Text& why = m_run.index.tables().translatableText(disconnected.reason);
+    const ConnectionSpan* span = m_run.clients.sessions.connection(disconnected.connection);
+    const bool isAttempt = !disconnected.session || (span && !span->session);
     out.verb = isAttempt ? QStringLiteral("connect") : QStringLiteral("disconnect");
-    out.sign = gone.session ? ResponseStatus::Past : ResponseStatus::Bad;
-    if (!sessionOf(call)) out.client = CallTexts::tr("a program");
+    out.sign = disconnected.session ? ResponseStatus::Outdated : ResponseStatus::Failure;
+    if (!sessionOf(call)) out.client = CallStrings::tr("a program");
     if (const auto* broken =
             call.end != 0 ? trace::as<trace::CommandIssued>(m_run.index.records().at(call.end)) : nullptr) {
-        out.result = broken->source == trace::CommandSource::User ? CallTexts::tr("dropped by you")
-                                                                  : CallTexts::tr("dropped by the scenario");
-    } else if (!gone.session) {
+        out.result = broken->source == trace::CommandSource::User ? CallStrings::tr("dropped by you")
+                                                                  : CallStrings::tr("dropped by the scenario");
+    } else if (!disconnected.session) {
         out.result = why.phrase == Phrase::SessionExpired
-                         ? CallTexts::tr("rejected: session expired")
-                         : CallTexts::tr("rejected, restart the client: %1").arg(inWindowLanguage(why));
+                         ? CallStrings::tr("rejected: session expired")
+                         : CallStrings::tr("rejected, restart the client: %1").arg(translated(why));
     } else if (isAttempt && (why.phrase == Phrase::SessionReconnected || why.phrase == Phrase::ClientClosed)) {
-        out.result = CallTexts::tr("earlier attempt, abandoned");
+        out.result = CallStrings::tr("earlier attempt, abandoned");
     } else if (why.phrase == Phrase::ClientClosed) {
-        out.result = CallTexts::tr("closed; session still alive");
+        out.result = CallStrings::tr("closed; session still alive");
     } else {
-        out.result = inWindowLanguage(why);
+        out.result = translated(why);
     }
 }
 
-void CallReader::readFault(const trace::ClientLinkChanged& fault, CallText& out) const {
+void CallFormatter::formatFault(const trace::ClientLinkChanged& fault, CallText& out) const {
     const NodeSet cut{fault.cutFrom};
-    const bool isOver = cut.empty() && fault.delay.us == 0;
-    out.object = isOver ? CallTexts::tr("network restored") : CallTexts::tr("network fault");
-    out.sign = isOver ? ResponseStatus::Good : ResponseStatus::Bad;
-    const bool isAlone = m_run.index.membership().all().without(cut).empty();
-    out.result = isOver        ? CallTexts::tr("can reach all servers")
-                 : isAlone     ? CallTexts::tr("isolated from all servers")
-                 : cut.empty() ? CallTexts::tr("delayed by %1").arg(elapsedText(fault.delay))
-                               : CallTexts::tr("cannot reach %1").arg(listed(cut));
+    const bool isFinished = cut.empty() && fault.delay.us == 0;
+    out.object = isFinished ? CallStrings::tr("network restored") : CallStrings::tr("network fault");
+    out.sign = isFinished ? ResponseStatus::Success : ResponseStatus::Failure;
+    const bool isIsolated = m_run.index.membership().all().without(cut).empty();
+    out.result = isFinished    ? CallStrings::tr("can reach all servers")
+                 : isIsolated  ? CallStrings::tr("isolated from all servers")
+                 : cut.empty() ? CallStrings::tr("delayed by %1").arg(elapsedText(fault.delay))
+                               : CallStrings::tr("cannot reach %1").arg(nodeListText(cut));
 }
 
-CallText CallReader::read(const Call& call) {
+CallText CallFormatter::format(const Call& call) {
     const trace::Record& record = m_run.index.records().at(call.begin);
     const trace::Tables& tables = m_run.index.tables();
     CallText out;
     out.at = record.at;
-    out.client = listedName(sessionOf(call), m_run.clients.requests);
-    out.sign = ResponseStatus::Good;
-    const QString node = record.node ? CallTexts::tr("node %1").arg(record.node.value) : QString();
+    out.client = clientListName(sessionOf(call), m_run.clients.requests);
+    out.sign = ResponseStatus::Success;
+    const QString node = record.node ? CallStrings::tr("node %1").arg(record.node.value) : QString();
     if (const auto* clientCall = trace::as<trace::ClientCall>(record)) {
-        out.sign = ResponseStatus::Waits;
-        readRequest(call, *clientCall, out);
+        out.sign = ResponseStatus::Pending;
+        formatRequest(call, *clientCall, out);
     } else if (const auto* fired = trace::as<trace::WatchFired>(record)) {
         out.verb = QStringLiteral("event");
-        out.object = spelt(tables.text(fired->path));
+        out.object = toQString(tables.text(fired->path));
         out.result = watchEventText(fired->type);
     } else if (const auto* opened = trace::as<trace::SessionOpened>(record)) {
         out.verb = QStringLiteral("connect");
         out.object = node;
-        out.result = opened->resumed ? CallTexts::tr("session resumed") : CallTexts::tr("new session");
+        out.result = opened->resumed ? CallStrings::tr("session resumed") : CallStrings::tr("new session");
     } else if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
-        readExpiry(call, *expired, out);
-    } else if (const auto* gone = trace::as<trace::ClientDisconnected>(record)) {
+        formatExpiry(call, *expired, out);
+    } else if (const auto* disconnected = trace::as<trace::ClientDisconnected>(record)) {
         out.object = node;
-        readEnd(call, *gone, out);
+        formatDisconnect(call, *disconnected, out);
     } else if (const auto* fault = trace::as<trace::ClientLinkChanged>(record)) {
-        out.client = listedName(clientOf(call));
-        readFault(*fault, out);
+        out.client = clientListName(clientOf(call));
+        formatFault(*fault, out);
     }
     return out;
 }

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "app/model/clients/window_client.h"
-#include "app/ui/style/type.h"
+#include "app/model/clients/gui_client.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/label.h"
@@ -38,20 +38,20 @@ ClientFaults::ClientFaults(const Context& context, QWidget* parent)
         auto* button = named(new PageButton({}, this), name);
         button->setFocusPolicy(Qt::TabFocus);  // a click leaves the keyboard where it was
         const auto id = static_cast<ButtonId>(m_buttons.size());
-        connect(button, &QAbstractButton::clicked, this, [this, id] { press(id); });
+        connect(button, &QAbstractButton::clicked, this, [this, id] { trigger(id); });
         m_column->addWidget(button);
         m_buttons.append(button);
     }
     m_column->addStretch(1);
-    dress(false);
+    updateButtonStyle(false);
 }
 
-void ClientFaults::dress(bool low) {
-    m_title->setFont(typeFont(Type::Text, true));
-    m_column->setSpacing(scaled(low ? 4 : 8));
+void ClientFaults::updateButtonStyle(bool compact) {
+    m_title->setFont(uiFont(FontSize::Body, true));
+    m_column->setSpacing(scaled(compact ? 4 : 8));
     for (PageButton* button : m_buttons) {
-        button->setFont(typeFont(Type::Text));
-        button->setLow(low);
+        button->setFont(uiFont(FontSize::Body));
+        button->setCompact(compact);
     }
     refresh();
 }
@@ -61,92 +61,103 @@ void ClientFaults::resizeEvent(QResizeEvent* event) {
     refresh();
 }
 
-void ClientFaults::press(ButtonId id) {
+void ClientFaults::trigger(ButtonId id) {
     if (id == Heal) return healEverything(m_context);
     if (m_commands[id]) m_context.sink.submit(*m_commands[id]);
 }
 
-void ClientFaults::offer(ButtonId id, const ClientAction& action, const QString& whyNot) {
+void ClientFaults::configureButton(ButtonId id, const ClientAction& action, const QString& disabledReason) {
     PageButton& button = *m_buttons.at(id);
     button.setPlainText(action.text);
     button.setLineIcon(action.icon);
     // A note gives way to the words. A blank one keeps them at the left, below those of the other buttons.
-    constexpr int BesideTexts = 66;  // padding, icon and gaps of a button
-    const int needed = scaled(BesideTexts) + QFontMetrics(typeFont(Type::Text)).horizontalAdvance(action.text) +
-                       QFontMetrics(typeFont(Type::Small)).horizontalAdvance(action.note);
-    button.setNote(needed <= button.width() ? action.note : u" "_s);
-    button.setEnabled(whyNot.isEmpty());
-    button.setToolTip(whyNot.isEmpty() ? commandText(action.command) : whyNot);
-    m_commands[id] = whyNot.isEmpty() ? std::optional(action.command) : std::nullopt;
+    constexpr int NonTextWidth = 66;  // padding, icon and gaps of a button
+    const int needed = scaled(NonTextWidth) + QFontMetrics(uiFont(FontSize::Body)).horizontalAdvance(action.text) +
+                       QFontMetrics(uiFont(FontSize::Small)).horizontalAdvance(action.hint);
+    button.setNote(needed <= button.width() ? action.hint : u" "_s);
+    button.setEnabled(disabledReason.isEmpty());
+    button.setToolTip(disabledReason.isEmpty() ? commandText(action.command) : disabledReason);
+    m_commands[id] = disabledReason.isEmpty() ? std::optional(action.command) : std::nullopt;
 }
 
-void ClientFaults::showClient(const PlacedClient* client) {
+void ClientFaults::updateClientButtons(const PlacedClient* client) {
     const ClusterState& now = m_context.run.index.shown();
-    const bool isNameless = client && !command::isClientName(client->name);
+    const bool isUnnamed = client && !command::isClientName(client->name);
     // A client that is cut off loses its session, and can still be connected again.
     const std::string& selected = m_context.run.state.selectedClient();
     const std::string name = command::isClientName(selected) ? selected : std::string("client");
     const ConnectionId externalConnection = client && client->external ? client->connection : ConnectionId();
-    const bool isAny = !selected.empty();
-    const QString gone = isAny ? tr("This client has no session.") : tr("Select a client in the Sessions list first.");
-    const QString nobody = client ? QString() : gone;
-    const QString ended = client && !client->lostAt ? QString() : gone;
-    const QString away = client && !client->connection ? tr("This client is not connected.") : nobody;
-    const QString nameless = isNameless ? tr("This client needs a name before commands can refer to it. Double-click "
-                                             "it in the Sessions list to name it.")
-                                        : QString();
-    const auto whyNot = [&](const command::Command& command, const QString& other) {
-        const QString never = m_context.sink.whyNot(command);
-        return never.isEmpty() ? other : never;
+    const bool hasSelection = !selected.empty();
+    const QString noSessionText =
+        hasSelection ? tr("This client has no session.") : tr("Select a client in the Sessions list first.");
+    const QString noClientReason = client ? QString() : noSessionText;
+    const QString noSessionReason = client && !client->lostAt ? QString() : noSessionText;
+    const QString disconnectedReason =
+        client && !client->connection ? tr("This client is not connected.") : noClientReason;
+    const QString unnamedReason = isUnnamed ? tr("This client needs a name before commands can refer to it. "
+                                                 "Double-click it in the Sessions list to name it.")
+                                            : QString();
+    const auto disabledReason = [&](const command::Command& command, const QString& other) {
+        const QString sinkReason = m_context.sink.disabledReason(command);
+        return sinkReason.isEmpty() ? other : sinkReason;
     };
     for (ClientAction action : clientActions(name, externalConnection, now)) {
         if (std::holds_alternative<command::ExpireSession>(action.command)) {
-            const auto its = now.clients().find(client ? client->connection : ConnectionId());
-            if (isNameless && its != now.clients().end())
-                action.command = command::ExpireSession{{}, its->second.session};
-            offer(Expire, action, whyNot(action.command, ended));
+            const auto entry = now.clients().find(client ? client->connection : ConnectionId());
+            if (isUnnamed && entry != now.clients().end())
+                action.command = command::ExpireSession{{}, entry->second.session};
+            configureButton(Expire, action, disabledReason(action.command, noSessionReason));
         }
         if (std::holds_alternative<command::DelayClient>(action.command))
-            offer(Delay, action, whyNot(action.command, isNameless ? nameless : nobody));
-        if (action.icon == Icon::Split && !std::holds_alternative<command::CutClient>(action.command)) {
-            if (isNameless) action.command = breakingOf(client->name, externalConnection);
-            offer(Break, action, whyNot(action.command, away));
+            configureButton(Delay, action, disabledReason(action.command, isUnnamed ? unnamedReason : noClientReason));
+        if (action.icon == Icon::Partition && !std::holds_alternative<command::CutClient>(action.command)) {
+            if (isUnnamed) action.command = resetConnectionCommand(client->name, externalConnection);
+            configureButton(Break, action, disabledReason(action.command, disconnectedReason));
         }
     }
     const NodeId node = client ? client->node : now.nodes().begin()->first;
-    const ClientAction cut = cutFromNode(name, node, now);
+    const ClientAction cut = cutFromNodeAction(name, node, now);
     const bool isCut = std::holds_alternative<command::HealClient>(cut.command);
-    const QString alone = isCutFromAll(name, now) ? tr("This client is isolated from all servers.") : away;
-    offer(Cut, cut, whyNot(cut.command, isNameless ? nameless : isCut ? nobody : alone));
-    const ClientAction all = cutFromAll(name, now);
+    const QString isolatedReason =
+        isClientIsolated(name, now) ? tr("This client is isolated from all servers.") : disconnectedReason;
+    configureButton(Cut, cut,
+                    disabledReason(cut.command, isUnnamed ? unnamedReason
+                                                : isCut   ? noClientReason
+                                                          : isolatedReason));
+    const ClientAction all = isolateClientAction(name, now);
     const bool heals = std::holds_alternative<command::HealClient>(all.command);
-    offer(CutAll, all, whyNot(all.command, isNameless ? nameless : heals ? QString() : nobody));
+    configureButton(CutAll, all,
+                    disabledReason(all.command, isUnnamed ? unnamedReason
+                                                : heals   ? QString()
+                                                          : noClientReason));
 }
 
-void ClientFaults::showEnsemble() {
+void ClientFaults::updateEnsembleButtons() {
     const TraceIndex& index = m_context.run.index;
     const command::Command crash = command::Kill{{command::NodeSelector::leader()}};
     const NodeId leader = index.leader();
-    QString why = m_context.sink.whyNot(crash);
+    QString why = m_context.sink.disabledReason(crash);
     if (why.isEmpty() && !leader) why = tr("There is no leader.");
-    offer(Crash,
-          {Icon::Fault, tr("Crash leader"), crash, leader ? tr("node %1").arg(leader.value) : tr("none", "a leader")},
-          why);
-    const auto faults = static_cast<int>(activeFaults(index).size()) + (m_context.live.trap().isEmpty() ? 0 : 1);
-    why = m_context.sink.whyNot(command::HealAll{});
+    configureButton(
+        Crash,
+        {Icon::Fault, tr("Crash leader"), crash, leader ? tr("node %1").arg(leader.value) : tr("none", "a leader")},
+        why);
+    const auto faults =
+        static_cast<int>(activeFaults(index).size()) + (m_context.live.armedTrigger().isEmpty() ? 0 : 1);
+    why = m_context.sink.disabledReason(command::HealAll{});
     if (why.isEmpty() && faults == 0) why = tr("There are no active faults.");
-    offer(Heal, {Icon::Heal, tr("Heal all"), command::HealAll{}, tr("%n fault(s)", nullptr, faults)}, why);
+    configureButton(Heal, {Icon::Heal, tr("Heal all"), command::HealAll{}, tr("%n fault(s)", nullptr, faults)}, why);
 }
 
 void ClientFaults::refresh() {
     const std::string& name = m_context.run.state.selectedClient();
     const std::optional<PlacedClient> client = clientNamed(name, m_context.run);
-    m_title->setText(name.empty() ? tr("Test a program") : tr("Test %1").arg(listedName(name)));
+    m_title->setText(name.empty() ? tr("Test a program") : tr("Test %1").arg(clientListName(name)));
     m_location->setText(!client              ? QString()
                         : client->connection ? tr("on node %1").arg(client->node.value)
                                              : tr("not connected"));
-    showClient(client ? &*client : nullptr);
-    showEnsemble();
+    updateClientButtons(client ? &*client : nullptr);
+    updateEnsembleButtons();
 }
 
 }  // namespace qs::app

@@ -22,7 +22,7 @@ public:
 
     void refresh();
     /// Gives the buttons their type and height. `low`: they are lower, for a low window.
-    void dress(bool low);
+    void updateButtonStyle(bool compact);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -30,10 +30,10 @@ protected:
 private:
     enum ButtonId { Break, Expire, Delay, Cut, CutAll, Crash, Heal, ButtonCount };
 
-    void offer(ButtonId id, const ClientAction& action, const QString& whyNot);
-    void showClient(const PlacedClient* client);
-    void showEnsemble();
-    void press(ButtonId id);
+    void configureButton(ButtonId id, const ClientAction& action, const QString& disabledReason);
+    void updateClientButtons(const PlacedClient* client);
+    void updateEnsembleButtons();
+    void trigger(ButtonId id);
 
     const Context m_context;
     QLabel* m_title;

@@ -2,7 +2,7 @@
 
 #include <QCoreApplication>
 
-#include "app/ui/widgets/reason_page.h"
+#include "app/ui/widgets/unavailable_page.h"
 
 namespace qs::app {
 
@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int NumberOfDebug = 6;
+constexpr int DebugTabNumber = 6;
 
 struct Debug {
     Q_DECLARE_TR_FUNCTIONS(Debug)
@@ -18,18 +18,18 @@ struct Debug {
 
 }  // namespace
 
-Workspace noDebugWorkspace(const std::function<void()>& begin) {
-    const Reason reason{Debug::tr("This ensemble has no sessions or znodes"),
-                        Debug::tr("The Debug tab shows how your program uses ZooKeeper and lets you inject faults "
-                                  "between the two. It requires a ZAB ensemble."),
-                        Debug::tr("Start a 3-node ZAB ensemble"), u"debugBegin"_s};
-    const auto make = [reason, begin] { return makeReasonPage(reason, begin); };
-    return {u"debug"_s, Debug::tr("Debug"), NumberOfDebug, make, {}, false, false};
+Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab) {
+    const UnavailableReason reason{Debug::tr("This ensemble has no sessions or znodes"),
+                                   Debug::tr("The Debug tab shows how your program uses ZooKeeper and lets you inject "
+                                             "faults between the two. It requires a ZAB ensemble."),
+                                   Debug::tr("Start a 3-node ZAB ensemble"), u"debugBegin"_s};
+    const auto createPage = [reason, startZab] { return makeUnavailablePage(reason, startZab); };
+    return {u"debug"_s, Debug::tr("Debug"), DebugTabNumber, createPage, {}, false, false};
 }
 
 Workspace debugWorkspace(const Context& context, const DebugHooks& hooks) {
-    const auto make = [context, hooks] { return new DebugPage(context, hooks); };
-    return {u"debug"_s, Debug::tr("Debug"), NumberOfDebug, make, {}, false, true, true};
+    const auto createPage = [context, hooks] { return new DebugPage(context, hooks); };
+    return {u"debug"_s, Debug::tr("Debug"), DebugTabNumber, createPage, {}, false, true, true};
 }
 
 }  // namespace qs::app

@@ -9,6 +9,6 @@ namespace qs::app {
 Workspace debugWorkspace(const Context& context, const DebugHooks& hooks);
 /// The same place for an ensemble of another protocol: it says what is missing, and offers another ensemble. `begin`:
 /// begins one with ZooKeeper's protocol.
-Workspace noDebugWorkspace(const std::function<void()>& begin);
+Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab);
 
 }  // namespace qs::app

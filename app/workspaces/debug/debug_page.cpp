@@ -7,14 +7,14 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/views/clients/session_view.h"
 #include "app/workspaces/debug/address_bar.h"
 #include "app/workspaces/debug/client_faults.h"
-#include "app/workspaces/debug/ensemble_sketch.h"
-#include "app/workspaces/debug/lock_line.h"
+#include "app/workspaces/debug/ensemble_overview.h"
+#include "app/workspaces/debug/lock_status_bar.h"
 #include "app/workspaces/debug/request_view.h"
 
 namespace qs::app {
@@ -27,16 +27,16 @@ constexpr int DebugRefreshMs = 100;
 /// After an update the page waits this many times as long as the update took.
 constexpr int DebugIdleFactor = 8;
 constexpr int CompactDebugHeight = 620;  ///< a page of less height has lower buttons and a smaller picture
-constexpr int SketchHeight = 250;
-constexpr int LowSketchHeight = 180;
+constexpr int OverviewHeight = 250;
+constexpr int CompactOverviewHeight = 180;
 constexpr int MinOverviewHeight = 100;
 constexpr int DataWidth = 340;
 constexpr int MinDataWidth = 280;
-constexpr int TestsWidth = 372;
+constexpr int FaultColumnWidth = 372;
 constexpr int MinFaultColumnWidth = 288;
 constexpr int SessionsHeight = 190;
 
-void makeThin(QSplitter& splitter) {
+void setUpSplitter(QSplitter& splitter) {
     splitter.setChildrenCollapsible(false);
     splitter.setHandleWidth(4);  // a thinner one would reach over its neighbours
 }
@@ -60,42 +60,43 @@ DebugPage::DebugPage(const Context& context, DebugHooks hooks, QWidget* parent)
       m_address(new AddressBar(context, m_hooks.host)),
       m_title(new Label(tr("Sessions"))),
       m_sessions(new SessionView(context.run.index, context.run.clients, context.run.state, m_client)),
-      m_lock(new LockLine(context, m_hooks.showLock)),
+      m_lock(new LockStatusBar(context, m_hooks.showLock)),
       m_requests(new RequestView(context)),
-      m_sketch(new EnsembleSketch(context)),
+      m_overview(new EnsembleOverview(context)),
       m_faults(new ClientFaults(context)),
-      m_data(new QWidget),
+      m_znodeContainer(new QWidget),
       m_columns(new QSplitter(this)),
       m_replica(context.run.index.nodes().begin()->first) {
     setObjectName(u"debugPage"_s);
     setFocusProxy(m_requests);
-    (new QVBoxLayout(m_data))->setContentsMargins(0, 8, 0, 0);
+    (new QVBoxLayout(m_znodeContainer))->setContentsMargins(0, 8, 0, 0);
     auto* middle = new QSplitter(Qt::Vertical);
-    makeThin(*middle);
-    middle->addWidget(makeSessions());
+    setUpSplitter(*middle);
+    middle->addWidget(createSessionPane());
     middle->addWidget(m_requests);
     middle->setStretchFactor(1, 1);
     middle->setSizes({scaled(SessionsHeight), scaled(2 * SessionsHeight)});
-    makeThin(*m_columns);
-    m_columns->addWidget(m_data);
+    setUpSplitter(*m_columns);
+    m_columns->addWidget(m_znodeContainer);
     m_columns->addWidget(middle);
-    m_columns->addWidget(makeSurface({m_sketch, {m_faults, 1}}));
+    m_columns->addWidget(makeSurface({m_overview, {m_faults, 1}}));
     m_columns->setStretchFactor(1, 1);
     vbox(this, NoMargins, {m_address, {m_columns, 1}})->setSpacing(0);
-    connect(m_sessions, &SessionView::znodeChosen, this, m_hooks.goToZnode);
-    m_soon.setSingleShot(true);
-    connect(&m_soon, &QTimer::timeout, this, &DebugPage::refresh);
+    connect(m_sessions, &SessionView::znodeSelected, this, m_hooks.goToZnode);
+    m_refreshTimer.setSingleShot(true);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &DebugPage::refresh);
     connect(&context.run.index, &TraceIndex::updated, this, &DebugPage::refreshLater);
     connect(&context.run.index, &TraceIndex::cursorChanged, this, &DebugPage::refresh);
-    for (const auto signal : {&LiveStatus::connectionsChanged, &LiveStatus::refreshRequested, &LiveStatus::trapChanged})
+    for (const auto signal :
+         {&LiveStatus::connectionsChanged, &LiveStatus::refreshRequested, &LiveStatus::armedTriggerChanged})
         connect(&context.live, signal, this, &DebugPage::refresh);
     connect(&context.run.state, &ViewState::changed, m_faults, &ClientFaults::refresh);
 }
 
-QWidget* DebugPage::makeSessions() {
+QWidget* DebugPage::createSessionPane() {
     m_title->setContentsMargins(16, 0, 16, 0);
-    dress();
-    m_sessions->showWide(
+    applyStyle();
+    m_sessions->setWideMode(
         tr("No sessions yet. Connect your program to the address above. Each session appears here with its ephemeral "
            "znodes and watches."));
     return makeSurface({m_title, {m_sessions, 1}, m_lock});
@@ -107,49 +108,49 @@ void DebugPage::find() {
 
 void DebugPage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    QWidget* znodes = m_hooks.borrowZnodes();
-    m_data->layout()->addWidget(znodes);
+    QWidget* znodes = m_hooks.takeZnodePanel();
+    m_znodeContainer->layout()->addWidget(znodes);
     znodes->show();
     refresh();
 }
 
 void DebugPage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    fitTests();
-    if (event->oldSize().width() != width()) fitColumns();
+    layoutFaultColumn();
+    if (event->oldSize().width() != width()) layoutColumns();
 }
 
 void DebugPage::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
     if (event->type() != QEvent::FontChange) return;
-    dress();
+    applyStyle();
     m_address->refresh();
-    fitTests();
-    fitColumns();
+    layoutFaultColumn();
+    layoutColumns();
 }
 
-void DebugPage::dress() {
-    m_title->setFont(typeFont(Type::Text, true));
+void DebugPage::applyStyle() {
+    m_title->setFont(uiFont(FontSize::Body, true));
     m_title->setFixedHeight(scaled(36));
 }
 
 /// The small picture has the room that the buttons leave, and is left out if that is too little.
-void DebugPage::fitTests() {
-    const bool isLow = height() < scaled(CompactDebugHeight);
-    m_faults->dress(isLow);
-    const int room = height() - m_address->height() - m_faults->minimumSizeHint().height();
-    m_sketch->setVisible(room >= scaled(MinOverviewHeight));
-    m_sketch->setFixedHeight(std::clamp(room, 0, scaled(isLow ? LowSketchHeight : SketchHeight)));
+void DebugPage::layoutFaultColumn() {
+    const bool isCompact = height() < scaled(CompactDebugHeight);
+    m_faults->updateButtonStyle(isCompact);
+    const int available = height() - m_address->height() - m_faults->minimumSizeHint().height();
+    m_overview->setVisible(available >= scaled(MinOverviewHeight));
+    m_overview->setFixedHeight(std::clamp(available, 0, scaled(isCompact ? CompactOverviewHeight : OverviewHeight)));
 }
 
-void DebugPage::fitColumns() {
+void DebugPage::layoutColumns() {
     const int left = std::clamp(width() / 4, scaled(MinDataWidth), scaled(DataWidth));
-    const int right = std::clamp(width() / 4, scaled(MinFaultColumnWidth), scaled(TestsWidth));
+    const int right = std::clamp(width() / 4, scaled(MinFaultColumnWidth), scaled(FaultColumnWidth));
     m_columns->setSizes({left, width() - left - right, right});
 }
 
 void DebugPage::refreshLater() {
-    if (isVisible() && !m_soon.isActive()) m_soon.start(DebugRefreshMs);
+    if (isVisible() && !m_refreshTimer.isActive()) m_refreshTimer.start(DebugRefreshMs);
 }
 
 void DebugPage::refresh() {
@@ -157,21 +158,21 @@ void DebugPage::refresh() {
     QElapsedTimer work;
     work.start();
     const TraceIndex& index = m_context.run.index;
-    m_replica = replicaToList(index, m_replica);
-    m_sessions->setReadOnly(m_context.sink.whyNot(command::ClientRequest{}));
+    m_replica = replicaToShow(index, m_replica);
+    m_sessions->setReadOnly(m_context.sink.disabledReason(command::ClientRequest{}));
     m_sessions->refresh(m_replica);
     m_lock->refresh();
     m_requests->refresh();
-    m_sketch->refresh();
+    m_overview->refresh();
     m_address->refresh();
-    chooseFirst();
+    selectFirstClient();
     m_faults->refresh();
-    const auto rest = static_cast<int>(work.elapsed()) * DebugIdleFactor;
-    if (rest > DebugRefreshMs) m_soon.start(rest);
+    const auto idleMs = static_cast<int>(work.elapsed()) * DebugIdleFactor;
+    if (idleMs > DebugRefreshMs) m_refreshTimer.start(idleMs);
 }
 
 /// The first program that connects is the one to be tested, until the user selects another client.
-void DebugPage::chooseFirst() {
+void DebugPage::selectFirstClient() {
     if (!m_context.run.state.selectedClient().empty()) return;
     for (const auto& [connection, client] : m_context.run.index.live().clients()) {
         const std::string& name = m_context.run.clients.requests.externalName(client.session);

@@ -5,9 +5,9 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "app/model/run/context.h"
-#include "app/ui/widgets/find_here.h"
+#include "app/ui/widgets/searchable.h"
 
 class QLabel;
 class QSplitter;
@@ -16,20 +16,20 @@ namespace qs::app {
 
 class AddressBar;
 class ClientFaults;
-class EnsembleSketch;
-class LockLine;
+class EnsembleOverview;
+class LockStatusBar;
 class RequestView;
 class SessionView;
 
 /// What the window does for the page.
 struct DebugHooks {
-    QString host;                            ///< address at which the ensemble listens for programs
-    std::function<QWidget*()> borrowZnodes;  ///< gives the panel of znodes, which the page takes as its child
+    QString host;                              ///< address at which the ensemble listens for programs
+    std::function<QWidget*()> takeZnodePanel;  ///< gives the panel of znodes, which the page takes as its child
     std::function<void(const std::string&)> goToZnode;  ///< chooses the znode in that panel
     std::function<void(const std::string&)> showLock;   ///< opens the picture of the lock at that path
 };
 
-class DebugPage : public QWidget, public FindHere {
+class DebugPage : public QWidget, public Searchable {
     Q_OBJECT
 public:
     DebugPage(const Context& context, DebugHooks hooks, QWidget* parent = nullptr);
@@ -42,27 +42,27 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    QWidget* makeSessions();
-    void dress();
-    void fitTests();
-    void fitColumns();
+    QWidget* createSessionPane();
+    void applyStyle();
+    void layoutFaultColumn();
+    void layoutColumns();
     void refreshLater();
     void refresh();
-    void chooseFirst();
+    void selectFirstClient();
 
     const Context m_context;
     const DebugHooks m_hooks;
-    WindowClient m_client;
+    GuiClient m_client;
     AddressBar* m_address;
     QLabel* m_title;  ///< above the sessions
     SessionView* m_sessions;
-    LockLine* m_lock;
+    LockStatusBar* m_lock;
     RequestView* m_requests;
-    EnsembleSketch* m_sketch;
+    EnsembleOverview* m_overview;
     ClientFaults* m_faults;
-    QWidget* m_data;  ///< holds the panel of znodes
+    QWidget* m_znodeContainer;  ///< holds the panel of znodes
     QSplitter* m_columns;
-    QTimer m_soon;
+    QTimer m_refreshTimer;
     NodeId m_replica;  ///< replica whose sessions are shown: the leader, or the last one
 };
 

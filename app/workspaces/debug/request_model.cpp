@@ -2,40 +2,42 @@
 
 #include <algorithm>
 
-#include "app/model/store/slice.h"
 #include "app/model/store/text.h"
+#include "app/model/store/time_slice.h"
 
 namespace qs::app {
 
-RequestModel::RequestModel(const Run& run, QObject* parent) : QAbstractTableModel(parent), m_run(run), m_reader(run) {
-    m_more.setSingleShot(true);
-    connect(&m_more, &QTimer::timeout, this, &RequestModel::refresh);
+RequestModel::RequestModel(const Run& run, QObject* parent)
+    : QAbstractTableModel(parent), m_run(run), m_formatter(run) {
+    m_filterTimer.setSingleShot(true);
+    connect(&m_filterTimer, &QTimer::timeout, this, &RequestModel::refresh);
     refresh();
 }
 
 const Call& RequestModel::callAt(int row) const {
     const auto at = static_cast<std::size_t>(row);
-    return calls().at(m_filter.isEmpty() ? at : m_found.at(at));
+    return calls().at(m_filter.isEmpty() ? at : m_matches.at(at));
 }
 
-int RequestModel::begun() const {
+int RequestModel::startedCount() const {
     const std::uint64_t shown = m_run.index.shown().seq();
-    const auto hadBegun = [&](const Call& call) { return call.begin <= shown; };
+    const auto hadStarted = [&](const Call& call) { return call.begin <= shown; };
     if (m_filter.isEmpty()) {
         if (m_run.index.isLive()) return static_cast<int>(calls().size());
-        return static_cast<int>(std::ranges::partition_point(calls(), hadBegun) - calls().begin());
+        return static_cast<int>(std::ranges::partition_point(calls(), hadStarted) - calls().begin());
     }
-    const auto end = std::ranges::partition_point(m_found, hadBegun, [this](std::uint32_t i) { return calls()[i]; });
-    return static_cast<int>(end - m_found.begin());
+    const auto end =
+        std::ranges::partition_point(m_matches, hadStarted, [this](std::uint32_t i) { return calls()[i]; });
+    return static_cast<int>(end - m_matches.begin());
 }
 
 void RequestModel::refresh() {
     m_cachedCall = -1;
     if (!m_filter.isEmpty()) {
         refilterCompleted();
-        filterOn();
+        continueFiltering();
     }
-    setRows(begun());
+    setRows(startedCount());
     if (m_rows > 0) emit dataChanged(index(0, 0), index(m_rows - 1, ColumnCount - 1));
 }
 
@@ -55,54 +57,54 @@ void RequestModel::setFilter(const QString& text) {
     if (text == m_filter) return;
     beginResetModel();
     m_filter = text;
-    m_found.clear();
-    m_open.clear();
-    m_read = 0;
+    m_matches.clear();
+    m_pendingCalls.clear();
+    m_scannedCount = 0;
     m_rows = 0;
-    m_more.stop();
+    m_filterTimer.stop();
     endResetModel();
     refresh();
 }
 
-bool RequestModel::passes(const Call& call) {
-    const CallText cells = m_reader.read(call);
+bool RequestModel::matchesFilter(const Call& call) {
+    const CallText cells = m_formatter.format(call);
     return std::ranges::any_of(std::initializer_list<QString>{cells.client, cells.request(), cells.result},
                                [this](const QString& text) { return text.contains(m_filter, Qt::CaseInsensitive); });
 }
 
 /// Reads on. If there is much to read, a timer reads the rest later.
-void RequestModel::filterOn() {
-    const Slice slice;
-    while (m_read < calls().size() && !slice.isOver()) {
-        const auto at = static_cast<std::uint32_t>(m_read++);
-        if (passes(calls()[at])) {
-            m_found.push_back(at);
+void RequestModel::continueFiltering() {
+    const TimeSlice slice;
+    while (m_scannedCount < calls().size() && !slice.hasExpired()) {
+        const auto at = static_cast<std::uint32_t>(m_scannedCount++);
+        if (matchesFilter(calls()[at])) {
+            m_matches.push_back(at);
         } else if (calls()[at].end == 0) {
-            m_open.push_back(at);
+            m_pendingCalls.push_back(at);
         }
     }
-    if (m_read < calls().size()) m_more.start();
+    if (m_scannedCount < calls().size()) m_filterTimer.start();
 }
 
 /// Reads the calls again that had no answer when the filter came to them.
 void RequestModel::refilterCompleted() {
     const auto completed =
-        std::ranges::stable_partition(m_open, [this](std::uint32_t i) { return calls()[i].end == 0; });
+        std::ranges::stable_partition(m_pendingCalls, [this](std::uint32_t i) { return calls()[i].end == 0; });
     const std::vector<std::uint32_t> again(completed.begin(), completed.end());
-    m_open.erase(completed.begin(), completed.end());
+    m_pendingCalls.erase(completed.begin(), completed.end());
     for (const std::uint32_t at : again)
-        if (passes(calls()[at])) insertFound(at);
+        if (matchesFilter(calls()[at])) insertMatch(at);
 }
 
-void RequestModel::insertFound(std::uint32_t call) {
-    const auto position = std::ranges::lower_bound(m_found, call);
-    const auto row = static_cast<int>(position - m_found.begin());
+void RequestModel::insertMatch(std::uint32_t call) {
+    const auto position = std::ranges::lower_bound(m_matches, call);
+    const auto row = static_cast<int>(position - m_matches.begin());
     if (row >= m_rows) {
-        m_found.insert(position, call);
+        m_matches.insert(position, call);
         return;
     }
     beginInsertRows({}, row, row);
-    m_found.insert(position, call);
+    m_matches.insert(position, call);
     ++m_rows;
     endInsertRows();
 }
@@ -122,33 +124,33 @@ int RequestModel::rowOf(quint64 seq) const {
 const CallText& RequestModel::textAt(int row) const {
     const Call& call = callAt(row);
     const std::int64_t at = &call - calls().data();
-    if (m_cachedCall != at) m_cachedText = m_reader.read(call);
+    if (m_cachedCall != at) m_cachedText = m_formatter.format(call);
     m_cachedCall = at;
     return m_cachedText;
 }
 
 QVariant RequestModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= m_rows) return {};
-    const bool isNumber = index.column() == Time || index.column() == Took;
+    const bool isNumber = index.column() == Time || index.column() == Latency;
     if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     if (role == SeqRole) return QVariant::fromValue<quint64>(callAt(index.row()).begin);
-    if (role == NameRole) return spelt(m_reader.clientOf(callAt(index.row())));
+    if (role == NameRole) return toQString(m_formatter.clientOf(callAt(index.row())));
     const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole;
-    if (!isText && role != SignRole && role != VerbRole) return {};
+    if (!isText && role != StatusRole && role != VerbRole) return {};
     const CallText& cells = textAt(index.row());
-    if (role == SignRole) return static_cast<int>(cells.sign);
+    if (role == StatusRole) return static_cast<int>(cells.sign);
     if (role == VerbRole) return cells.verb;
     switch (index.column()) {
         case Time:
-            return spelt(toString(cells.at));
+            return toQString(toString(cells.at));
         case Client:
             return cells.client;
         case Request:
             return cells.request();
         case Result:
             return cells.result;
-        case Took:
-            return cells.took;
+        case Latency:
+            return cells.latency;
         default:
             return {};
     }
@@ -156,7 +158,7 @@ QVariant RequestModel::data(const QModelIndex& index, int role) const {
 
 QVariant RequestModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal) return {};
-    const bool isNumber = section == Time || section == Took;
+    const bool isNumber = section == Time || section == Latency;
     if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     if (role != Qt::DisplayRole) return {};
     return QStringList{tr("Time"), tr("Client"), tr("Request"), tr("Result"), tr("Latency")}.value(section);

@@ -14,10 +14,10 @@ namespace qs::app {
 class RequestModel : public QAbstractTableModel {
     Q_OBJECT
 public:
-    enum Column { Time, Client, Request, Result, Took, ColumnCount };
+    enum Column { Time, Client, Request, Result, Latency, ColumnCount };
     /// SeqRole: seq of the record that began the call. NameRole: name of the client in commands, empty if it has none.
-    /// SignRole: the answer's ResponseStatus as int. VerbRole: the first word of the request.
-    enum Role { SeqRole = Qt::UserRole, NameRole, SignRole, VerbRole };
+    /// StatusRole: the answer's ResponseStatus as int. VerbRole: the first word of the request.
+    enum Role { SeqRole = Qt::UserRole, NameRole, StatusRole, VerbRole };
 
     explicit RequestModel(const Run& run, QObject* parent = nullptr);
 
@@ -38,22 +38,22 @@ private:
     const std::vector<Call>& calls() const { return m_run.clients.calls.all(); }
     const Call& callAt(int row) const;
     const CallText& textAt(int row) const;
-    bool passes(const Call& call);
+    bool matchesFilter(const Call& call);
     void setRows(int rows);
-    void filterOn();
+    void continueFiltering();
     void refilterCompleted();
-    void insertFound(std::uint32_t call);
-    /// Number of the calls in m_found, or in the run if there is no filter, that had begun at the shown moment.
-    int begun() const;
+    void insertMatch(std::uint32_t call);
+    /// Number of the calls in m_matches, or in the run if there is no filter, that had begun at the shown moment.
+    int startedCount() const;
 
     const Run& m_run;
     QString m_filter;
-    std::vector<std::uint32_t> m_found;  ///< with a filter: indices of the calls that pass, ascending
-    std::vector<std::uint32_t> m_open;   ///< with a filter: those that did not pass, and had no answer then
-    std::size_t m_read = 0;              ///< with a filter: number of calls that it has read
-    int m_rows = 0;                      ///< number of rows that the views know
-    QTimer m_more;
-    mutable CallReader m_reader;
+    std::vector<std::uint32_t> m_matches;       ///< with a filter: indices of the calls that pass, ascending
+    std::vector<std::uint32_t> m_pendingCalls;  ///< with a filter: those that did not pass, and had no answer then
+    std::size_t m_scannedCount = 0;             ///< with a filter: number of calls that it has read
+    int m_rows = 0;                             ///< number of rows that the views know
+    QTimer m_filterTimer;
+    mutable CallFormatter m_formatter;
     mutable CallText m_cachedText;           ///< words of the row that was asked for last
     mutable std::int64_t m_cachedCall = -1;  ///< index of its call; -1: none
 };

@@ -9,9 +9,9 @@
 #include <QTableView>
 #include <QTimer>
 
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/style/type.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/wrapped_label.h"
@@ -27,22 +27,22 @@ constexpr int SearchDelayMs = 150;
 constexpr int SearchWidth = 220;
 constexpr int RequestHeaderHeight = 44;
 constexpr int RowHeight = 27;
-constexpr int SignSide = 14;
-constexpr int WidthWithTime = 520;
-constexpr int WidthWithTook = 440;
+constexpr int IconSize = 14;
+constexpr int MinWidthForTime = 520;
+constexpr int MinWidthForLatency = 440;
 
 /// The colour and the icon of an answer.
-std::pair<QColor, std::optional<Icon>> lookOf(ResponseStatus sign, const Theme& theme) {
+std::pair<QColor, std::optional<Icon>> styleOf(ResponseStatus sign, const Theme& theme) {
     switch (sign) {
-        case ResponseStatus::Good:
-            return {theme.good, Icon::Tick};
-        case ResponseStatus::Bad:
+        case ResponseStatus::Success:
+            return {theme.good, Icon::Checkmark};
+        case ResponseStatus::Failure:
             return {theme.bad, Icon::Close};
         case ResponseStatus::Unknown:
             return {theme.bad, Icon::Question};
-        case ResponseStatus::Waits:
+        case ResponseStatus::Pending:
             return {theme.looking, Icon::Clock};
-        case ResponseStatus::Past:
+        case ResponseStatus::Outdated:
             break;
     }
     return {theme.muted, std::nullopt};
@@ -59,40 +59,41 @@ public:
         const QString text = std::exchange(whole.text, {});
         option.widget->style()->drawControl(QStyle::CE_ItemViewItem, &whole, painter, option.widget);
         const Theme theme = themeOf(option.palette);
-        const bool isChosen = (option.state & QStyle::State_Selected) != 0;
-        const QColor ink = isChosen ? option.palette.color(QPalette::HighlightedText) : theme.text;
-        QRect room = option.rect.adjusted(Gap, 0, -Gap, 0);
+        const bool isSelected = (option.state & QStyle::State_Selected) != 0;
+        const QColor foreground = isSelected ? option.palette.color(QPalette::HighlightedText) : theme.text;
+        QRect textRect = option.rect.adjusted(Gap, 0, -Gap, 0);
         QFont font = option.font;
         painter->save();
         const auto draw = [&](const QString& label, const QColor& color, Qt::TextElideMode elide = Qt::ElideMiddle) {
             const QFontMetrics metrics(font);
             painter->setFont(font);
             painter->setPen(color);
-            painter->drawText(room, static_cast<int>(whole.displayAlignment),
-                              metrics.elidedText(label, elide, room.width()));
+            painter->drawText(textRect, static_cast<int>(whole.displayAlignment),
+                              metrics.elidedText(label, elide, textRect.width()));
             return metrics.horizontalAdvance(label);
         };
         if (index.column() == RequestModel::Request) {
             const QString verb = index.data(RequestModel::VerbRole).toString();
             font.setBold(true);
-            const int used = draw(verb, ink);
+            const int used = draw(verb, foreground);
             font.setBold(false);
-            room.setLeft(room.left() + used);
-            draw(text.mid(verb.size()), ink);
+            textRect.setLeft(textRect.left() + used);
+            draw(text.mid(verb.size()), foreground);
         } else if (index.column() == RequestModel::Result) {
-            const auto sign = static_cast<ResponseStatus>(index.data(RequestModel::SignRole).toInt());
-            const auto [color, icon] = lookOf(sign, theme);
-            const QColor shown = isChosen ? ink : color;
-            const int side = scaled(SignSide);
-            if (icon) paintIcon(*painter, *icon, QRect(room.left(), room.center().y() - side / 2, side, side), shown);
-            room.setLeft(room.left() + side + Gap);
+            const auto sign = static_cast<ResponseStatus>(index.data(RequestModel::StatusRole).toInt());
+            const auto [color, icon] = styleOf(sign, theme);
+            const QColor shown = isSelected ? foreground : color;
+            const int side = scaled(IconSize);
+            if (icon)
+                paintIcon(*painter, *icon, QRect(textRect.left(), textRect.center().y() - side / 2, side, side), shown);
+            textRect.setLeft(textRect.left() + side + Gap);
             draw(text, shown, Qt::ElideRight);
         } else {
             const bool isClient = index.column() == RequestModel::Client;
             const std::string& client = m_state.selectedClient();
             font.setBold(isClient && !client.empty() &&
                          index.data(RequestModel::NameRole).toString().toStdString() == client);
-            draw(text, isClient || isChosen ? ink : theme.muted);
+            draw(text, isClient || isSelected ? foreground : theme.muted);
         }
         painter->restore();
     }
@@ -110,40 +111,40 @@ RequestView::RequestView(const Context& context, QWidget* parent)
       m_model(new RequestModel(context.run, this)),
       m_search(named(new QLineEdit(this), u"requestSearch"_s)),
       m_table(named(new QTableView(this), u"requestTable"_s)),
-      m_empty(named(wrappingLabel(m_table), u"noRequests"_s)),
+      m_placeholder(named(wrappingLabel(m_table), u"noRequests"_s)),
       m_title(new Label(tr("Requests"))),
       m_omitted(named(new WrappedLabel(this), u"omittedRequests"_s)) {
     setBackgroundRole(QPalette::Base);
     setAutoFillBackground(true);
-    makeTable();
+    setUpTable();
     m_omitted->setText(tr("A local cluster records only reads that set a watch. The simulator records all reads."));
     m_omitted->setForegroundRole(QPalette::PlaceholderText);
     m_omitted->setContentsMargins(16, 2, 8, 4);
     m_omitted->hide();
-    vbox(this, NoMargins, {makeHead(), {m_table, 1}, m_omitted})->setSpacing(0);
+    vbox(this, NoMargins, {createHeader(), {m_table, 1}, m_omitted})->setSpacing(0);
     connectTable();
-    dress();
-    showWhyEmpty();
+    applyStyle();
+    updatePlaceholder();
 }
 
-void RequestView::dress() {
-    m_title->setFont(typeFont(Type::Text, true));
+void RequestView::applyStyle() {
+    m_title->setFont(uiFont(FontSize::Body, true));
     m_title->parentWidget()->setFixedHeight(scaled(RequestHeaderHeight));
-    m_omitted->setFont(typeFont(Type::Small));
+    m_omitted->setFont(uiFont(FontSize::Small));
     m_search->setFixedWidth(scaled(SearchWidth));
     m_table->verticalHeader()->setDefaultSectionSize(scaled(RowHeight));
     const int letter = fontMetrics().averageCharWidth();
     for (const auto& [column, letters] :
-         {std::pair(RequestModel::Time, 13), {RequestModel::Client, 13}, {RequestModel::Took, 10}})
+         {std::pair(RequestModel::Time, 13), {RequestModel::Client, 13}, {RequestModel::Latency, 10}})
         m_table->horizontalHeader()->resizeSection(column, letters * letter);
 }
 
 void RequestView::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) dress();
+    if (event->type() == QEvent::FontChange) applyStyle();
 }
 
-QWidget* RequestView::makeHead() {
+QWidget* RequestView::createHeader() {
     auto* head = new QWidget(this);
     m_search->setPlaceholderText(tr("Client, path or result"));
     m_search->setAccessibleName(tr("Search requests"));
@@ -160,7 +161,7 @@ QWidget* RequestView::makeHead() {
     return head;
 }
 
-void RequestView::makeTable() {
+void RequestView::setUpTable() {
     m_table->setAccessibleName(tr("Requests"));
     m_table->setModel(m_model);
     m_table->setItemDelegate(new RequestDelegate(m_context.run.state, m_table));
@@ -178,20 +179,20 @@ void RequestView::makeTable() {
     header.setMinimumSectionSize(scaled(40));
     for (const int column : {RequestModel::Request, RequestModel::Result})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
-    m_empty->setAlignment(Qt::AlignCenter);
-    m_empty->setForegroundRole(QPalette::PlaceholderText);
-    vbox(m_table->viewport(), {m_empty});
+    m_placeholder->setAlignment(Qt::AlignCenter);
+    m_placeholder->setForegroundRole(QPalette::PlaceholderText);
+    vbox(m_table->viewport(), {m_placeholder});
 }
 
 void RequestView::connectTable() {
     QScrollBar& bar = *m_table->verticalScrollBar();
-    connect(&bar, &QScrollBar::valueChanged, this, [this, &bar](int value) { m_follows = value >= bar.maximum(); });
+    connect(&bar, &QScrollBar::valueChanged, this, [this, &bar](int value) { m_autoScroll = value >= bar.maximum(); });
     connect(&bar, &QScrollBar::rangeChanged, this, [this, &bar](int, int maximum) {
-        if (m_follows) bar.setValue(maximum);
+        if (m_autoScroll) bar.setValue(maximum);
     });
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& now) {
         if (!now.isValid() || m_refreshing) return;
-        m_follows = false;  // the second click of a double click must find the same row
+        m_autoScroll = false;  // the second click of a double click must find the same row
         const QString client = now.data(RequestModel::NameRole).toString();
         if (!client.isEmpty()) m_context.run.state.selectClient(client.toStdString());
     });
@@ -204,17 +205,17 @@ void RequestView::connectTable() {
     connect(&m_context.run.state, &ViewState::cursorChanged, this, [this] {
         if (m_context.run.state.cursor()) return;
         m_table->setCurrentIndex({});
-        m_follows = true;
+        m_autoScroll = true;
         m_table->scrollToBottom();
     });
-    connect(m_model, &QAbstractItemModel::rowsInserted, this, &RequestView::showWhyEmpty);
+    connect(m_model, &QAbstractItemModel::rowsInserted, this, &RequestView::updatePlaceholder);
 }
 
 /// In a narrow list the answers need the room of the times.
 void RequestView::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    m_table->setColumnHidden(RequestModel::Time, width() < scaled(WidthWithTime));
-    m_table->setColumnHidden(RequestModel::Took, width() < scaled(WidthWithTook));
+    m_table->setColumnHidden(RequestModel::Time, width() < scaled(MinWidthForTime));
+    m_table->setColumnHidden(RequestModel::Latency, width() < scaled(MinWidthForLatency));
 }
 
 void RequestView::refresh() {
@@ -224,7 +225,7 @@ void RequestView::refresh() {
     if (m_model->rowCount() < rows) m_table->setCurrentIndex({});  // the chosen row may lie in the future now
     m_refreshing = false;
     m_omitted->setVisible(!m_context.live.capabilities().tracesAllReads);
-    showWhyEmpty();
+    updatePlaceholder();
 }
 
 void RequestView::focusSearch() {
@@ -234,17 +235,17 @@ void RequestView::focusSearch() {
 
 void RequestView::search() {
     m_model->setFilter(m_search->text().trimmed());
-    showWhyEmpty();
-    m_follows = true;
+    updatePlaceholder();
+    m_autoScroll = true;
     m_table->scrollToBottom();  // there stands the shown moment, in the past, too
 }
 
-void RequestView::showWhyEmpty() {
-    m_empty->setVisible(m_model->rowCount() == 0);
-    m_empty->setText(m_search->text().trimmed().isEmpty()
-                         ? tr("Requests and their results appear here when a program sends them.")
-                     : m_context.run.index.isLive() ? tr("No matching requests.")
-                                                    : tr("No matching requests up to this point."));
+void RequestView::updatePlaceholder() {
+    m_placeholder->setVisible(m_model->rowCount() == 0);
+    m_placeholder->setText(m_search->text().trimmed().isEmpty()
+                               ? tr("Requests and their results appear here when a program sends them.")
+                           : m_context.run.index.isLive() ? tr("No matching requests.")
+                                                          : tr("No matching requests up to this point."));
 }
 
 }  // namespace qs::app

@@ -28,21 +28,21 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void dress();
-    QWidget* makeHead();
-    void makeTable();
+    void applyStyle();
+    QWidget* createHeader();
+    void setUpTable();
     void connectTable();
     void search();
-    void showWhyEmpty();
+    void updatePlaceholder();
 
     const Context m_context;
     RequestModel* m_model;
     QLineEdit* m_search;
     QTableView* m_table;
-    QLabel* m_empty;
+    QLabel* m_placeholder;
     QLabel* m_title;
     QLabel* m_omitted;          ///< says which requests the list lacks
-    bool m_follows = true;      ///< the newest request stays in view
+    bool m_autoScroll = true;   ///< the newest request stays in view
     bool m_refreshing = false;  ///< the current row may change without the user
 };
 

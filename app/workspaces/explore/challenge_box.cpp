@@ -7,13 +7,13 @@
 #include <QPushButton>
 #include <utility>
 
-#include "app/model/run/arrival.h"
+#include "app/model/run/manual_delivery.h"
 #include "app/model/store/text.h"
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 #include "app/ui/widgets/wrapped_label.h"
-#include "app/views/playback/proposing.h"
+#include "app/views/playback/propose_controller.h"
 #include "app/workspaces/explore/challenge_text.h"
 
 namespace qs::app {
@@ -23,11 +23,11 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int ChallengeRefreshMs = 50;
-constexpr int MoveMs = 900;  ///< time for which a move of the program can be watched
-constexpr int LookMs = 20;
+constexpr int DemoMoveMs = 900;  ///< time for which a move of the program can be watched
+constexpr int SolverPollMs = 20;
 constexpr int SlowSearchMs = 200;  ///< a search that takes longer is told to the user
-constexpr std::array RulesOffered{ProtocolVariant::None, ProtocolVariant::IgnoreAccepted, ProtocolVariant::Forgetful,
-                                  ProtocolVariant::HalfQuorum};
+constexpr std::array AvailableVariants{ProtocolVariant::None, ProtocolVariant::IgnoreAccepted,
+                                       ProtocolVariant::Forgetful, ProtocolVariant::HalfQuorum};
 
 }  // namespace
 
@@ -38,229 +38,231 @@ ChallengeBox::ChallengeBox(const Context& context, const Challenge& challenge, i
       m_best(best),
       m_evaluator(context.run.index, challenge.kind),
       m_title(new Label(ChallengeText::title(challenge.kind), this)),
-      m_try(new Label(tr("Attempt %1").arg(challenge.number), this)),
+      m_attempt(new Label(tr("Attempt %1").arg(challenge.attempt), this)),
       m_goal(new WrappedLabel(this)),
       m_state(named(new WrappedLabel(this), u"challengeState"_s)),
       m_hint(named(new WrappedLabel(this), u"challengeHint"_s)),
-      m_schedule(named(new WrappedLabel(this), u"challengeSchedule"_s)),
-      m_rules(makeRules()),
-      m_back(named(new QPushButton(tr("Und&o move"), this), u"challengeBack"_s)),
-      m_again(named(new QPushButton(tr("St&art over"), this), u"challengeAgain"_s)),
-      m_help(named(new QPushButton(tr("H&int"), this), u"challengeHelp"_s)),
+      m_solutionLabel(named(new WrappedLabel(this), u"challengeSchedule"_s)),
+      m_rules(createRulesBox()),
+      m_undo(named(new QPushButton(tr("Und&o move"), this), u"challengeBack"_s)),
+      m_restart(named(new QPushButton(tr("St&art over"), this), u"challengeAgain"_s)),
+      m_hintButton(named(new QPushButton(tr("H&int"), this), u"challengeHelp"_s)),
       m_play(named(new QPushButton(tr("Sho&w solution"), this), u"challengePlay"_s)) {
     setObjectName(u"challenge"_s);
     m_goal->setWrappedText(ChallengeText::goal(challenge.kind));
     m_title->setToolTip(ChallengeText::goal(challenge.kind));
-    m_try->setForegroundRole(QPalette::PlaceholderText);
-    m_back->setToolTip(tr("Undo your last move (%1). At the start of an attempt, this restores the previous attempt.")
+    m_attempt->setForegroundRole(QPalette::PlaceholderText);
+    m_undo->setToolTip(tr("Undo your last move (%1). At the start of an attempt, this restores the previous attempt.")
                            .arg(QKeySequence(QKeySequence::Undo).toString(QKeySequence::NativeText)));
     m_play->setToolTip(tr("Start over and play the shortest known solution"));
     m_play->hide();
     setUpLayout();
-    dress();
-    m_soon.setSingleShot(true);
-    connect(&m_soon, &QTimer::timeout, this, &ChallengeBox::refresh);
+    applyStyle();
+    m_refreshTimer.setSingleShot(true);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &ChallengeBox::refresh);
     connect(&context.run.index, &TraceIndex::updated, this, [this] {
-        if (!m_soon.isActive()) m_soon.start(ChallengeRefreshMs);
+        if (!m_refreshTimer.isActive()) m_refreshTimer.start(ChallengeRefreshMs);
     });
     connect(&context.live, &LiveStatus::refreshRequested, this, &ChallengeBox::refresh);
     connect(&context.run.index, &TraceIndex::cursorChanged, this, &ChallengeBox::refresh);
-    connect(&context.run.state, &ViewState::changed, this, &ChallengeBox::followSelection);
-    connect(m_back, &QPushButton::clicked, &context.live, &LiveStatus::undoMoveRequested);
-    connect(m_again, &QPushButton::clicked, this, [this] { begin({}, false); });
-    connect(m_help, &QPushButton::clicked, this, &ChallengeBox::hint);
-    connect(m_play, &QPushButton::clicked, this, [this] { begin({}, true); });
-    connect(&m_moves, &QTimer::timeout, this, &ChallengeBox::playNextMove);
-    connect(&m_look, &QTimer::timeout, this, &ChallengeBox::lookForWay);
-    if (challenge.isShown) m_moves.start(MoveMs);
+    connect(&context.run.state, &ViewState::changed, this, &ChallengeBox::onSelectionChanged);
+    connect(m_undo, &QPushButton::clicked, &context.live, &LiveStatus::undoMoveRequested);
+    connect(m_restart, &QPushButton::clicked, this, [this] { requestAttempt({}, false); });
+    connect(m_hintButton, &QPushButton::clicked, this, &ChallengeBox::requestHint);
+    connect(m_play, &QPushButton::clicked, this, [this] { requestAttempt({}, true); });
+    connect(&m_demoTimer, &QTimer::timeout, this, &ChallengeBox::playNextMove);
+    connect(&m_pollTimer, &QTimer::timeout, this, &ChallengeBox::pollSolver);
+    if (challenge.showsSolution) m_demoTimer.start(DemoMoveMs);
     refresh();
 }
 
-QComboBox* ChallengeBox::makeRules() {
+QComboBox* ChallengeBox::createRulesBox() {
     auto* box = named(new QComboBox(this), u"challengeRules"_s);
     box->setAccessibleName(tr("Rules"));
     box->setToolTip(tr("The protocol variant that the nodes run. Changing it starts a new attempt."));
-    for (const ProtocolVariant rules : RulesOffered)
+    for (const ProtocolVariant rules : AvailableVariants)
         box->addItem(ChallengeText::rules(rules, m_challenge), QVariant::fromValue(static_cast<int>(rules)));
     box->setCurrentIndex(box->findData(static_cast<int>(m_challenge.variant)));
     box->setVisible(m_challenge.kind == Challenge::Kind::BreakIt);
     connect(box, &QComboBox::activated, this, [this, box] {
         const auto chosen = static_cast<ProtocolVariant>(box->currentData().toInt());
-        if (chosen != m_challenge.variant) begin(chosen, false);
+        if (chosen != m_challenge.variant) requestAttempt(chosen, false);
     });
     return box;
 }
 
 void ChallengeBox::setUpLayout() {
-    auto* head = hbox({{m_title, 1}, m_try});
+    auto* head = hbox({{m_title, 1}, m_attempt});
     auto* buttons = new QGridLayout;
     buttons->setHorizontalSpacing(8);
-    for (QPushButton* button : {m_back, m_again, m_help, m_play})
+    for (QPushButton* button : {m_undo, m_restart, m_hintButton, m_play})
         button->setFocusPolicy(Qt::TabFocus);
-    buttons->addWidget(m_back, 0, 0);
-    buttons->addWidget(m_again, 0, 1);
-    buttons->addWidget(m_help, 0, 2);
+    buttons->addWidget(m_undo, 0, 0);
+    buttons->addWidget(m_restart, 0, 1);
+    buttons->addWidget(m_hintButton, 0, 2);
     // The schedule is the longest text. It comes last so that a short panel clips only its end.
-    auto* column = vbox(this, {0, 8, 0, 0}, {head, m_goal, m_state, m_rules, m_hint, buttons, m_play, m_schedule});
+    auto* column = vbox(this, {0, 8, 0, 0}, {head, m_goal, m_state, m_rules, m_hint, buttons, m_play, m_solutionLabel});
     column->setSpacing(8);
 }
 
-void ChallengeBox::dress() {
-    m_title->setFont(typeFont(Type::Sentence, true));
-    m_state->setFont(typeFont(Type::Text, true));
+void ChallengeBox::applyStyle() {
+    m_title->setFont(uiFont(FontSize::Caption, true));
+    m_state->setFont(uiFont(FontSize::Body, true));
 }
 
 void ChallengeBox::changeEvent(QEvent* event) {
     QFrame::changeEvent(event);
-    if (event->type() == QEvent::FontChange) dress();
+    if (event->type() == QEvent::FontChange) applyStyle();
 }
 
 void ChallengeBox::refresh() {
-    if (m_evaluator.verdict() != Verdict::Won && m_evaluator.follow()) {
-        forgetWay();
-        if (m_moves.isActive()) m_moves.start(MoveMs);  // the next move can be read before it is made
+    if (m_evaluator.verdict() != Verdict::Won && m_evaluator.update()) {
+        clearSolution();
+        if (m_demoTimer.isActive()) m_demoTimer.start(DemoMoveMs);  // the next move can be read before it is made
     }
     if (m_challenge.kind == Challenge::Kind::BreakIt) {
-        refreshBreaking();
+        refreshBreakIt();
     } else {
-        refreshStalling();
+        refreshStallIt();
     }
-    m_goal->setVisible(m_evaluator.moves() == 0);  // later, the messages need the room
-    m_back->setEnabled(canGoBack());
-    emit backChanged(canGoBack());
-    searchWay();
-    tellHint();
+    m_goal->setVisible(m_evaluator.moveCount() == 0);  // later, the messages need the room
+    m_undo->setEnabled(canUndo());
+    emit canUndoChanged(canUndo());
+    startSolver();
+    publishHint();
     const auto show = [](WrappedLabel& label, const QString& text) {
         label.setWrappedText(text);
         label.setVisible(!text.isEmpty());
     };
     show(*m_hint, hintText());
-    const bool wasWon = !m_schedule->isHidden();
-    show(*m_schedule, solutionText());
-    if (wasWon == m_schedule->isHidden()) emit wonChanged(!wasWon);
+    const bool wasWon = !m_solutionLabel->isHidden();
+    show(*m_solutionLabel, solutionText());
+    if (wasWon == m_solutionLabel->isHidden()) emit wonChanged(!wasWon);
     // Beside a hint, "still open" says nothing, and the messages need the room.
     const bool isOpenGame =
-        m_challenge.kind == Challenge::Kind::BreakIt && !m_challenge.isShown && verdict() == Verdict::Open;
+        m_challenge.kind == Challenge::Kind::BreakIt && !m_challenge.showsSolution && verdict() == Verdict::Open;
     m_state->setHidden(isOpenGame && !m_hint->isHidden());
 }
 
-bool ChallengeBox::canGoBack() const {
-    return m_challenge.replaced || (m_evaluator.moves() > 0 && !m_challenge.isShown);
+bool ChallengeBox::canUndo() const {
+    return m_challenge.replaced || (m_evaluator.moveCount() > 0 && !m_challenge.showsSolution);
 }
 
-void ChallengeBox::refreshBreaking() {
+void ChallengeBox::refreshBreakIt() {
     const trace::Tables& tables = m_context.run.index.tables();
-    m_help->setEnabled(verdict() == Verdict::Open && !m_challenge.isShown);
+    m_hintButton->setEnabled(verdict() == Verdict::Open && !m_challenge.showsSolution);
     m_play->setVisible(verdict() == Verdict::Won);
     switch (verdict()) {
         case Verdict::Open:
-        case Verdict::Doubtful:
-            return m_state->setWrappedText(m_challenge.isShown && !m_context.run.index.isLive()
+        case Verdict::Undetermined:
+            return m_state->setWrappedText(m_challenge.showsSolution && !m_context.run.index.isLive()
                                                ? tr("Viewing history. The demo continues when you go to live.")
-                                           : m_challenge.isShown ? tr("Playing the solution. Watch the messages.")
-                                           : !m_challenge.before.value.empty()
-                                               ? ChallengeText::defeatBefore(m_challenge.before, tables)
-                                           : m_evaluator.moves() > 0 ? tr("Attempt in progress.")
-                                                                     : tr("Propose a value, then deliver messages."));
+                                           : m_challenge.showsSolution ? tr("Playing the solution. Watch the messages.")
+                                           : !m_challenge.previousDefeat.value.empty()
+                                               ? ChallengeText::previousFailure(m_challenge.previousDefeat, tables)
+                                           : m_evaluator.moveCount() > 0
+                                               ? tr("Attempt in progress.")
+                                               : tr("Propose a value, then deliver messages."));
         case Verdict::Lost:
-            return m_state->setWrappedText(
-                tr("This attempt can no longer succeed. %1").arg(ChallengeText::defeat(m_evaluator.defeat(), tables)));
-        case Verdict::Void:
+            return m_state->setWrappedText(tr("This attempt can no longer succeed. %1")
+                                               .arg(ChallengeText::failure(m_evaluator.failure(), tables)));
+        case Verdict::Invalid:
             return m_state->setWrappedText(tr(
                 "An acceptor lost votes from its disk. No protocol tolerates that, so this attempt does not count."));
         case Verdict::Won:
-            m_moves.stop();
+            m_demoTimer.stop();
             return m_state->setWrappedText(tr("Safety violated: two values were chosen."));
     }
 }
 
-void ChallengeBox::refreshStalling() {
-    const int messages = m_evaluator.messages();
-    const bool isMore = m_evaluator.verdict() == Verdict::Lost && messages > m_best;
-    if (isMore && !m_wasHelped) {
+void ChallengeBox::refreshStallIt() {
+    const int messages = m_evaluator.deliveredCount();
+    const bool beatsBest = m_evaluator.verdict() == Verdict::Lost && messages > m_best;
+    if (beatsBest && !m_usedHint) {
         m_best = messages;
-        emit bestBeaten(messages);
+        emit bestScoreChanged(messages);
     }
-    const QString best = isMore && m_wasHelped ? tr("Attempts with hints set no record.")
-                         : m_best > 0          ? tr("Your best: %1.").arg(m_best)
-                                               : QString();
-    m_help->setEnabled(m_evaluator.verdict() == Verdict::Open);
-    if (m_evaluator.verdict() == Verdict::Void && m_evaluator.hasLostMessage())
+    const QString bestText = beatsBest && m_usedHint ? tr("Attempts with hints set no record.")
+                             : m_best > 0            ? tr("Your best: %1.").arg(m_best)
+                                                     : QString();
+    m_hintButton->setEnabled(m_evaluator.verdict() == Verdict::Open);
+    if (m_evaluator.verdict() == Verdict::Invalid && m_evaluator.hasLostMessage())
         return m_state->setWrappedText(tr("A message was dropped, so this attempt does not count."));
-    if (m_evaluator.verdict() == Verdict::Void)
+    if (m_evaluator.verdict() == Verdict::Invalid)
         return m_state->setWrappedText(tr("Two nodes were down at the same time, so this attempt does not count."));
     const QString text = m_evaluator.verdict() == Verdict::Lost
                              ? tr("A value was chosen after you delivered %n message(s).", nullptr, messages)
                              : tr("%n message(s) delivered, no value chosen yet.", nullptr, messages);
-    m_state->setWrappedText(text + u' ' + best);
+    m_state->setWrappedText(text + u' ' + bestText);
 }
 
-void ChallengeBox::begin(std::optional<ProtocolVariant> rules, bool isShown) {
+void ChallengeBox::requestAttempt(std::optional<ProtocolVariant> rules, bool isDemo) {
     Challenge next = m_challenge;
     next.variant = rules.value_or(m_challenge.variant);
-    next.number = isShown || m_challenge.isShown ? m_challenge.number : m_challenge.number + 1;
-    next.before = verdict() == Verdict::Lost ? m_evaluator.defeat() : Challenge::Defeat{};
-    next.isShown = isShown;
+    next.attempt = isDemo || m_challenge.showsSolution ? m_challenge.attempt : m_challenge.attempt + 1;
+    next.previousDefeat = verdict() == Verdict::Lost ? m_evaluator.failure() : Challenge::Defeat{};
+    next.showsSolution = isDemo;
     emit m_context.live.challengeRequested(next);
 }
 
 // --- The shortest way ----------------------------------------------------------------------------------------------
 
 ChallengeEvaluator::Verdict ChallengeBox::verdict() const {
-    if (m_evaluator.verdict() != Verdict::Doubtful) return m_evaluator.verdict();
-    return m_way && m_way->empty() ? Verdict::Lost : Verdict::Open;
+    if (m_evaluator.verdict() != Verdict::Undetermined) return m_evaluator.verdict();
+    return m_solution && m_solution->empty() ? Verdict::Lost : Verdict::Open;
 }
 
 /// The way led from the moment before.
-void ChallengeBox::forgetWay() {
-    m_search.cancel();
-    m_look.stop();
-    m_way.reset();
+void ChallengeBox::clearSolution() {
+    m_solver.cancel();
+    m_pollTimer.stop();
+    m_solution.reset();
     m_wantsHint = false;
 }
 
 /// Begins to search if the way is needed and not known.
-void ChallengeBox::searchWay() {
+void ChallengeBox::startSolver() {
     const bool isWon = m_evaluator.verdict() == Verdict::Won;
     const bool isRequested = m_wantsHint && m_challenge.variant != ProtocolVariant::None;
-    const bool isNeeded = isWon || isRequested || m_evaluator.verdict() == Verdict::Doubtful || m_moves.isActive();
-    if (!isNeeded || m_way || m_look.isActive()) return;
-    m_search.begin(isWon ? explorer::PaxosCoach(m_context.run.index.setting().paxos) : m_evaluator.coach());
-    m_since.start();
-    m_look.start(LookMs);
+    const bool isNeeded =
+        isWon || isRequested || m_evaluator.verdict() == Verdict::Undetermined || m_demoTimer.isActive();
+    if (!isNeeded || m_solution || m_pollTimer.isActive()) return;
+    m_solver.solve(isWon ? explorer::PaxosCoach(m_context.run.index.setting().paxos) : m_evaluator.coach());
+    m_solverTime.start();
+    m_pollTimer.start(SolverPollMs);
 }
 
-void ChallengeBox::lookForWay() {
-    m_way = m_search.result();
-    if (m_way) m_look.stop();
-    if (m_wantsHint || m_moves.isActive()) selectMove();
+void ChallengeBox::pollSolver() {
+    m_solution = m_solver.result();
+    if (m_solution) m_pollTimer.stop();
+    if (m_wantsHint || m_demoTimer.isActive()) selectMove();
     refresh();
 }
 
 /// Selects the message of the next move. Another move than a delivery deselects all messages.
 void ChallengeBox::selectMove() {
-    if (m_way && !m_way->empty()) m_context.run.state.selectRecord(m_way->front().sent);
+    if (m_solution && !m_solution->empty()) m_context.run.state.selectRecord(m_solution->front().sent);
 }
 
-void ChallengeBox::followSelection() {
+void ChallengeBox::onSelectionChanged() {
     const quint64 selected = m_context.run.state.selectedRecord();
-    const bool isOther = m_way && !m_way->empty() && selected != 0 && selected != m_way->front().sent;
+    const bool isOther = m_solution && !m_solution->empty() && selected != 0 && selected != m_solution->front().sent;
     if (!isOther || !std::exchange(m_wantsHint, false)) return;
     refresh();
 }
 
-void ChallengeBox::tellHint() {
-    const bool isShown = m_wantsHint && m_way && !m_way->empty() && verdict() != Verdict::Won;
-    m_context.live.setHintedStep(isShown ? QString::fromStdString(m_way->front().command) : QString());
+void ChallengeBox::publishHint() {
+    const bool isShown = m_wantsHint && m_solution && !m_solution->empty() && verdict() != Verdict::Won;
+    m_context.live.setHintedStep(isShown ? QString::fromStdString(m_solution->front().command) : QString());
 }
 
-void ChallengeBox::hint() {
+void ChallengeBox::requestHint() {
     emit m_context.live.refreshRequested();  // what has happened since ends an earlier hint, not this one
     m_wantsHint = true;
-    ++m_hints;
+    ++m_hintCount;
     if (m_challenge.kind == Challenge::Kind::StallIt) {
-        m_wasHelped = true;
-        if (const auto move = stallingMove()) m_way = WaySearch::Way{*move};
+        m_usedHint = true;
+        if (const auto move = stallingMove()) m_solution = Solver::Solution{*move};
     }
     selectMove();
     refresh();
@@ -270,19 +272,19 @@ void ChallengeBox::hint() {
 /// an ACCEPT that comes too late is refused.
 std::optional<explorer::PaxosMove> ChallengeBox::stallingMove() const {
     const ClusterState& cluster = m_context.run.index.live();
-    constexpr int Unfit = 3;
-    const auto rankOf = [&cluster](const FlightView& flight) {
+    constexpr int Unsuitable = 3;
+    const auto rankOf = [&cluster](const InFlightMessage& flight) {
         const trace::SentBallot* sent = flight.message.ballot();
-        if (!sent || !cluster.node(flight.message.to).alive) return Unfit;
-        const Ballot bound = cluster.paxos().node(flight.message.to).bound();
+        if (!sent || !cluster.node(flight.message.to).alive) return Unsuitable;
+        const Ballot bound = cluster.paxos().node(flight.message.to).minBallot();
         const MessageKind kind = flight.message.kind;
         if (kind == MessageKind::Prepare && sent->ballot > bound) return 0;
         if (kind == MessageKind::Promise || kind == MessageKind::Reject) return 1;
-        return kind == MessageKind::Accept && sent->ballot < bound ? 2 : Unfit;
+        return kind == MessageKind::Accept && sent->ballot < bound ? 2 : Unsuitable;
     };
     explorer::PaxosMove move;
-    int best = Unfit;
-    for (const auto& [sent, flight] : cluster.flights()) {
+    int best = Unsuitable;
+    for (const auto& [sent, flight] : cluster.inFlightMessages()) {
         const int rank = rankOf(flight);
         if (rank >= best) continue;
         best = rank;
@@ -293,14 +295,14 @@ std::optional<explorer::PaxosMove> ChallengeBox::stallingMove() const {
                 flight.message.kind,
                 flight.message.ballot()->ballot,
                 sent,
-                command::format(arrivalOf(flight.from, flight.message, sent))};
+                command::format(deliverCommand(flight.from, flight.message, sent))};
     }
-    if (best < Unfit) return move;
-    const Proposing proposing(m_context, nullptr);
-    if (!proposing.whyNot().isEmpty()) return {};
+    if (best < Unsuitable) return move;
+    const ProposeController proposing(m_context, nullptr);
+    if (!proposing.disabledReason().isEmpty()) return {};
     move.node = proposing.nextProposer();
     move.value = proposing.nextValue();
-    move.command = command::format(proposing.next());
+    move.command = command::format(proposing.nextCommand());
     return move;
 }
 
@@ -310,45 +312,46 @@ QString ChallengeBox::hintText() const {
         return tr(
             "Two proposers can preempt each other forever. This is a livelock (dueling proposers): Paxos stays safe, "
             "but never chooses a value. Real systems avoid it with a single leader or randomized backoff.");
-    const bool isSlow = m_look.isActive() && m_since.elapsed() > SlowSearchMs;
-    QString thinks = isSlow ? tr("Searching for the shortest solution...") : QString();
-    const bool isWanted = m_wantsHint || m_moves.isActive();
-    if (!isWanted || m_evaluator.verdict() == Verdict::Won) return thinks;
+    const bool isSlow = m_pollTimer.isActive() && m_solverTime.elapsed() > SlowSearchMs;
+    QString progressText = isSlow ? tr("Searching for the shortest solution...") : QString();
+    const bool isWanted = m_wantsHint || m_demoTimer.isActive();
+    if (!isWanted || m_evaluator.verdict() == Verdict::Won) return progressText;
     if (m_challenge.kind == Challenge::Kind::StallIt) {
-        const QString next = m_way ? ChallengeText::move(m_way->front(), m_context.run.index.tables()) : QString();
+        const QString next =
+            m_solution ? ChallengeText::move(m_solution->front(), m_context.run.index.tables()) : QString();
         QString now = next.isEmpty() ? QString() : tr("Next: %1.").arg(next);
-        if (m_hints > 1 && !now.isEmpty()) return now;  // the plan was told with the first hint
+        if (m_hintCount > 1 && !now.isEmpty()) return now;  // the plan was told with the first hint
         return tr("Let one proposer collect its promises. Before its ACCEPT arrives, deliver the other proposer's "
                   "PREPARE, so that the acceptors reject the value. Then swap roles and repeat.") +
                (now.isEmpty() ? now : u'\n' + now);
     }
-    if (m_challenge.variant == ProtocolVariant::None && m_evaluator.moves() == 0)
+    if (m_challenge.variant == ProtocolVariant::None && m_evaluator.moveCount() == 0)
         return tr(
             "Try this: let A1 and A2 accept tea. Then let P2 propose coffee, and deliver its messages to A2 and A3.");
     if (m_challenge.variant == ProtocolVariant::None)
         return tr(
             "This is impossible in correct Paxos. Any two quorums share an acceptor, whose promise reports the "
             "accepted value to the later proposer. Select a different variant above. Each one has a single bug.");
-    if (!m_way) return thinks;
-    if (m_way->empty()) return tr("There is no known solution from here. Start over.");
-    const QString move = ChallengeText::move(m_way->front(), m_context.run.index.tables());
-    if (m_way->size() == 1) return tr("%1. This is the last move.").arg(move);
-    return tr("%1. Then %n more move(s).", nullptr, static_cast<int>(m_way->size()) - 1).arg(move);
+    if (!m_solution) return progressText;
+    if (m_solution->empty()) return tr("There is no known solution from here. Start over.");
+    const QString move = ChallengeText::move(m_solution->front(), m_context.run.index.tables());
+    if (m_solution->size() == 1) return tr("%1. This is the last move.").arg(move);
+    return tr("%1. Then %n more move(s).", nullptr, static_cast<int>(m_solution->size()) - 1).arg(move);
 }
 
 /// All moves of the shortest way from the start; empty: the try is not won, or the way is not known yet.
 QString ChallengeBox::solutionText() const {
-    if (m_evaluator.verdict() != Verdict::Won || !m_way) return {};
-    return tr("The shortest known solution takes %n move(s):", nullptr, static_cast<int>(m_way->size())) + u'\n' +
-           ChallengeText::schedule(*m_way, m_context.run.index.tables()).join(u'\n');
+    if (m_evaluator.verdict() != Verdict::Won || !m_solution) return {};
+    return tr("The shortest known solution takes %n move(s):", nullptr, static_cast<int>(m_solution->size())) + u'\n' +
+           ChallengeText::schedule(*m_solution, m_context.run.index.tables()).join(u'\n');
 }
 
 /// Plays the next move of a shortest way, once it is known.
 void ChallengeBox::playNextMove() {
     refresh();
-    if (!m_way || !m_context.run.index.isLive()) return;  // nothing can be done in the past
-    if (m_way->empty()) return m_moves.stop();
-    m_context.sink.submit(command::parse(m_way->front().command).value());
+    if (!m_solution || !m_context.run.index.isLive()) return;  // nothing can be done in the past
+    if (m_solution->empty()) return m_demoTimer.stop();
+    m_context.sink.submit(command::parse(m_solution->front().command).value());
 }
 
 }  // namespace qs::app

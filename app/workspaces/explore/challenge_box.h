@@ -9,7 +9,7 @@
 
 #include "app/model/run/context.h"
 #include "app/workspaces/explore/challenge_evaluator.h"
-#include "app/workspaces/explore/way_search.h"
+#include "app/workspaces/explore/solver.h"
 
 class QComboBox;
 class QLabel;
@@ -26,13 +26,13 @@ public:
     ChallengeBox(const Context& context, const Challenge& challenge, int best, QWidget* parent = nullptr);
 
     /// Whether there is a move that can be taken back.
-    bool canGoBack() const;
+    bool canUndo() const;
 
 signals:
     /// The user has kept a value from being chosen for more messages than ever before.
-    void bestBeaten(int messages);
-    /// canGoBack() may have changed.
-    void backChanged(bool possible);
+    void bestScoreChanged(int messages);
+    /// canUndo() may have changed.
+    void canUndoChanged(bool possible);
     /// The try is won, so that the shortest way has the room of the messages; or that was taken back.
     void wonChanged(bool isWon);
 
@@ -42,29 +42,29 @@ protected:
 private:
     using Verdict = ChallengeEvaluator::Verdict;
 
-    QComboBox* makeRules();
+    QComboBox* createRulesBox();
     void setUpLayout();
-    void dress();
+    void applyStyle();
     void refresh();
-    void refreshBreaking();
-    void refreshStalling();
+    void refreshBreakIt();
+    void refreshStallIt();
     /// The verdict, as far as it is known: a doubtful try is open until the search has found no way.
     Verdict verdict() const;
-    void forgetWay();
-    void searchWay();
-    void lookForWay();
+    void clearSolution();
+    void startSolver();
+    void pollSolver();
     void selectMove();
     /// A move by which no acceptor accepts anything; nullopt: there is none.
     std::optional<explorer::PaxosMove> stallingMove() const;
     /// Ends the hint if the user has selected another message than the one that it names.
-    void followSelection();
+    void onSelectionChanged();
     /// Tells the other views which step the hint proposes.
-    void tellHint();
+    void publishHint();
     QString hintText() const;
     QString solutionText() const;
     /// Asks for the next try, with other rules if they are given.
-    void begin(std::optional<ProtocolVariant> rules, bool isShown);
-    void hint();
+    void requestAttempt(std::optional<ProtocolVariant> rules, bool isDemo);
+    void requestHint();
     void playNextMove();
 
     const Context m_context;
@@ -72,26 +72,26 @@ private:
     int m_best;
     ChallengeEvaluator m_evaluator;
     QLabel* m_title;
-    QLabel* m_try;
+    QLabel* m_attempt;
     WrappedLabel* m_goal;
     WrappedLabel* m_state;
     WrappedLabel* m_hint;
-    WrappedLabel* m_schedule;  ///< the shortest way, once the try is won
+    WrappedLabel* m_solutionLabel;  ///< the shortest way, once the try is won
     QComboBox* m_rules;
-    QPushButton* m_back;
-    QPushButton* m_again;
-    QPushButton* m_help;
+    QPushButton* m_undo;
+    QPushButton* m_restart;
+    QPushButton* m_hintButton;
     QPushButton* m_play;
-    QTimer m_soon;
-    QTimer m_moves;  ///< while the program plays: the time between two moves
-    WaySearch m_search;
-    QTimer m_look;          ///< while m_search searches: the time between two looks at its result
-    QElapsedTimer m_since;  ///< time since the begin of the search
+    QTimer m_refreshTimer;
+    QTimer m_demoTimer;  ///< while the program plays: the time between two moves
+    Solver m_solver;
+    QTimer m_pollTimer;          ///< while m_solver searches: the time between two looks at its result
+    QElapsedTimer m_solverTime;  ///< time since the begin of the search
     /// The shortest way from here or, once the try is won, from the start; nullopt: not known.
-    std::optional<WaySearch::Way> m_way;
+    std::optional<Solver::Solution> m_solution;
     bool m_wantsHint = false;
-    int m_hints = 0;           ///< number of hints asked for in this try
-    bool m_wasHelped = false;  ///< StallIt: a hint was asked for, so that the try cannot be the best
+    int m_hintCount = 0;      ///< number of hints asked for in this try
+    bool m_usedHint = false;  ///< StallIt: a hint was asked for, so that the try cannot be the best
 };
 
 }  // namespace qs::app

@@ -5,11 +5,11 @@ namespace qs::app {
 ChallengeEvaluator::ChallengeEvaluator(const TraceIndex& index, Challenge::Kind kind)
     : m_index(index), m_kind(kind), m_coach(index.setting().paxos) {}
 
-bool ChallengeEvaluator::follow() {
-    const std::uint64_t before = m_read;
-    while (m_read < m_index.records().size())
-        apply(m_index.records().at(++m_read));
-    if (m_read == before) return false;
+bool ChallengeEvaluator::update() {
+    const std::uint64_t before = m_processedRecords;
+    while (m_processedRecords < m_index.records().size())
+        apply(m_index.records().at(++m_processedRecords));
+    if (m_processedRecords == before) return false;
     m_verdict = evaluate();
     return true;
 }
@@ -19,41 +19,41 @@ void ChallengeEvaluator::apply(const trace::Record& r) {
     if (trace::as<trace::NodeKilled>(r) || trace::as<trace::NodeFrozen>(r)) m_down.insert(r.node);
     if (trace::as<trace::NodeStarted>(r) || trace::as<trace::NodeThawed>(r)) m_down.erase(r.node);
     const auto* issued = trace::as<trace::CommandIssued>(r);
-    if (issued && issued->source == trace::CommandSource::User) ++m_moves;
-    if (!m_isChosen) m_wasTooMuchDown = m_wasTooMuchDown || m_down.size() > 1;
+    if (issued && issued->source == trace::CommandSource::User) ++m_moveCount;
+    if (!m_isValueChosen) m_hadTooManyDown = m_hadTooManyDown || m_down.size() > 1;
     const auto* dropped = trace::as<trace::MessageDropped>(r);
-    if (dropped && dropped->reason == trace::DropReason::Lost && !m_isChosen) m_hasLostMessage = true;
-    if (trace::as<trace::ValueChosen>(r)) m_isChosen = true;
-    if (trace::as<trace::MessageReceived>(r) && !m_isChosen) ++m_messages;
+    if (dropped && dropped->reason == trace::DropReason::Lost && !m_isValueChosen) m_hasLostMessage = true;
+    if (trace::as<trace::ValueChosen>(r)) m_isValueChosen = true;
+    if (trace::as<trace::MessageReceived>(r) && !m_isValueChosen) ++m_deliveredCount;
 }
 
 ChallengeEvaluator::Verdict ChallengeEvaluator::evaluate() {
     const PaxosState& paxos = m_index.live().paxos();
-    const bool isSound = m_index.setting().variant == ProtocolVariant::None;
+    const bool isCorrectPaxos = m_index.setting().variant == ProtocolVariant::None;
     if (m_kind == Challenge::Kind::StallIt) {
-        if (m_wasTooMuchDown || m_hasLostMessage) return Verdict::Void;  // each alone could go on for ever
-        return m_isChosen ? Verdict::Lost : Verdict::Open;
+        if (m_hadTooManyDown || m_hasLostMessage) return Verdict::Invalid;  // each alone could go on for ever
+        return m_isValueChosen ? Verdict::Lost : Verdict::Open;
     }
-    if (isSound && paxos.hasLostVotes()) return Verdict::Void;
+    if (isCorrectPaxos && paxos.hasLostVotes()) return Verdict::Invalid;
     if (paxos.chosen().size() > 1) return Verdict::Won;
-    m_defeat = defeatNow();
-    if (m_defeat.value.empty()) return Verdict::Open;
+    m_failure = currentFailure();
+    if (m_failure.value.empty()) return Verdict::Open;
     // An acceptor that has forgotten something gives another chance, of which the outlook knows nothing.
-    return isSound ? Verdict::Lost : Verdict::Doubtful;
+    return isCorrectPaxos ? Verdict::Lost : Verdict::Undetermined;
 }
 
 /// No second value can be chosen as soon as a single one can still win.
-Challenge::Defeat ChallengeEvaluator::defeatNow() const {
+Challenge::Defeat ChallengeEvaluator::currentFailure() const {
     const PaxosState& paxos = m_index.live().paxos();
-    const PaxosOutlook outlook = paxos.outlook(m_index.tables());
+    const ChoosableValues outlook = paxos.choosableValues(m_index.tables());
     if (!outlook.isKnown || outlook.any || outlook.values.size() != 1) return {};
     const trace::TextRef value = outlook.values.front();
     Challenge::Defeat out{m_index.tables().text(value), {}, {}, {}};
     for (const NodeId acceptor : paxos.rules().acceptors.nodes())
         if (paxos.node(acceptor).accepted == value) out.holders.insert(acceptor);
     if (paxos.forced().value != value) return out;
-    out.told = paxos.forced().proposer;
-    out.teller = paxos.forced().teller;
+    out.adopter = paxos.forced().proposer;
+    out.reporter = paxos.forced().reporter;
     return out;
 }
 

@@ -34,34 +34,34 @@ QString ChallengeText::rules(ProtocolVariant variant, const Challenge& challenge
     return tr("Correct Paxos");
 }
 
-QString ChallengeText::defeat(const Challenge::Defeat& defeat, const trace::Tables& tables) {
-    const QString value = spelt(defeat.value);
-    if (defeat.told)
+QString ChallengeText::failure(const Challenge::Defeat& failure, const trace::Tables& tables) {
+    const QString value = toQString(failure.value);
+    if (failure.adopter)
         return tr("%1 reported %3 to %2, so %2 proposes %3.")
-            .arg(spokenName(defeat.teller, tables), spokenName(defeat.told, tables), value);
-    if (defeat.holders.empty()) return tr("Only %1 can still be chosen.").arg(value);
-    return tr("Every quorum includes %1, which will report %2.").arg(eitherName(defeat.holders, tables), value);
+            .arg(nodePhrase(failure.reporter, tables), nodePhrase(failure.adopter, tables), value);
+    if (failure.holders.empty()) return tr("Only %1 can still be chosen.").arg(value);
+    return tr("Every quorum includes %1, which will report %2.").arg(anyNodePhrase(failure.holders, tables), value);
 }
 
-QString ChallengeText::defeatBefore(const Challenge::Defeat& defeat, const trace::Tables& tables) {
-    const QString value = spelt(defeat.value);
-    if (defeat.told)
+QString ChallengeText::previousFailure(const Challenge::Defeat& failure, const trace::Tables& tables) {
+    const QString value = toQString(failure.value);
+    if (failure.adopter)
         return tr("Last time, %1 reported %3 to %2, so %2 had to propose %3.")
-            .arg(spokenName(defeat.teller, tables), spokenName(defeat.told, tables), value);
+            .arg(nodePhrase(failure.reporter, tables), nodePhrase(failure.adopter, tables), value);
     return tr("Last time, only %1 could still be chosen.").arg(value);
 }
 
 QString ChallengeText::deliver(const explorer::PaxosMove& move, NodeSet acceptors, const trace::Tables& tables) {
-    const QString message = latin(toString(move.message)) + u' ' + spelt(move.ballot);
+    const QString message = fromLatin1(toString(move.message)) + u' ' + toQString(move.ballot);
     const bool isReply = move.message == MessageKind::Promise || move.message == MessageKind::Reject;
-    return (isReply ? tr("Deliver %1 from %2") : tr("Deliver %1 to %2")).arg(message, spokenNames(acceptors, tables));
+    return (isReply ? tr("Deliver %1 from %2") : tr("Deliver %1 to %2")).arg(message, nodesPhrase(acceptors, tables));
 }
 
 QString ChallengeText::move(const explorer::PaxosMove& move, const trace::Tables& tables) {
-    const QString node = spokenName(move.node, tables);
+    const QString node = nodePhrase(move.node, tables);
     switch (move.kind) {
         case explorer::PaxosMove::Kind::Propose:
-            return tr("Have %2 propose %1").arg(spelt(move.value), node);
+            return tr("Have %2 propose %1").arg(toQString(move.value), node);
         case explorer::PaxosMove::Kind::Repeat:
             return tr("Fire the timer on %1 so that it resends").arg(node);
         case explorer::PaxosMove::Kind::Crash:
@@ -84,9 +84,9 @@ QStringList ChallengeText::schedule(const std::vector<explorer::PaxosMove>& move
             continue;
         }
         acceptors.insert(each.from == each.ballot.proposer() ? each.node : each.from);
-        const bool goesOn = i + 1 < moves.size() && moves[i + 1].kind == each.kind &&
-                            moves[i + 1].message == each.message && moves[i + 1].ballot == each.ballot;
-        if (goesOn) continue;
+        const bool continuesGroup = i + 1 < moves.size() && moves[i + 1].kind == each.kind &&
+                                    moves[i + 1].message == each.message && moves[i + 1].ballot == each.ballot;
+        if (continuesGroup) continue;
         out << deliver(each, acceptors, tables);
         acceptors.clear();
     }

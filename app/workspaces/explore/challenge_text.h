@@ -18,9 +18,9 @@ public:
     /// The rules by which the ensemble would play the challenge: Paxos, or with one mistake.
     static QString rules(ProtocolVariant variant, const Challenge& challenge);
     /// Reason why a second value cannot be chosen: who told whom. Requires: the try was lost.
-    static QString defeat(const Challenge::Defeat& defeat, const trace::Tables& tables);
+    static QString failure(const Challenge::Defeat& failure, const trace::Tables& tables);
     /// The same of the try before this one.
-    static QString defeatBefore(const Challenge::Defeat& defeat, const trace::Tables& tables);
+    static QString previousFailure(const Challenge::Defeat& failure, const trace::Tables& tables);
     /// The move as an order to the player, without a full stop.
     static QString move(const explorer::PaxosMove& move, const trace::Tables& tables);
     /// All moves, a line each. Messages of one kind and ballot that are delivered one after the other share a line.

@@ -3,8 +3,8 @@
 #include <QCoreApplication>
 
 #include "app/views/topology/topology_canvas.h"
-#include "app/workspaces/explore/explore_row.h"
-#include "app/workspaces/explore/paxos_row.h"
+#include "app/workspaces/explore/paxos_button_row.h"
+#include "app/workspaces/explore/zab_button_row.h"
 
 namespace qs::app {
 
@@ -16,13 +16,13 @@ struct Explore {
     Q_DECLARE_TR_FUNCTIONS(Explore)
 };
 
-std::map<NodeId, QString> notesOf(const QList<ReplicaUsage>& usage) {
+std::map<NodeId, QString> usageLabels(const QList<ReplicaUsage>& usage) {
     constexpr double Mebi = 1 << 20;
     std::map<NodeId, QString> notes;
-    for (const auto& [node, takes] : usage) {
+    for (const auto& [node, used] : usage) {
         notes[node] = Explore::tr("%1% CPU · %2 MiB")
-                          .arg(takes.cores * 100, 0, 'f', 1)
-                          .arg(static_cast<double>(takes.bytes) / Mebi, 0, 'f', 1);
+                          .arg(used.cores * 100, 0, 'f', 1)
+                          .arg(static_cast<double>(used.bytes) / Mebi, 0, 'f', 1);
     }
     return notes;
 }
@@ -36,53 +36,56 @@ TopologyCanvas* createTopologyView(const Context& context, std::function<void(QM
     auto* canvas = new TopologyCanvas(index, context.run.state, context.sink);
     canvas->setObjectName(u"picture"_s);
     canvas->setRequests(context.run.clients.requests);
-    canvas->setClientMenu(std::move(fillMenu));
+    canvas->setNodeMenuFiller(std::move(fillMenu));
     const auto connectTo = [&](auto signal, auto refresh) {
         QObject::connect(&live, signal, canvas, refresh);
         refresh();
     };
-    connectTo(&LiveStatus::looksChanged, [canvas, &live] {
-        canvas->setTheme(live.looks().theme);
-        canvas->setReducedMotion(live.looks().reducedMotion);
+    connectTo(&LiveStatus::appearanceChanged, [canvas, &live] {
+        canvas->setTheme(live.appearance().theme);
+        canvas->setReducedMotion(live.appearance().reducedMotion);
     });
-    connectTo(&LiveStatus::timeChanged,
-              [canvas, &live] { canvas->setPaused(live.speed().inForce == 0, live.speedSetting().paused); });
-    const auto followHand = [canvas, &live] {
-        canvas->setByHand(live.speedSetting().byHand, live.hintedStep().isEmpty());
+    connectTo(&LiveStatus::playbackChanged,
+              [canvas, &live] { canvas->setPaused(live.speed().current == 0, live.speedSetting().paused); });
+    const auto updateManualDelivery = [canvas, &live] {
+        canvas->setManualDelivery(live.speedSetting().manualDelivery, live.hintedStep().isEmpty());
     };
-    connectTo(&LiveStatus::timeChanged, followHand);
-    connectTo(&LiveStatus::hintChanged, followHand);
-    connectTo(&LiveStatus::usageChanged, [canvas, &live] { canvas->setNotes(notesOf(live.usage())); });
+    connectTo(&LiveStatus::playbackChanged, updateManualDelivery);
+    connectTo(&LiveStatus::hintChanged, updateManualDelivery);
+    connectTo(&LiveStatus::usageChanged, [canvas, &live] { canvas->setNotes(usageLabels(live.usage())); });
     connectTo(&LiveStatus::displayTimeChanged, [canvas, &live, &index] {
         if (index.isLive()) canvas->setTime(live.displayTime());
     });
-    const auto showPast = [canvas, &index] {
+    const auto showHistory = [canvas, &index] {
         if (!index.isLive()) canvas->setTime(index.now());
     };
-    QObject::connect(&index, &TraceIndex::cursorChanged, canvas, showPast);
-    showPast();
+    QObject::connect(&index, &TraceIndex::cursorChanged, canvas, showHistory);
+    showHistory();
     return canvas;
 }
 
 }  // namespace
 
-Workspace exploreWorkspace(const Context& context, Writer& writer, Proposing& proposing, const Challenge& challenge) {
+Workspace exploreWorkspace(const Context& context, Writer& writer, ProposeController& proposing,
+                           const Challenge& challenge) {
     Workspace out{u"explore"_s, Explore::tr("Explore"), 3, {}, {}};
     if (context.run.index.setting().protocol == Protocol::Paxos) {
         const auto fillMenu = [context, &proposing](QMenu& menu, NodeId node) {
             if (context.run.index.setting().paxos.proposers.contains(node)) proposing.fillMenu(menu, node);
         };
-        out.make = [context, fillMenu] { return createTopologyView(context, fillMenu); };
-        out.large = [context, &proposing, challenge] { return new PaxosRow(context, proposing, challenge); };
+        out.createView = [context, fillMenu] { return createTopologyView(context, fillMenu); };
+        out.createButtonRow = [context, &proposing, challenge] {
+            return new PaxosButtonRow(context, proposing, challenge);
+        };
     } else {
         const auto fillMenu = [&writer](QMenu& menu, NodeId node) { writer.fillMenu(menu, node); };
-        out.make = [context, fillMenu, &writer] {
+        out.createView = [context, fillMenu, &writer] {
             TopologyCanvas* view = createTopologyView(context, fillMenu);
-            view->setClientActs(
-                [&writer](QMenu& menu, const ChosenClient& client) { writer.fillClientMenu(menu, client); });
+            view->setClientMenuFiller(
+                [&writer](QMenu& menu, const SelectedClient& client) { writer.fillClientMenu(menu, client); });
             return view;
         };
-        out.large = [context, &writer] { return new ExploreRow(context, writer); };
+        out.createButtonRow = [context, &writer] { return new ZabButtonRow(context, writer); };
     }
     return out;
 }

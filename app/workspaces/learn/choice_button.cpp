@@ -4,9 +4,9 @@
 #include <algorithm>
 
 #include "app/ui/style/flat_style.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/style/type.h"
 
 namespace qs::app {
 
@@ -14,11 +14,11 @@ namespace {
 
 constexpr int MinChoiceHeight = 48;
 constexpr int ChoicePadding = 14;  ///< above and below the words
-constexpr int CircleSide = 18;
-constexpr int BesideCircle = 16;  ///< between frame and circle
-constexpr int AfterCircle = 12;
-constexpr int MarkSide = 18;
-constexpr int ChoiceText = Qt::TextWordWrap | Qt::AlignLeft | Qt::AlignVCenter;
+constexpr int IndicatorSize = 18;
+constexpr int IndicatorMargin = 16;  ///< between frame and circle
+constexpr int IndicatorSpacing = 12;
+constexpr int MarkSize = 18;
+constexpr int ChoiceTextFlags = Qt::TextWordWrap | Qt::AlignLeft | Qt::AlignVCenter;
 
 }  // namespace
 
@@ -33,21 +33,21 @@ ChoiceButton::ChoiceButton(const QString& label, QWidget* parent) : QAbstractBut
 
 void ChoiceButton::setVerdict(Verdict verdict) {
     m_verdict = verdict;
-    setAccessibleDescription(verdict == Verdict::Right   ? tr("correct")
-                             : verdict == Verdict::Wrong ? tr("incorrect")
-                                                         : QString());
+    setAccessibleDescription(verdict == Verdict::Correct     ? tr("correct")
+                             : verdict == Verdict::Incorrect ? tr("incorrect")
+                                                             : QString());
     update();
 }
 
 /// The words have the same room with and without a mark, so that a verdict moves nothing.
 QRect ChoiceButton::textBox(const QRect& whole) const {
-    const int left = scaled(BesideCircle + CircleSide + AfterCircle);
-    return whole.adjusted(left, 0, -scaled(AfterCircle + MarkSide), 0);
+    const int left = scaled(IndicatorMargin + IndicatorSize + IndicatorSpacing);
+    return whole.adjusted(left, 0, -scaled(IndicatorSpacing + MarkSize), 0);
 }
 
 QSize ChoiceButton::sizeHint() const {
-    const QRect room = textBox(QRect(0, 0, std::max(width(), scaled(200)), 1 << 16));
-    const int textHeight = QFontMetrics(typeFont(Type::Text)).boundingRect(room, ChoiceText, text()).height();
+    const QRect bounds = textBox(QRect(0, 0, std::max(width(), scaled(200)), 1 << 16));
+    const int textHeight = QFontMetrics(uiFont(FontSize::Body)).boundingRect(bounds, ChoiceTextFlags, text()).height();
     return {scaled(200), std::max(scaled(MinChoiceHeight), textHeight + 2 * scaled(ChoicePadding))};
 }
 
@@ -61,17 +61,17 @@ void ChoiceButton::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = themeOf(palette());
-    const bool right = m_verdict == Verdict::Right;
-    const bool wrong = m_verdict == Verdict::Wrong;
+    const bool right = m_verdict == Verdict::Correct;
+    const bool wrong = m_verdict == Verdict::Incorrect;
     const QColor mark = right ? theme.good : wrong ? theme.bad : theme.accent;
-    const bool stands = right || wrong || isChecked();
+    const bool isHighlighted = right || wrong || isChecked();
     QColor fill = right ? theme.goodSoft : wrong ? theme.badSoft : isChecked() ? theme.soft : theme.surface;
-    if (!stands && underMouse() && isEnabled()) fill = theme.raised;
-    paintPlate(p, rect(), fill, stands ? mark : theme.edge, stands ? 2 : 1);
-    if (hasFocus()) paintPlate(p, rect().adjusted(3, 3, -3, -3), Qt::transparent, theme.accent, 1);
+    if (!isHighlighted && underMouse() && isEnabled()) fill = theme.raised;
+    paintRoundedBox(p, rect(), fill, isHighlighted ? mark : theme.edge, isHighlighted ? 2 : 1);
+    if (hasFocus()) paintRoundedBox(p, rect().adjusted(3, 3, -3, -3), Qt::transparent, theme.accent, 1);
 
-    const int side = scaled(CircleSide);
-    const QRectF circle(scaled(BesideCircle), (height() - side) / 2.0, side, side);
+    const int side = scaled(IndicatorSize);
+    const QRectF circle(scaled(IndicatorMargin), (height() - side) / 2.0, side, side);
     p.setBrush(Qt::NoBrush);
     p.setPen(QPen(isChecked() ? mark : theme.muted, 1.6));
     p.drawEllipse(circle.adjusted(1, 1, -1, -1));
@@ -80,14 +80,14 @@ void ChoiceButton::paintEvent(QPaintEvent*) {
         p.setBrush(mark);
         p.drawEllipse(circle.center(), side * 0.26, side * 0.26);
     }
-    p.setFont(typeFont(Type::Text));
+    p.setFont(uiFont(FontSize::Body));
     p.setPen(theme.text);
     const QRect textRect = textBox(rect());
-    p.drawText(textRect, ChoiceText, text());
+    p.drawText(textRect, ChoiceTextFlags, text());
     if (!right && !wrong) return;
-    const int size = scaled(MarkSide);
-    paintIcon(p, right ? Icon::Tick : Icon::Close, QRectF(textRect.right() + 2, (height() - size) / 2.0, size, size),
-              mark);
+    const int size = scaled(MarkSize);
+    paintIcon(p, right ? Icon::Checkmark : Icon::Close,
+              QRectF(textRect.right() + 2, (height() - size) / 2.0, size, size), mark);
 }
 
 }  // namespace qs::app

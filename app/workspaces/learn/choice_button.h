@@ -9,7 +9,7 @@ namespace qs::app {
 class ChoiceButton : public QAbstractButton {
     Q_OBJECT
 public:
-    enum class Verdict { Open, Right, Wrong };
+    enum class Verdict { Ungraded, Correct, Incorrect };
 
     explicit ChoiceButton(const QString& label, QWidget* parent = nullptr);
 
@@ -25,7 +25,7 @@ protected:
 private:
     QRect textBox(const QRect& whole) const;
 
-    Verdict m_verdict = Verdict::Open;
+    Verdict m_verdict = Verdict::Ungraded;
 };
 
 }  // namespace qs::app

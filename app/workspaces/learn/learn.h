@@ -12,10 +12,10 @@ namespace qs::app {
 
 /// The world around the workspace Learn.
 struct LearnHooks {
-    std::function<QList<LessonList::Entry>()> list;           ///< the lessons on offer
-    std::function<void(const QString& file, int page)> open;  ///< plays a lesson from the begin of a page on
-    std::function<QWidget*()> createTopologyView;             ///< makes a topology canvas of the run
-    Workspace lock;                                           ///< the workspace that shows a lock of the run's clients
+    std::function<QList<LessonList::Entry>()> listLessons;          ///< the lessons on offer
+    std::function<void(const QString& file, int page)> openLesson;  ///< plays a lesson from the begin of a page on
+    std::function<QWidget*()> createTopologyView;                   ///< makes a topology canvas of the run
+    Workspace lockWorkspace;  ///< the workspace that shows a lock of the run's clients
 };
 
 /// `lesson`: the lesson that the run plays; null: it plays none. Requires: `lesson` outlives the workspace.

@@ -2,8 +2,8 @@
 
 #include <QStandardItemModel>
 
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
-#include "app/ui/style/type.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/entry_list.h"
 #include "app/ui/widgets/label.h"
@@ -22,13 +22,16 @@ constexpr int PageRole = FileRole + 1;
 
 QStandardItem* itemFor(const LessonList::Entry& lesson) {
     const int done = pagesDone(lesson.file);
-    const bool whole = done >= lesson.pages;
+    const bool isComplete = done >= lesson.pages;
     auto* item = new QStandardItem(lesson.question);
     item->setData(done > 0 ? progressText(done, lesson.pages) : LessonList::tr("%n step(s)", nullptr, lesson.pages),
                   EntryList::NoteRole);
-    item->setData(static_cast<int>(whole ? Icon::Tick : done > 0 ? Icon::Begun : Icon::Question), EntryList::IconRole);
+    item->setData(static_cast<int>(isComplete ? Icon::Checkmark
+                                   : done > 0 ? Icon::InProgress
+                                              : Icon::Question),
+                  EntryList::IconRole);
     item->setData(lesson.file, FileRole);
-    item->setData(pageToGoOn(lesson.file, lesson.pages), PageRole);
+    item->setData(resumePage(lesson.file, lesson.pages), PageRole);
     return item;
 }
 
@@ -38,12 +41,12 @@ LessonList::LessonList(const QList<Entry>& lessons, QWidget* parent)
     : QWidget(parent), m_return(new PageButton(tr("Return to lesson"), this)), m_list(new EntryList(this)) {
     setObjectName(u"lessonList"_s);
     auto* title = new Label(tr("Learn"), this);
-    title->setFont(typeFont(Type::Heading, true));
+    title->setFont(uiFont(FontSize::Heading, true));
     auto* subtitle = new Label(lessons.isEmpty() ? tr("The lesson files are not installed.")
                                                  : tr("Select a question, predict the answer, then watch the "
                                                       "simulation. Press F5 to present it to a class."),
                                this);
-    subtitle->setFont(typeFont(Type::Text));
+    subtitle->setFont(uiFont(FontSize::Body));
     subtitle->setForegroundRole(QPalette::PlaceholderText);
     m_return->setObjectName(u"lessonReturn"_s);
     m_return->hide();
@@ -54,7 +57,7 @@ LessonList::LessonList(const QList<Entry>& lessons, QWidget* parent)
         model->appendRow(itemFor(each));
     m_list->setModel(model);
     connect(m_list, &EntryList::opened, this, [this](const QModelIndex& entry) {
-        emit chosen(entry.data(FileRole).toString(), entry.data(PageRole).toInt());
+        emit lessonSelected(entry.data(FileRole).toString(), entry.data(PageRole).toInt());
     });
     connect(static_cast<PageButton*>(m_return), &QPushButton::clicked, this, &LessonList::returnRequested);
 
@@ -69,13 +72,13 @@ LessonList::LessonList(const QList<Entry>& lessons, QWidget* parent)
     setFocusProxy(m_list);
 }
 
-void LessonList::offerReturn() {
+void LessonList::showReturnButton() {
     m_return->show();
 }
 
 void LessonList::openHighlighted() {
-    m_list->moveChoice(0);
-    m_list->openChoice();
+    m_list->moveSelection(0);
+    m_list->openCurrent();
 }
 
 }  // namespace qs::app

@@ -22,13 +22,13 @@ public:
     explicit LessonList(const QList<Entry>& lessons, QWidget* parent = nullptr);
 
     /// Shows a button that leads back to the lesson that is played.
-    void offerReturn();
+    void showReturnButton();
     /// Opens the lesson that is highlighted; without one, the first.
     void openHighlighted();
 
 signals:
     /// `page`: the first page that is not done yet, or 1.
-    void chosen(const QString& file, int page);
+    void lessonSelected(const QString& file, int page);
     void returnRequested();
 
 private:

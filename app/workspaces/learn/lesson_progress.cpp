@@ -8,22 +8,22 @@ namespace qs::app {
 
 namespace {
 
-QString keyOf(const QString& file) {
+QString progressKey(const QString& file) {
     return QStringLiteral("lessons/") + QFileInfo(file).completeBaseName();
 }
 
 /// Key of the list of pages whose last guess was right.
-QString keyOfGuesses(const QString& file) {
+QString answersKey(const QString& file) {
     return QStringLiteral("guesses/") + QFileInfo(file).completeBaseName();
 }
 
 }  // namespace
 
 int pagesDone(const QString& file) {
-    return QSettings().value(keyOf(file)).toInt();
+    return QSettings().value(progressKey(file)).toInt();
 }
 
-int pageToGoOn(const QString& file, int pages) {
+int resumePage(const QString& file, int pages) {
     const int done = pagesDone(file);
     return done >= pages ? 1 : done + 1;
 }
@@ -34,19 +34,19 @@ QString progressText(int done, int pages) {
                          : QCoreApplication::translate("LessonList", "%1 of %2 steps").arg(done).arg(pages);
 }
 
-void keepPagesDone(const QString& file, int pages) {
-    if (pages > pagesDone(file)) QSettings().setValue(keyOf(file), pages);
+void savePagesDone(const QString& file, int pages) {
+    if (pages > pagesDone(file)) QSettings().setValue(progressKey(file), pages);
 }
 
-void keepGuess(const QString& file, int page, bool wasRight) {
-    QStringList pages = QSettings().value(keyOfGuesses(file)).toStringList();
+void saveAnswerResult(const QString& file, int page, bool wasCorrect) {
+    QStringList pages = QSettings().value(answersKey(file)).toStringList();
     pages.removeAll(QString::number(page));
-    if (wasRight) pages << QString::number(page);
-    QSettings().setValue(keyOfGuesses(file), pages);
+    if (wasCorrect) pages << QString::number(page);
+    QSettings().setValue(answersKey(file), pages);
 }
 
-int guessedRight(const QString& file) {
-    return static_cast<int>(QSettings().value(keyOfGuesses(file)).toStringList().size());
+int correctAnswerCount(const QString& file) {
+    return static_cast<int>(QSettings().value(answersKey(file)).toStringList().size());
 }
 
 }  // namespace qs::app

@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "app/ui/frame/button_row.h"
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/views/topology/topology_canvas.h"
-#include "app/workspaces/learn/lesson_column.h"
+#include "app/workspaces/learn/lesson_panel.h"
 #include "app/workspaces/learn/task_hint.h"
 
 namespace qs::app {
@@ -27,46 +27,48 @@ LessonView::LessonView(const Context& context, LessonState& lesson, const LearnH
     hbox(m_player, NoMargins, {{m_topologyView, 1}})->setSpacing(0);
     addWidget(m_player);
     setFocusProxy(m_topologyView);
-    connect(&m_lesson, &LessonState::changed, this, &LessonView::follow);
-    showColumn();
+    connect(&m_lesson, &LessonState::changed, this, &LessonView::onLessonChanged);
+    updatePanel();
     connect(&context.run.index, &TraceIndex::updated, this, &LessonView::showLock);
-    connect(&context.run.index, &TraceIndex::cursorChanged, this, &LessonView::showTime);
-    connect(&context.live, &LiveStatus::timeChanged, this, &LessonView::showTime);
+    connect(&context.run.index, &TraceIndex::cursorChanged, this, &LessonView::updatePlaybackState);
+    connect(&context.live, &LiveStatus::playbackChanged, this, &LessonView::updatePlaybackState);
     showLock();
 }
 
 /// The column is as wide as its type wants it, so it is made anew for another type.
-void LessonView::showColumn() {
-    if (std::exchange(m_type, typeScale()) == typeScale()) return;
-    if (m_column) {
-        m_column->hide();
-        m_column->deleteLater();
+void LessonView::updatePanel() {
+    if (std::exchange(m_fontScale, fontScale()) == fontScale()) return;
+    if (m_panel) {
+        m_panel->hide();
+        m_panel->deleteLater();
     }
-    m_column = new LessonColumn(m_lesson);
-    m_player->layout()->addWidget(m_column);
-    connect(m_column, &LessonColumn::backRequested, this,
-            [this](int page) { m_hooks.open(m_lesson.lesson().file, page); });
-    connect(m_column, &LessonColumn::listRequested, this, &LessonView::showList);
-    showTime();
+    m_panel = new LessonPanel(m_lesson);
+    m_player->layout()->addWidget(m_panel);
+    connect(m_panel, &LessonPanel::backRequested, this,
+            [this](int page) { m_hooks.openLesson(m_lesson.lesson().file, page); });
+    connect(m_panel, &LessonPanel::listRequested, this, &LessonView::showList);
+    updatePlaybackState();
 }
 
-void LessonView::showTime() {
-    using enum LessonColumn::Time;
-    m_column->setTime(!m_context.run.index.isLive() ? Past : m_context.live.speedSetting().paused ? Paused : Running);
+void LessonView::updatePlaybackState() {
+    using enum LessonPanel::PlaybackState;
+    m_panel->setPlaybackState(!m_context.run.index.isLive()          ? ViewingHistory
+                              : m_context.live.speedSetting().paused ? Paused
+                                                                     : Running);
     showHint();
 }
 
 void LessonView::changeEvent(QEvent* event) {
     QStackedWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) showColumn();
+    if (event->type() == QEvent::FontChange) updatePanel();
 }
 
 /// Plays the lesson anew up to the next step if the pupil has broken something after the explanation.
-void LessonView::follow() {
+void LessonView::onLessonChanged() {
     const LessonPosition& position = m_lesson.position();
     const Stage before = std::exchange(m_stage, position.stage);
     if (before == Stage::Explanation && position.stage == Stage::Failed)
-        return m_hooks.open(m_lesson.lesson().file, static_cast<int>(position.page));
+        return m_hooks.openLesson(m_lesson.lesson().file, static_cast<int>(position.page));
     showHint();
 }
 
@@ -76,11 +78,13 @@ void LessonView::showHint() {
 }
 
 void LessonView::showLock() {
-    if (m_lock || !m_hooks.lock.make || !m_context.run.index.live().recipes().group(command::Recipe::Lock)) return;
+    if (m_lock || !m_hooks.lockWorkspace.createView ||
+        !m_context.run.index.live().recipes().group(command::Recipe::Lock))
+        return;
     m_lock = new QWidget;
-    QWidget* clients = m_hooks.lock.make();
+    QWidget* clients = m_hooks.lockWorkspace.createView();
     clients->findChild<QWidget*>(u"recipeHead"_s)->hide();  // the lesson has chosen the recipe
-    QWidget* buttons = m_hooks.lock.large();
+    QWidget* buttons = m_hooks.lockWorkspace.createButtonRow();
     buttons->setFixedHeight(scaled(ButtonRow::Height));
     vbox(m_lock, NoMargins, {{clients, 1}, buttons})->setSpacing(0);
     delete m_player->layout()->replaceWidget(m_topologyView, m_lock);
@@ -90,10 +94,11 @@ void LessonView::showLock() {
 
 void LessonView::showList() {
     if (m_list) m_list->deleteLater();
-    auto* list = new LessonList(m_hooks.list());
+    auto* list = new LessonList(m_hooks.listLessons());
     m_list = list;
-    list->offerReturn();
-    connect(list, &LessonList::chosen, this, [this](const QString& file, int page) { m_hooks.open(file, page); });
+    list->showReturnButton();
+    connect(list, &LessonList::lessonSelected, this,
+            [this](const QString& file, int page) { m_hooks.openLesson(file, page); });
     connect(list, &LessonList::returnRequested, this, [this] { setCurrentWidget(m_player); });
     addWidget(list);
     setCurrentWidget(list);

@@ -8,7 +8,7 @@
 
 namespace qs::app {
 
-class LessonColumn;
+class LessonPanel;
 class TaskHint;
 class TopologyCanvas;
 
@@ -21,9 +21,9 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void showColumn();
-    void follow();
-    void showTime();
+    void updatePanel();
+    void onLessonChanged();
+    void updatePlaybackState();
     void showHint();
     void showLock();
     void showList();
@@ -34,12 +34,12 @@ private:
     TopologyCanvas* m_topologyView;
     TaskHint* m_hint;
     QWidget* m_player;
-    LessonColumn* m_column = nullptr;
-    qreal m_type = 0;           ///< typeScale() for which the column was made
+    LessonPanel* m_panel = nullptr;
+    qreal m_fontScale = 0;      ///< fontScale() for which the column was made
     QWidget* m_lock = nullptr;  ///< the lock, in the place of m_topologyView; null: the clients share none
     QWidget* m_list = nullptr;
     LessonPosition::Stage m_stage =
-        LessonPosition::Stage::Playing;  ///< stage of the lesson at the last call of follow()
+        LessonPosition::Stage::Playing;  ///< stage of the lesson at the last call of onLessonChanged()
 };
 
 }  // namespace qs::app

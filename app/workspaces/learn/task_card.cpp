@@ -3,9 +3,9 @@
 #include <QPainter>
 
 #include "app/ui/style/flat_style.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/style/type.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/wrapped_label.h"
 
@@ -20,8 +20,8 @@ constexpr int CheckBoxGap = 14;
 }  // namespace
 
 TaskCard::TaskCard(QWidget* parent) : QWidget(parent), m_title(new WrappedLabel(this)), m_note(new WrappedLabel(this)) {
-    m_title->setFont(typeFont(Type::Text, true));
-    m_note->setFont(typeFont(Type::Table));
+    m_title->setFont(uiFont(FontSize::Body, true));
+    m_note->setFont(uiFont(FontSize::Table));
     m_note->setForegroundRole(QPalette::PlaceholderText);
     auto* column = vbox(
         this, {scaled(BoxMargin + CheckBoxSide + CheckBoxGap), scaled(BoxMargin), scaled(BoxMargin), scaled(BoxMargin)},
@@ -44,10 +44,10 @@ void TaskCard::setState(State state) {
 void TaskCard::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const Theme theme = themeOf(palette());
-    paintPlate(p, rect(), theme.surface, m_done ? theme.good : theme.border);
+    paintRoundedBox(p, rect(), theme.surface, m_done ? theme.good : theme.border);
     const QRect box(scaled(BoxMargin), scaled(BoxMargin), scaled(CheckBoxSide), scaled(CheckBoxSide));
-    paintPlate(p, box, m_done ? theme.good : theme.surface, m_done ? theme.good : theme.accent, 2);
-    if (m_done) paintIcon(p, Icon::Tick, box.adjusted(3, 3, -3, -3), theme.surface);
+    paintRoundedBox(p, box, m_done ? theme.good : theme.surface, m_done ? theme.good : theme.accent, 2);
+    if (m_done) paintIcon(p, Icon::Checkmark, box.adjusted(3, 3, -3, -3), theme.surface);
 }
 
 }  // namespace qs::app

@@ -7,8 +7,8 @@
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
 #include "app/ui/style/flat_style.h"
-#include "app/ui/style/type.h"
-#include "app/views/playback/proposing.h"
+#include "app/ui/style/fonts.h"
+#include "app/views/playback/propose_controller.h"
 #include "app/views/playback/writer.h"
 #include "app/views/topology/topology_canvas.h"
 
@@ -18,11 +18,11 @@ namespace {
 
 constexpr int RingRadius = 56;  ///< just inside the labels beside a node
 constexpr int HintHeight = 36;
-constexpr int AboveCrown = 14;  ///< between the ring and the hint
+constexpr int LabelGap = 14;  ///< between the ring and the hint
 constexpr int HintPadding = 14;
 
 /// The entry of the node's menu that gives the command, in the words of that menu; empty: there is none.
-QString entryFor(const command::Command& command, const trace::Tables& tables) {
+QString menuItemFor(const command::Command& command, const trace::Tables& tables) {
     if (std::holds_alternative<command::Kill>(command)) return TopologyCanvas::tr("Crash");
     if (std::holds_alternative<command::Restart>(command)) return TopologyCanvas::tr("Restart");
     if (std::holds_alternative<command::Freeze>(command)) return TopologyCanvas::tr("Freeze");
@@ -32,7 +32,8 @@ QString entryFor(const command::Command& command, const trace::Tables& tables) {
     if (const auto* request = std::get_if<command::ClientRequest>(&command))
         return request->verb == command::ClientVerb::Get ? Writer::tr("Read here") : Writer::tr("Write here");
     if (const auto* propose = std::get_if<command::Propose>(&command))
-        return Proposing::tr("Propose %1 at %2").arg(spelt(propose->value), nameOf(propose->nodes.set[0].node, tables));
+        return ProposeController::tr("Propose %1 at %2")
+            .arg(toQString(propose->value), nameOf(propose->nodes.set[0].node, tables));
     return {};
 }
 
@@ -56,7 +57,7 @@ Hint hintFor(const std::vector<std::string>& task, const trace::Tables& tables) 
         const auto command = command::parse(text);
         if (!command) continue;
         if (!hint.node) hint.node = nodeFor(*command);
-        const QString entry = entryFor(*command, tables);
+        const QString entry = menuItemFor(*command, tables);
         if (hint.text.isEmpty() && !entry.isEmpty()) hint.text = TaskHint::tr("Right-click, then %1").arg(entry);
     }
     return hint;
@@ -74,7 +75,7 @@ TaskHint::TaskHint(TopologyCanvas& topologyView) : QWidget(&topologyView), m_top
 void TaskHint::setHint(const Hint& hint) {
     m_hint = hint;
     setVisible(hint.node && !hint.text.isEmpty());
-    if (isHidden()) m_topologyView.setCovered({});
+    if (isHidden()) m_topologyView.setOverlayRect({});
     update();
 }
 
@@ -82,7 +83,7 @@ bool TaskHint::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize) resize(m_topologyView.size());
     // Nodes glide to new places when the network splits or heals, and cards of clients come and go.
     if (event->type() == QEvent::Paint && isVisible() &&
-        (m_topologyView.pointOf(m_hint.node) != m_painted || plate() != m_paintedPlate))
+        (m_topologyView.pointOf(m_hint.node) != m_paintedCenter || labelRect() != m_paintedLabelRect))
         update();
     return QWidget::eventFilter(watched, event);
 }
@@ -92,16 +93,17 @@ qreal TaskHint::ringRadius() const {
 }
 
 /// Place of the words: above the ring, or where they cover no card of a client. Below many nodes stands what they do.
-QRect TaskHint::plate() const {
+QRect TaskHint::labelRect() const {
     const QPointF center = m_topologyView.pointOf(m_hint.node);
-    const int wide = QFontMetrics(typeFont(Type::Text, true)).horizontalAdvance(m_hint.text) + 2 * scaled(HintPadding);
+    const int wide =
+        QFontMetrics(uiFont(FontSize::Body, true)).horizontalAdvance(m_hint.text) + 2 * scaled(HintPadding);
     const int high = scaled(HintHeight);
-    const qreal away = ringRadius() + scaled(AboveCrown);
+    const qreal offset = ringRadius() + scaled(LabelGap);
     const qreal left = std::clamp(center.x() - wide / 2.0, 8.0, std::max(8.0, width() - wide - 8.0));
-    const QPointF below(left, center.y() + away);
-    for (const QPointF& corner :
-         {QPointF(left, center.y() - away - high), below, QPointF(center.x() - away - wide, center.y() - high / 2.0),
-          QPointF(center.x() + away, center.y() - high / 2.0)}) {
+    const QPointF below(left, center.y() + offset);
+    for (const QPointF& corner : {QPointF(left, center.y() - offset - high), below,
+                                  QPointF(center.x() - offset - wide, center.y() - high / 2.0),
+                                  QPointF(center.x() + offset, center.y() - high / 2.0)}) {
         const QRect candidate(corner.toPoint(), QSize(wide, high));
         if (rect().contains(candidate) && !m_topologyView.hasCardIn(candidate)) return candidate;
     }
@@ -112,15 +114,15 @@ void TaskHint::paintEvent(QPaintEvent*) {
     QPainter p(this);
     p.setRenderHint(QPainter::Antialiasing);
     const Theme theme = themeOf(palette());
-    m_painted = m_topologyView.pointOf(m_hint.node);
-    m_paintedPlate = plate();
-    m_topologyView.setCovered(m_paintedPlate);
+    m_paintedCenter = m_topologyView.pointOf(m_hint.node);
+    m_paintedLabelRect = labelRect();
+    m_topologyView.setOverlayRect(m_paintedLabelRect);
     p.setPen(QPen(theme.accent, 2.5));
-    p.drawEllipse(m_painted, ringRadius(), ringRadius());
-    paintPlate(p, m_paintedPlate, theme.accent, theme.accent);
-    p.setFont(typeFont(Type::Text, true));
+    p.drawEllipse(m_paintedCenter, ringRadius(), ringRadius());
+    paintRoundedBox(p, m_paintedLabelRect, theme.accent, theme.accent);
+    p.setFont(uiFont(FontSize::Body, true));
     p.setPen(theme.onAccent);
-    p.drawText(m_paintedPlate, Qt::AlignCenter, m_hint.text);
+    p.drawText(m_paintedLabelRect, Qt::AlignCenter, m_hint.text);
 }
 
 }  // namespace qs::app

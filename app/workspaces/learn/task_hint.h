@@ -35,12 +35,12 @@ protected:
 
 private:
     qreal ringRadius() const;
-    QRect plate() const;
+    QRect labelRect() const;
 
     TopologyCanvas& m_topologyView;
     Hint m_hint;
-    QPointF m_painted;     ///< place of the ring in the last painting
-    QRect m_paintedPlate;  ///< place of the words in the last painting
+    QPointF m_paintedCenter;   ///< place of the ring in the last painting
+    QRect m_paintedLabelRect;  ///< place of the words in the last painting
 };
 
 }  // namespace qs::app

@@ -8,7 +8,7 @@
 namespace qs::app {
 
 /// The worksheet as HTML, in the language of the window.
-QString worksheetOf(const Lesson& lesson);
+QString worksheetHtml(const Lesson& lesson);
 /// Writes the worksheet as PDF, on A4. Returns the reason for which the file cannot be written; empty: it is written.
 /// Requires: a QGuiApplication.
 QString saveWorksheet(const Lesson& lesson, const QString& file);

@@ -10,8 +10,8 @@
 #include <QPushButton>
 
 #include "app/model/store/text.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/style/type.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/wrapped_label.h"
 
@@ -22,13 +22,13 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// The connect string in the files, which run as they are against an ensemble at the usual ports.
-constexpr QLatin1StringView UsualServers("127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183");
+constexpr QLatin1StringView DefaultConnectString("127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183");
 
 /// Name of the file with the program, such as lock.py, Lock.java or lock.c.
-QString fileOf(command::Recipe recipe, const QString& ending) {
-    QString name = spelt(recipe);
-    if (ending == u"java") name[0] = name[0].toUpper();
-    return name + u'.' + ending;
+QString fileOf(command::Recipe recipe, const QString& extension) {
+    QString name = toQString(recipe);
+    if (extension == u"java") name[0] = name[0].toUpper();
+    return name + u'.' + extension;
 }
 
 }  // namespace
@@ -54,27 +54,27 @@ CodePanel::CodePanel(const LiveStatus& live, QWidget* parent)
     column->setSpacing(12);
     connect(copy, &QPushButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(m_code->toPlainText()); });
-    connect(m_library, &QComboBox::currentIndexChanged, this, &CodePanel::fill);
-    connect(&live, &LiveStatus::connectionsChanged, this, &CodePanel::fill);
-    dress();
-    fill();
+    connect(m_library, &QComboBox::currentIndexChanged, this, &CodePanel::loadCode);
+    connect(&live, &LiveStatus::connectionsChanged, this, &CodePanel::loadCode);
+    applyStyle();
+    loadCode();
 }
 
 void CodePanel::showRecipe(command::Recipe recipe) {
-    if (std::exchange(m_recipe, recipe) != recipe) fill();
+    if (std::exchange(m_recipe, recipe) != recipe) loadCode();
 }
 
-void CodePanel::fill() {
+void CodePanel::loadCode() {
     QFile file(u":/code/"_s + fileOf(m_recipe, m_library->currentData().toString()));
     QString code = file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
     const QString servers = connectString(m_live.endpoints());
-    if (!servers.isEmpty()) code.replace(UsualServers, servers);
+    if (!servers.isEmpty()) code.replace(DefaultConnectString, servers);
     m_noPorts->setVisible(servers.isEmpty());
     if (code != m_code->toPlainText()) m_code->setPlainText(code);
 }
 
-void CodePanel::dress() {
-    m_code->setFont(numericFont(typeFont(Type::Small)));
+void CodePanel::applyStyle() {
+    m_code->setFont(numericFont(uiFont(FontSize::Small)));
     setFixedWidth(scaled(Width));
 }
 
@@ -87,7 +87,7 @@ void CodePanel::paintEvent(QPaintEvent*) {
 
 void CodePanel::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
-    if (event->type() == QEvent::FontChange) dress();
+    if (event->type() == QEvent::FontChange) applyStyle();
 }
 
 }  // namespace qs::app

@@ -28,8 +28,8 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void fill();
-    void dress();
+    void loadCode();
+    void applyStyle();
 
     const LiveStatus& m_live;
     command::Recipe m_recipe = command::Recipe::Lock;

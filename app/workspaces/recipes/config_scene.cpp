@@ -20,31 +20,33 @@ QString configValueText(const ConfigValue& value) {
 
 RecipeCard cardOf(const ConfigState& config, std::size_t i, const QRectF& box) {
     const ConfigValue& value = config.values[i];
-    const bool isNow = i + 1 == config.values.size();
+    const bool isCurrent = i + 1 == config.values.size();
     const auto readers = std::ranges::count(config.readers, std::optional(i), &ConfigReader::value);
     RecipeCard out;
     out.box = box;
-    out.who = configValueText(value);
-    out.znode = value.by.isEmpty() ? QString() : ConfigScene::tr("set by %1").arg(value.by);
+    out.title = configValueText(value);
+    out.znode = value.writer.isEmpty() ? QString() : ConfigScene::tr("set by %1").arg(value.writer);
     out.state = readers > 0    ? ConfigScene::tr("cached by %n client(s)", nullptr, static_cast<int>(readers))
                 : value.isSeen ? ConfigScene::tr("no longer in use")
-                : isNow        ? ConfigScene::tr("not read yet")
+                : isCurrent    ? ConfigScene::tr("not read yet")
                                : ConfigScene::tr("never read");
-    out.look = isNow ? RecipeCard::Look::Good : value.isSeen ? RecipeCard::Look::Waiting : RecipeCard::Look::Late;
+    out.style = isCurrent      ? RecipeCard::Style::Good
+                : value.isSeen ? RecipeCard::Style::Waiting
+                               : RecipeCard::Style::Stale;
     out.badge = ConfigScene::tr("version %1").arg(value.version);
     out.tip = ConfigScene::tr("zxid %1").arg(toText(value.zxid));
     return out;
 }
 
 RecipeCard cardOf(const ConfigState& config, const ConfigReader& reader, const QRectF& box) {
-    const bool isRight = reader.value == config.values.size() - 1;
+    const bool isUpToDate = reader.value == config.values.size() - 1;
     RecipeCard out;
-    out.look = isRight ? RecipeCard::Look::Waiting : RecipeCard::Look::Bad;
+    out.style = isUpToDate ? RecipeCard::Style::Waiting : RecipeCard::Style::Bad;
     out.box = box;
-    out.who = reader.who;
+    out.title = reader.clientLabel;
     if (reader.isFrozen) out.badge = ConfigScene::tr("frozen", "a client");
     out.state = !reader.value ? ConfigScene::tr("has a stale value")
-                : isRight     ? ConfigScene::tr("up to date")
+                : isUpToDate  ? ConfigScene::tr("up to date")
                               : ConfigScene::tr("still has %1").arg(configValueText(config.values[*reader.value]));
     return out;
 }
@@ -59,7 +61,7 @@ RecipeScene configSceneOf(const ConfigState& config, QSizeF size, qreal scale) {
     FramedScene out(config.path, ConfigScene::tr("a watch event signals a change but does not carry the new value"),
                     size, scale);
     const auto boxes = out.addFrame(ConfigScene::tr("Values, newest on the right"), {{184, 116}, {184, 96}},
-                                    values.size(), FramedScene::Fill::NewestRow);
+                                    values.size(), FramedScene::FillMode::NewestRow);
     const std::size_t first = values.size() - boxes.size();
     for (std::size_t i = 0; i < boxes.size(); ++i)
         out.addCard(cardOf(config, first + i, boxes[i]));

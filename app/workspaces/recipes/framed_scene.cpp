@@ -6,15 +6,18 @@
 
 namespace qs::app {
 
-FramedScene::FramedScene(const std::string& path, const QString& rule, QSizeF room, qreal scale)
-    : m_size(room / scale), m_scale(scale), m_isLow(m_size.height() < Low), m_margin(m_size.width() < 900 ? 24 : 32) {
-    m_out.path = spelt(path);
-    m_out.rule = rule;
+FramedScene::FramedScene(const std::string& path, const QString& subtitle, QSizeF viewSize, qreal scale)
+    : m_size(viewSize / scale),
+      m_scale(scale),
+      m_isCompact(m_size.height() < CompactHeight),
+      m_margin(m_size.width() < 900 ? 24 : 32) {
+    m_out.path = toQString(path);
+    m_out.subtitle = subtitle;
 }
 
 std::vector<QRectF> FramedScene::gridIn(const QRectF& area, QSizeF card) {
-    const auto fitting = [](qreal room, qreal each) {
-        return std::max(1, static_cast<int>((room + Gap) / (each + Gap)));
+    const auto fitting = [](qreal available, qreal each) {
+        return std::max(1, static_cast<int>((available + Gap) / (each + Gap)));
     };
     const int columns = fitting(area.width(), card.width());
     const int rows = fitting(area.height(), card.height());
@@ -29,18 +32,20 @@ std::vector<QRectF> FramedScene::gridIn(const QRectF& area, QSizeF card) {
 
 RecipeScene FramedScene::empty(const std::string& path, const QString& text) {
     RecipeScene out;
-    out.path = spelt(path);
-    out.empty = text;
+    out.path = toQString(path);
+    out.placeholder = text;
     return out;
 }
 
-std::vector<QRectF> FramedScene::addFrame(const QString& title, const CardSize& card, std::size_t count, Fill fill) {
+std::vector<QRectF> FramedScene::addFrame(const QString& title, const CardSize& card, std::size_t count,
+                                          FillMode fill) {
     const QSizeF size = sizeOf(card);
-    const qreal height = fill == Fill::Newest ? m_size.height() - Top - Bottom : Head + size.height() + Inset;
+    const qreal height =
+        fill == FillMode::Newest ? m_size.height() - Top - Bottom : TitleHeight + size.height() + Inset;
     const QRectF frame(m_margin, Top, m_size.width() - 2 * m_margin, height);
     m_out.frames.push_back({frame, title});
-    const QRectF inside = frame.adjusted(Inset, Head, -Inset, -Inset);
-    if (fill == Fill::Row) return row(inside, size, count);
+    const QRectF inside = frame.adjusted(Inset, TitleHeight, -Inset, -Inset);
+    if (fill == FillMode::Row) return row(inside, size, count);
     std::vector<QRectF> out = gridIn(inside, size);
     out.resize(std::min(out.size(), count));
     return out;
@@ -49,7 +54,7 @@ std::vector<QRectF> FramedScene::addFrame(const QString& title, const CardSize& 
 /// Between the frame and the row there is room for arrows where the picture is high enough.
 std::vector<QRectF> FramedScene::layoutClients(const CardSize& card, std::size_t count) {
     const QSizeF size = sizeOf(card);
-    const qreal top = std::min(frameEnd() + (m_isLow ? 60 : 96), m_size.height() - size.height() - 8);
+    const qreal top = std::min(frameBottom() + (m_isCompact ? 60 : 96), m_size.height() - size.height() - 8);
     return row({m_margin, top, m_size.width() - 2 * m_margin, size.height()}, size, count);
 }
 
@@ -58,16 +63,16 @@ std::vector<QRectF> FramedScene::row(const QRectF& area, QSizeF card, std::size_
     const QRectF line(area.topLeft(), QSizeF(area.width(), card.height()));
     std::vector<QRectF> out = gridIn(line, card);
     if (out.size() < count) {
-        out = gridIn(line.adjusted(0, 0, -Rest, 0), card);
-        const QRectF box(line.right() - Rest, line.top(), Rest, line.height());
-        m_out.rests.push_back({box, count - out.size()});
+        out = gridIn(line.adjusted(0, 0, -OverflowWidth, 0), card);
+        const QRectF box(line.right() - OverflowWidth, line.top(), OverflowWidth, line.height());
+        m_out.overflows.push_back({box, count - out.size()});
     }
     out.resize(std::min(out.size(), count));
     return out;
 }
 
 void FramedScene::addWatch(const QRectF& client, QPointF end, const QString& label) {
-    m_out.arrows.push_back({RecipeArrow::Look::Watch, {{client.center().x(), client.top()}, end}, {}, label});
+    m_out.arrows.push_back({RecipeArrow::Style::Watch, {{client.center().x(), client.top()}, end}, {}, label});
 }
 
 RecipeScene FramedScene::scene() const {
@@ -77,10 +82,10 @@ RecipeScene FramedScene::scene() const {
         enlarge(each.box);
     for (RecipeCard& each : out.cards)
         enlarge(each.box);
-    for (RecipeRest& each : out.rests)
+    for (RecipeOverflow& each : out.overflows)
         enlarge(each.box);
     for (RecipeArrow& each : out.arrows)
-        each.way = {each.way.p1() * m_scale, each.way.p2() * m_scale};
+        each.line = {each.line.p1() * m_scale, each.line.p2() * m_scale};
     return out;
 }
 

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/workspaces/recipes/scene_painter.h"
 
@@ -17,24 +17,24 @@ namespace qs::app {
 
 RecipeCanvas::RecipeCanvas(QWidget* parent)
     : QWidget(parent),
-      m_fence(named(new QCheckBox(tr("Reject stale fencing tokens"), this), QStringLiteral("lockFence"))),
-      m_goOn(named(new QPushButton(tr("Resume"), this), QStringLiteral("recipeGoOn"))),
-      m_begin(named(new QPushButton(tr("Start clients"), this), QStringLiteral("recipeBegin"))) {
+      m_fencing(named(new QCheckBox(tr("Reject stale fencing tokens"), this), QStringLiteral("lockFence"))),
+      m_resume(named(new QPushButton(tr("Resume"), this), QStringLiteral("recipeGoOn"))),
+      m_start(named(new QPushButton(tr("Start clients"), this), QStringLiteral("recipeBegin"))) {
     setObjectName(QStringLiteral("recipeCanvas"));
     setFocusPolicy(Qt::TabFocus);
     setAccessibleName(tr("Clients"));
-    m_fence->hide();
-    connect(m_fence, &QCheckBox::clicked, this, &RecipeCanvas::fenceChosen);
-    m_goOn->hide();
-    connect(m_goOn, &QPushButton::clicked, this, &RecipeCanvas::resumeRequested);
-    m_begin->hide();
-    connect(m_begin, &QPushButton::clicked, this, &RecipeCanvas::startRequested);
+    m_fencing->hide();
+    connect(m_fencing, &QCheckBox::clicked, this, &RecipeCanvas::fencingToggled);
+    m_resume->hide();
+    connect(m_resume, &QPushButton::clicked, this, &RecipeCanvas::resumeRequested);
+    m_start->hide();
+    connect(m_start, &QPushButton::clicked, this, &RecipeCanvas::startRequested);
 }
 
-void RecipeCanvas::showScene(Maker make, const QString& whyNoSwitch) {
-    m_make = std::move(make);
-    m_fence->setEnabled(whyNoSwitch.isEmpty());
-    m_fence->setToolTip(whyNoSwitch);
+void RecipeCanvas::showScene(SceneFactory factory, const QString& fencingDisabledReason) {
+    m_factory = std::move(factory);
+    m_fencing->setEnabled(fencingDisabledReason.isEmpty());
+    m_fencing->setToolTip(fencingDisabledReason);
     refresh();
 }
 
@@ -42,23 +42,23 @@ qreal RecipeCanvas::zoom() const {
     constexpr qreal MinWidth = 800;      // for the file, a write to it, and the client that writes too late
     constexpr qreal MinFontScale = 0.9;  // of the type at a desk; a narrower picture shows fewer clients instead
     const qreal byWidth = std::max(width() / MinWidth, MinFontScale);
-    return std::clamp(std::min<qreal>(height() / qreal(RecipeScene::MinHeight), byWidth) / typeScale(), 0.5, 1.0);
+    return std::clamp(std::min<qreal>(height() / qreal(RecipeScene::MinHeight), byWidth) / fontScale(), 0.5, 1.0);
 }
 
 void RecipeCanvas::refresh() {
-    if (!m_make) return;
-    RecipeScene scene = m_make(room(), typeScale());
-    const bool hasSwitch = scene.file && scene.file->isFile;
-    m_fence->setVisible(hasSwitch);
-    if (hasSwitch) {
-        m_fence->setGeometry(QTransform::fromScale(zoom(), zoom()).mapRect(scene.file->fenceBox).toRect());
-        m_fence->setFont(resized(font(), zoom()));
-        m_fence->setChecked(scene.file->hasFence);
+    if (!m_factory) return;
+    RecipeScene scene = m_factory(sceneSize(), fontScale());
+    const bool hasFencingOption = scene.resource && scene.resource->isResource;
+    m_fencing->setVisible(hasFencingOption);
+    if (hasFencingOption) {
+        m_fencing->setGeometry(QTransform::fromScale(zoom(), zoom()).mapRect(scene.resource->fencingBox).toRect());
+        m_fencing->setFont(scaledFont(font(), zoom()));
+        m_fencing->setChecked(scene.resource->hasFencing);
     }
     const bool isSame = scene == m_scene;
     m_scene = std::move(scene);
-    positionButton(*m_goOn, m_scene.waits);
-    positionButton(*m_begin, m_scene.offers);
+    positionButton(*m_resume, m_scene.showsResumeButton);
+    positionButton(*m_start, m_scene.showsStartButton);
     if (isSame) return;
     setAccessibleDescription(accessibleText());
     update();
@@ -69,17 +69,17 @@ void RecipeCanvas::positionButton(QPushButton& button, bool isShown) {
     if (!isShown && button.hasFocus()) setFocus(Qt::OtherFocusReason);  // else it jumps to some other button
     button.setVisible(isShown);
     const QSize size = button.sizeHint() + QSize(scaled(20), 0);
-    const bool isEmpty = !m_scene.empty.isEmpty();
+    const bool isEmpty = !m_scene.placeholder.isEmpty();
     const QPoint at = isEmpty ? QPoint((width() - size.width()) / 2, height() / 2 + scaled(40))
                               : QPoint(width() - size.width() - scaled(16), scaled(32) - size.height() / 2);
     button.setGeometry(QRect(at, size));
 }
 
 QString RecipeCanvas::accessibleText() const {
-    if (!m_scene.empty.isEmpty()) return m_scene.empty;
+    if (!m_scene.placeholder.isEmpty()) return m_scene.placeholder;
     QStringList out;
     for (const RecipeCard& card : m_scene.cards)
-        out << tr("%1: %2", "client name, state").arg(card.who, card.state);
+        out << tr("%1: %2", "client name, state").arg(card.title, card.state);
     return out.join(u'\n');
 }
 
@@ -99,16 +99,16 @@ void RecipeCanvas::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     painter.fillRect(rect(), theme.surface);
     painter.scale(zoom(), zoom());
-    paintScene(painter, m_scene, theme, QRectF({}, room()));
+    paintScene(painter, m_scene, theme, QRectF({}, sceneSize()));
     painter.resetTransform();
-    if (!hasFocus() || !m_hasRing) return;
+    if (!hasFocus() || !m_showsFocusRing) return;
     painter.setPen(QPen(theme.accent, 2));
     painter.setBrush(Qt::NoBrush);
     painter.drawRect(rect().adjusted(1, 1, -1, -1));
 }
 
 void RecipeCanvas::focusInEvent(QFocusEvent* event) {
-    m_hasRing = event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
+    m_showsFocusRing = event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason;
     QWidget::focusInEvent(event);
 }
 

@@ -17,16 +17,16 @@ class RecipeCanvas : public QWidget {
     Q_OBJECT
 public:
     /// Makes the scene for a picture of that size, with that factor for type.
-    using Maker = std::function<RecipeScene(QSizeF, qreal)>;
+    using SceneFactory = std::function<RecipeScene(QSizeF, qreal)>;
 
     explicit RecipeCanvas(QWidget* parent = nullptr);
 
-    /// Shows what `make` makes, now and in any further size. `whyNoSwitch`: the reason for which the fence cannot be
-    /// switched; empty: it can.
-    void showScene(Maker make, const QString& whyNoSwitch);
+    /// Shows what `make` makes, now and in any further size. `fencingDisabledReason`: the reason for which the fence
+    /// cannot be switched; empty: it can.
+    void showScene(SceneFactory factory, const QString& fencingDisabledReason);
     const RecipeScene& scene() const { return m_scene; }
     /// Size of the scene. It is larger than the canvas if that is too low for a picture, and is drawn smaller then.
-    QSizeF room() const { return QSizeF(size()) / zoom(); }
+    QSizeF sceneSize() const { return QSizeF(size()) / zoom(); }
     /// The picture in words, for readers of the screen.
     QString accessibleText() const;
 
@@ -34,7 +34,7 @@ signals:
     void resumeRequested();
     void startRequested();
     /// The user wants a file with or without a fence.
-    void fenceChosen(bool on);
+    void fencingToggled(bool on);
 
 protected:
     bool event(QEvent* event) override;
@@ -46,14 +46,14 @@ private:
     void refresh();
     qreal zoom() const;
 
-    Maker m_make;
+    SceneFactory m_factory;
     RecipeScene m_scene;
     void positionButton(QPushButton& button, bool isShown);
 
-    QCheckBox* m_fence;
-    QPushButton* m_goOn;
-    QPushButton* m_begin;
-    bool m_hasRing = false;  ///< the focus came by the Tab key, and is shown
+    QCheckBox* m_fencing;
+    QPushButton* m_resume;
+    QPushButton* m_start;
+    bool m_showsFocusRing = false;  ///< the focus came by the Tab key, and is shown
 };
 
 }  // namespace qs::app

@@ -11,13 +11,13 @@
 #include <functional>
 #include <utility>
 
-#include "app/model/recipes/beliefs.h"
+#include "app/model/recipes/watched_reads.h"
 #include "app/model/store/text.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/style/type.h"
 #include "app/ui/widgets/builders.h"
 #include "app/workspaces/recipes/code_panel.h"
-#include "app/workspaces/recipes/wake_panel.h"
+#include "app/workspaces/recipes/herd_panel.h"
 
 namespace qs::app {
 
@@ -31,12 +31,12 @@ constexpr int RecipeRefreshMs = 100;
 /// number of clients.
 constexpr int RecipeIdleFactor = 8;
 constexpr int RecipeHeaderHeight = 48;
-constexpr int HeightWithPanel = 420;  ///< a lower page has no panel about wakes
-constexpr int WidthWithPanel = 1100;  ///< a narrower page has no panel beside the picture
+constexpr int MinHeightForPanel = 420;  ///< a lower page has no panel about wakes
+constexpr int MinWidthForPanel = 1100;  ///< a narrower page has no panel beside the picture
 
 }  // namespace
 
-command::RunRecipe usualRun(Recipe recipe) {
+command::RunRecipe defaultRecipeCommand(Recipe recipe) {
     switch (recipe) {
         case Recipe::Lock:
             return {recipe, "/lock"};
@@ -55,111 +55,112 @@ command::RunRecipe usualRun(Recipe recipe) {
     return {Recipe::Names, "/names"};
 }
 
-RecipePage::RecipePage(const Context& context, std::shared_ptr<ShownRecipe> shown, RecipeHooks hooks, QWidget* parent)
+RecipePage::RecipePage(const Context& context, std::shared_ptr<RecipeSelection> shown, RecipeHooks hooks,
+                       QWidget* parent)
     : QWidget(parent),
       m_context(context),
       m_shown(std::move(shown)),
       m_hooks(std::move(hooks)),
       m_pathBox(named(new QComboBox(this), u"recipePaths"_s)),
       m_canvas(new RecipeCanvas(this)),
-      m_wake(new WakePanel(context, this)),
+      m_herdPanel(new HerdPanel(context, this)),
       m_code(new CodePanel(context.live, this)),
-      m_showsCode(named(new QToolButton(this), u"showCode"_s)) {
+      m_codeButton(named(new QToolButton(this), u"showCode"_s)) {
     setObjectName(u"recipePage"_s);
     setFocusProxy(m_canvas);
-    m_head = makeHead();
-    fitHead();
-    auto* body = hbox({{m_canvas, 1}, m_wake, m_code});
-    vbox(this, NoMargins, {m_head, {body, 1}})->setSpacing(0);
-    connect(m_canvas, &RecipeCanvas::fenceChosen, this, [this](bool on) {
+    m_header = createHeader();
+    fitHeader();
+    auto* body = hbox({{m_canvas, 1}, m_herdPanel, m_code});
+    vbox(this, NoMargins, {m_header, {body, 1}})->setSpacing(0);
+    connect(m_canvas, &RecipeCanvas::fencingToggled, this, [this](bool on) {
         command::RunRecipe lock{Recipe::Lock, m_shown->path};
         lock.usesFencing = on;
         m_context.sink.submit(lock);
     });
-    connect(m_canvas, &RecipeCanvas::resumeRequested, this, m_hooks.goOn);
+    connect(m_canvas, &RecipeCanvas::resumeRequested, this, m_hooks.resume);
     connect(m_canvas, &RecipeCanvas::startRequested, this, [this] {
-        m_context.sink.submit(usualRun(m_shown->recipe));
-        m_hooks.hurry(m_shown->recipe);
+        m_context.sink.submit(defaultRecipeCommand(m_shown->recipe));
+        m_hooks.fastForward(m_shown->recipe);
     });
-    choosePanel();
-    m_soon.setSingleShot(true);
-    connect(&m_soon, &QTimer::timeout, this, &RecipePage::refresh);
+    updateSidePanel();
+    m_refreshTimer.setSingleShot(true);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &RecipePage::refresh);
     const TraceIndex& index = context.run.index;
     connect(&index, &TraceIndex::updated, this, &RecipePage::refreshLater);
     connect(&index, &TraceIndex::cursorChanged, this, &RecipePage::refresh);
     connect(&context.live, &LiveStatus::refreshRequested, this, &RecipePage::refresh);
-    connect(&context.live, &LiveStatus::timeChanged, this, [this] {
-        const bool stands = m_context.live.speedSetting().paused;
-        if (std::exchange(m_stands, stands) != stands) refresh();
+    connect(&context.live, &LiveStatus::playbackChanged, this, [this] {
+        const bool isPaused = m_context.live.speedSetting().paused;
+        if (std::exchange(m_wasPaused, isPaused) != isPaused) refresh();
     });
 }
 
 // --- The choice ----------------------------------------------------------------------------------------------------
 
-QWidget* RecipePage::makeHead() {
+QWidget* RecipePage::createHeader() {
     auto* head = named(new QWidget(this), u"recipeHead"_s);
     auto* row = new QHBoxLayout(head);
     row->setContentsMargins(16, 0, 16, 0);
     row->setSpacing(12);
-    addChoice(*row, Recipe::Lock, tr("Distributed lock"), tr("Lock", "a recipe"));
-    addChoice(*row, Recipe::Registry, tr("Service discovery"), tr("Discovery", "a recipe"));
-    addChoice(*row, Recipe::Config, tr("Config management"), tr("Config", "a recipe"));
-    addChoice(*row, Recipe::Names, tr("Naming service"), tr("Naming", "a recipe"));
-    addChoice(*row, Recipe::Election, tr("Leader election"), tr("Election", "a recipe"));
+    addRecipeButton(*row, Recipe::Lock, tr("Distributed lock"), tr("Lock", "a recipe"));
+    addRecipeButton(*row, Recipe::Registry, tr("Service discovery"), tr("Discovery", "a recipe"));
+    addRecipeButton(*row, Recipe::Config, tr("Config management"), tr("Config", "a recipe"));
+    addRecipeButton(*row, Recipe::Names, tr("Naming service"), tr("Naming", "a recipe"));
+    addRecipeButton(*row, Recipe::Election, tr("Leader election"), tr("Election", "a recipe"));
     m_pathBox->setAccessibleName(tr("Path"));
     m_pathBox->hide();
     connect(m_pathBox, &QComboBox::activated, this, [this](int) {
-        m_chosen[m_shown->recipe] = m_pathBox->currentText().toStdString();
+        m_selectedPaths[m_shown->recipe] = m_pathBox->currentText().toStdString();
         emit m_context.live.refreshRequested();
     });
     auto* open = named(new QToolButton(head), u"openInExplore"_s);
     open->setText(tr("Open in Explore"));
-    connect(open, &QToolButton::clicked, this, m_hooks.explore);
-    m_showsCode->setText(tr("Show code"));
-    m_showsCode->setCheckable(true);
-    connect(m_showsCode, &QToolButton::toggled, this, &RecipePage::choosePanel);
+    connect(open, &QToolButton::clicked, this, m_hooks.openExplore);
+    m_codeButton->setText(tr("Show code"));
+    m_codeButton->setCheckable(true);
+    connect(m_codeButton, &QToolButton::toggled, this, &RecipePage::updateSidePanel);
     row->addWidget(m_pathBox);
     row->addStretch(1);
-    row->addWidget(m_showsCode);
+    row->addWidget(m_codeButton);
     row->addWidget(open);
     return head;
 }
 
-void RecipePage::addChoice(QHBoxLayout& row, Recipe recipe, const QString& text, const QString& brief) {
+void RecipePage::addRecipeButton(QHBoxLayout& row, Recipe recipe, const QString& text, const QString& shortText) {
     auto* button = new QToolButton(row.parentWidget());
-    button->setObjectName(u"recipe-"_s + spelt(recipe));
+    button->setObjectName(u"recipe-"_s + toQString(recipe));
     button->setAccessibleName(text);
-    m_choices.emplace(recipe, Choice{button, text, brief});
+    m_recipeButtons.emplace(recipe, RecipeButton{button, text, shortText});
     button->setCheckable(true);
     button->setAutoExclusive(true);
     button->setChecked(recipe == m_shown->recipe);
-    connect(button, &QToolButton::clicked, this, [this, recipe] { choose(recipe); });
+    connect(button, &QToolButton::clicked, this, [this, recipe] { selectRecipe(recipe); });
     row.addWidget(button);
 }
 
 /// The recipes have their brief names where the whole ones have no room.
-void RecipePage::fitHead() {
-    m_head->setFixedHeight(scaled(RecipeHeaderHeight));
-    for (const auto& [recipe, choice] : m_choices)
+void RecipePage::fitHeader() {
+    m_header->setFixedHeight(scaled(RecipeHeaderHeight));
+    for (const auto& [recipe, choice] : m_recipeButtons)
         choice.button->setText(choice.text);
-    if (m_head->layout()->sizeHint().width() <= width()) return;
-    for (const auto& [recipe, choice] : m_choices)
-        choice.button->setText(choice.brief);
+    if (m_header->layout()->sizeHint().width() <= width()) return;
+    for (const auto& [recipe, choice] : m_recipeButtons)
+        choice.button->setText(choice.shortText);
 }
 
 void RecipePage::showLock(const std::string& path) {
-    m_chosen[Recipe::Lock] = path;
-    m_choices.at(Recipe::Lock).button->click();
+    m_selectedPaths[Recipe::Lock] = path;
+    m_recipeButtons.at(Recipe::Lock).button->click();
     emit m_context.live.refreshRequested();
 }
 
-void RecipePage::choose(Recipe recipe) {
+void RecipePage::selectRecipe(Recipe recipe) {
     if (m_shown->recipe == recipe) return;
     *m_shown = {recipe};
     m_code->showRecipe(recipe);
-    choosePanel();
+    updateSidePanel();
     refresh();
-    beginOnce();
+    autoStart();
     emit m_context.live.refreshRequested();
 }
 
@@ -167,14 +168,14 @@ bool RecipePage::isQueue() const {
     return m_shown->recipe == Recipe::Lock || m_shown->recipe == Recipe::Election;
 }
 
-void RecipePage::choosePanel() {
-    const bool showsCode = m_showsCode->isChecked();
+void RecipePage::updateSidePanel() {
+    const bool showsCode = m_codeButton->isChecked();
     m_code->setVisible(showsCode);
-    const bool hasRoom = width() >= scaled(WidthWithPanel) && height() >= scaled(HeightWithPanel);
-    m_wake->setVisible(!showsCode && isQueue() && hasRoom);
+    const bool fits = width() >= scaled(MinWidthForPanel) && height() >= scaled(MinHeightForPanel);
+    m_herdPanel->setVisible(!showsCode && isQueue() && fits);
 }
 
-std::string RecipePage::ownPath(Recipe recipe) const {
+std::string RecipePage::builtInPath(Recipe recipe) const {
     const TraceIndex& index = m_context.run.index;
     const trace::RecipeChanged* group = index.shown().recipes().group(recipe);
     return group ? index.tables().text(group->path) : std::string();
@@ -182,14 +183,14 @@ std::string RecipePage::ownPath(Recipe recipe) const {
 
 /// Whether clients run the recipe below that path. A lock looks like an election, so each leaves out the other's own
 /// clients.
-bool RecipePage::isRunAt(const std::string& path) const {
+bool RecipePage::isRecipeAt(const std::string& path) const {
     const TraceIndex& index = m_context.run.index;
     const ClientInfo& clients = m_context.run.clients;
     switch (m_shown->recipe) {
         case Recipe::Lock:
-            return path != ownPath(Recipe::Election) && lockStateOf(path, index, clients).isLock;
+            return path != builtInPath(Recipe::Election) && lockStateOf(path, index, clients).isLock;
         case Recipe::Election:
-            return path != ownPath(Recipe::Lock) && lockStateOf(path, index, clients).isLock;
+            return path != builtInPath(Recipe::Lock) && lockStateOf(path, index, clients).isLock;
         case Recipe::Registry:
             return path != "/" && !registryStateOf(path, index, clients).services.empty();
         case Recipe::Config:
@@ -200,20 +201,21 @@ bool RecipePage::isRunAt(const std::string& path) const {
     return !namesStateOf(path, index, clients).names.empty();
 }
 
-std::string RecipePage::pathAmong(const std::vector<std::string>& paths) const {
-    const auto chosen = m_chosen.find(m_shown->recipe);
-    const std::string own = ownPath(m_shown->recipe);
-    if (chosen != m_chosen.end() && std::ranges::find(paths, chosen->second) != paths.end()) return chosen->second;
+std::string RecipePage::pickPath(const std::vector<std::string>& paths) const {
+    const auto chosen = m_selectedPaths.find(m_shown->recipe);
+    const std::string own = builtInPath(m_shown->recipe);
+    if (chosen != m_selectedPaths.end() && std::ranges::find(paths, chosen->second) != paths.end())
+        return chosen->second;
     if (paths.empty() || std::ranges::find(paths, own) != paths.end())
-        return own.empty() ? usualRun(m_shown->recipe).path : own;
+        return own.empty() ? defaultRecipeCommand(m_shown->recipe).path : own;
     return paths.front();
 }
 
 /// The box with the paths is there only while there is a choice.
-void RecipePage::listPaths(const std::vector<std::string>& paths) {
+void RecipePage::updatePathList(const std::vector<std::string>& paths) {
     QStringList names;
     for (const std::string& path : paths)
-        names << spelt(path);
+        names << toQString(path);
     names.sort();
     const QSignalBlocker quiet(m_pathBox);
     QStringList listed;
@@ -223,59 +225,60 @@ void RecipePage::listPaths(const std::vector<std::string>& paths) {
         m_pathBox->clear();
         m_pathBox->addItems(names);
     }
-    m_pathBox->setCurrentText(spelt(m_shown->path));
+    m_pathBox->setCurrentText(toQString(m_shown->path));
     if (m_pathBox->isVisible() == (names.size() > 1)) return;
     m_pathBox->setVisible(names.size() > 1);
-    fitHead();
+    fitHeader();
 }
 
 // --- The picture ---------------------------------------------------------------------------------------------------
 
 void RecipePage::refreshLater() {
-    if (!isVisible() || !m_context.run.index.isLive() || m_soon.isActive()) return;
-    m_soon.start(std::max(RecipeRefreshMs, static_cast<int>(m_rest.remainingTime())));
+    if (!isVisible() || !m_context.run.index.isLive() || m_refreshTimer.isActive()) return;
+    m_refreshTimer.start(std::max(RecipeRefreshMs, static_cast<int>(m_nextRefresh.remainingTime())));
 }
 
 void RecipePage::refresh() {
     if (!isVisible()) return;
     QElapsedTimer work;
     work.start();
-    m_paths.follow(m_context.run.index.tables());
+    m_paths.scanNewTxns(m_context.run.index.tables());
     std::vector<std::string> paths;
-    std::ranges::copy_if(m_paths.of(m_shown->recipe), std::back_inserter(paths),
-                         [this](const std::string& path) { return isRunAt(path); });
-    m_shown->path = pathAmong(paths);
-    listPaths(paths);
+    std::ranges::copy_if(m_paths.pathsFor(m_shown->recipe), std::back_inserter(paths),
+                         [this](const std::string& path) { return isRecipeAt(path); });
+    m_shown->path = pickPath(paths);
+    updatePathList(paths);
     m_context.run.state.selectLock(m_shown->recipe == Recipe::Lock ? m_shown->path : std::string());
-    const QString offer =
-        canBegin() && isBusyRun()
-            ? tr("This recipe adds clients to your run that write under %1.").arg(spelt(usualRun(m_shown->recipe).path))
-            : QString();
-    const auto scene = [make = sceneAt(m_shown->path), waiting = waiting(), offer](QSizeF size, qreal scale) {
+    const QString prompt = canStart() && isRunInUse() ? tr("This recipe adds clients to your run that write under %1.")
+                                                            .arg(toQString(defaultRecipeCommand(m_shown->recipe).path))
+                                                      : QString();
+    const auto scene = [make = sceneAt(m_shown->path), pending = pending(), prompt](QSizeF size, qreal scale) {
         RecipeScene out = make(size, scale);
-        out.offers = !offer.isEmpty() && !out.empty.isEmpty();
-        if (out.offers) out.empty = offer;
-        const int count = out.empty.isEmpty() ? waiting.missing : waiting.all;
-        out.waits = count > 0 && !out.warns;
-        if (out.waits)
-            (out.empty.isEmpty() ? out.rule : out.empty) = tr("Paused. %n client(s) still connecting.", nullptr, count);
+        out.showsStartButton = !prompt.isEmpty() && !out.placeholder.isEmpty();
+        if (out.showsStartButton) out.placeholder = prompt;
+        const int count = out.placeholder.isEmpty() ? pending.missing : pending.all;
+        out.showsResumeButton = count > 0 && !out.isWarning;
+        if (out.showsResumeButton)
+            (out.placeholder.isEmpty() ? out.subtitle : out.placeholder) =
+                tr("Paused. %n client(s) still connecting.", nullptr, count);
         return out;
     };
-    m_canvas->showScene(scene, m_context.sink.whyNot(command::RunRecipe{Recipe::Lock, m_shown->path}));
-    m_rest.setRemainingTime(work.elapsed() * RecipeIdleFactor);
+    m_canvas->showScene(scene, m_context.sink.disabledReason(command::RunRecipe{Recipe::Lock, m_shown->path}));
+    m_nextRefresh.setRemainingTime(work.elapsed() * RecipeIdleFactor);
 }
 
-RecipePage::Waiting RecipePage::waiting() const {
+RecipePage::PendingClients RecipePage::pending() const {
     const TraceIndex& index = m_context.run.index;
     const RecipeTracker& tracker = index.shown().recipes();
     const trace::RecipeChanged* group = tracker.group(m_shown->recipe);
-    const NodeView* node = newestNode(index);
-    const bool stands = m_context.live.speedSetting().paused && index.isLive();
-    if (!stands || !group || !node || index.tables().text(group->path) != m_shown->path) return {};
+    const NodeState* node = freshestReplica(index);
+    const bool isPaused = m_context.live.speedSetting().paused && index.isLive();
+    if (!isPaused || !group || !node || index.tables().text(group->path) != m_shown->path) return {};
     std::set<SessionId> readers;
-    for (const Belief& each : beliefsAbout(m_shown->path, tree::WatchKind::ChildWatch, index, m_context.run.clients))
+    for (const WatchedRead& each :
+         watchedReads(m_shown->path, tree::WatchKind::ChildWatch, index, m_context.run.clients))
         readers.insert(each.session);
-    const auto isThere = [&](const auto& each) {
+    const auto hasJoined = [&](const auto& each) {
         const RecipeClient& client = each.second;
         if (client.recipe != m_shown->recipe || client.state == trace::ClientProcessState::Dead) return false;
         if (client.state == trace::ClientProcessState::Frozen) return true;
@@ -285,10 +288,10 @@ RecipePage::Waiting RecipePage::waiting() const {
                (!needsMore || readers.contains(client.session) || !node->tree.ephemeralsOf(client.session).empty());
     };
     const auto all = static_cast<int>(group->clients);
-    return {all, std::max(0, all - static_cast<int>(std::ranges::count_if(tracker.clients(), isThere)))};
+    return {all, std::max(0, all - static_cast<int>(std::ranges::count_if(tracker.clients(), hasJoined)))};
 }
 
-RecipeCanvas::Maker RecipePage::sceneAt(const std::string& path) {
+RecipeCanvas::SceneFactory RecipePage::sceneAt(const std::string& path) {
     const TraceIndex& index = m_context.run.index;
     const ClientInfo& clients = m_context.run.clients;
     const Recipe recipe = m_shown->recipe;
@@ -304,7 +307,7 @@ RecipeCanvas::Maker RecipePage::sceneAt(const std::string& path) {
             break;
     }
     const LockState lock = lockStateOf(path, index, clients);
-    m_wake->showLock(lock, recipe);
+    m_herdPanel->showLock(lock, recipe);
     return [lock, recipe, &index](QSizeF size, qreal scale) { return lockSceneOf(lock, recipe, index, size, scale); };
 }
 
@@ -313,49 +316,50 @@ void RecipePage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     QTimer::singleShot(0, this, [this] {
         refresh();
-        beginOnce();
+        autoStart();
     });
 }
 
-void RecipePage::beginOnce() {
-    if (!isVisible() || !m_begun.insert(m_shown->recipe).second) return;
-    if (canBegin() && !isBusyRun() && !m_canvas->scene().empty.isEmpty()) m_hooks.begin(usualRun(m_shown->recipe));
+void RecipePage::autoStart() {
+    if (!isVisible() || !m_autoStarted.insert(m_shown->recipe).second) return;
+    if (canStart() && !isRunInUse() && !m_canvas->scene().placeholder.isEmpty())
+        m_hooks.startRecipe(defaultRecipeCommand(m_shown->recipe));
 }
 
 /// Nothing is written unasked to servers whose data stays.
-bool RecipePage::canBegin() const {
+bool RecipePage::canStart() const {
     const TraceIndex& index = m_context.run.index;
     return m_context.live.capabilities().inMemory && index.isLive() &&
            !index.shown().recipes().group(m_shown->recipe) &&
-           m_context.sink.whyNot(usualRun(m_shown->recipe)).isEmpty();
+           m_context.sink.disabledReason(defaultRecipeCommand(m_shown->recipe)).isEmpty();
 }
 
-bool RecipePage::isBusyRun() const {
+bool RecipePage::isRunInUse() const {
     const TraceIndex& index = m_context.run.index;
     const auto isStarted = [&index](Recipe recipe) { return index.shown().recipes().group(recipe) != nullptr; };
     constexpr std::array All{Recipe::Lock, Recipe::Election, Recipe::Registry, Recipe::Config, Recipe::Names};
-    return index.captions().isUsersTurn(index.shown().seq()) && std::ranges::none_of(All, isStarted);
+    return index.captions().isUserInControl(index.shown().seq()) && std::ranges::none_of(All, isStarted);
 }
 
 void RecipePage::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    fitHead();
-    choosePanel();
+    fitHeader();
+    updateSidePanel();
 }
 
 void RecipePage::changeEvent(QEvent* event) {
     QWidget::changeEvent(event);
     if (event->type() != QEvent::FontChange) return;
     // The buttons get their new font after the page.
-    QTimer::singleShot(0, this, &RecipePage::fitHead);
-    choosePanel();
+    QTimer::singleShot(0, this, &RecipePage::fitHeader);
+    updateSidePanel();
 }
 
 void RecipePage::paintEvent(QPaintEvent*) {
     QPainter p(this);
     const Theme theme = themeOf(palette());
     p.fillRect(rect(), theme.surface);
-    p.fillRect(0, m_head->height() - 1, width(), 1, theme.border);
+    p.fillRect(0, m_header->height() - 1, width(), 1, theme.border);
 }
 
 }  // namespace qs::app

@@ -7,20 +7,21 @@ namespace qs::app {
 
 namespace {
 
-struct CardLife {
-    Q_DECLARE_TR_FUNCTIONS(CardLife)
+struct RecipeCardText {
+    Q_DECLARE_TR_FUNCTIONS(RecipeCardText)
 };
 
 }  // namespace
 
 /// A program outside that is connected gets no bar: it may have stopped, and the trace would not tell.
-void RecipeCard::showLife(const SessionLife& session, std::int32_t timeoutMs) {
-    runsOut = session.state != SessionLife::State::Renewed;
-    const bool isKnown = runsOut || !session.isExternal;
-    sessionText = runsOut   ? lifetimeText(session)
-                  : isKnown ? CardLife::tr("session")
-                            : CardLife::tr("session timeout %1 s").arg(timeoutMs / 1000.0);
-    if (isKnown) life = std::clamp(static_cast<qreal>(session.left.ms()) / std::max(1, timeoutMs), 0.0, 1.0);
+void RecipeCard::setSessionState(const SessionLifetime& session, std::int32_t timeoutMs) {
+    isExpiring = session.state != SessionLifetime::State::Renewed;
+    const bool isKnown = isExpiring || !session.isExternal;
+    sessionText = isExpiring ? lifetimeText(session)
+                  : isKnown  ? RecipeCardText::tr("session")
+                             : RecipeCardText::tr("session timeout %1 s").arg(timeoutMs / 1000.0);
+    if (isKnown)
+        timeoutFraction = std::clamp(static_cast<qreal>(session.remaining.ms()) / std::max(1, timeoutMs), 0.0, 1.0);
 }
 
 }  // namespace qs::app

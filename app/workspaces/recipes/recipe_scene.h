@@ -17,51 +17,51 @@
 namespace qs::app {
 
 struct RecipeCard {
-    enum class Look {
+    enum class Style {
         Waiting,
         Holder,  ///< in large type
         Good,
-        Late,  ///< behind the time, or not certain
+        Stale,  ///< behind the time, or not certain
         Bad,
     };
-    Look look = Look::Waiting;
+    Style style = Style::Waiting;
     QRectF box;
     std::optional<Icon> icon;  ///< before `who`
-    QString who;
-    QString badge;              ///< beside `who`
-    QString znode;              ///< may be empty
-    QString data;               ///< text in the znode, below its name; may be empty
-    QString state;              ///< in a card that `isText` a sentence, which may take several lines
-    bool isText = false;        ///< there is no znode, and no life
-    QString since;              ///< time for which the client has held the lock; may be empty
-    std::optional<qreal> life;  ///< part of the session's timeout that is left, 0 to 1; none: not known
-    QString sessionText;        ///< text beside that part; empty: the card shows no session
-    bool runsOut = false;       ///< nothing renews the session
+    QString title;
+    QString badge;                         ///< beside `who`
+    QString znode;                         ///< may be empty
+    QString data;                          ///< text in the znode, below its name; may be empty
+    QString state;                         ///< in a card that `isTextOnly` a sentence, which may take several lines
+    bool isTextOnly = false;               ///< there is no znode, and no life
+    QString heldFor;                       ///< time for which the client has held the lock; may be empty
+    std::optional<qreal> timeoutFraction;  ///< part of the session's timeout that is left, 0 to 1; none: not known
+    QString sessionText;                   ///< text beside that part; empty: the card shows no session
+    bool isExpiring = false;               ///< nothing renews the session
     QString tip;
-    /// Sets `life`, `sessionText` and `runsOut`.
-    void showLife(const SessionLife& session, std::int32_t timeoutMs);
+    /// Sets `life`, `sessionText` and `isExpiring`.
+    void setSessionState(const SessionLifetime& session, std::int32_t timeoutMs);
     bool operator==(const RecipeCard&) const = default;
 };
 
 struct RecipeArrow {
-    enum class Look { Watch, Herd, Written, Refused, Over };
-    Look look = Look::Watch;
-    QLineF way;     ///< the head is at its end; for Herd, the way to the line above the cards
-    QString plate;  ///< text on a plate beside the arrow; may be empty
-    QString label;  ///< text below the arrow or, if that points up, beside it; may be empty
+    enum class Style { Watch, Herd, Written, Rejected, StaleWrite };
+    Style style = Style::Watch;
+    QLineF line;         ///< the head is at its end; for Herd, the way to the line above the cards
+    QString boxedLabel;  ///< text on a plate beside the arrow; may be empty
+    QString label;       ///< text below the arrow or, if that points up, beside it; may be empty
     bool operator==(const RecipeArrow&) const = default;
 };
 
 /// The file that the lock protects or, for the lock of another program, a word on the token.
-struct LockedFile {
+struct SharedResource {
     QRectF box;
     QString title;
-    QString token;         ///< with its label; for the word on the token, the same token as programs print it
-    QString rule;          ///< for the word on the token alone
-    QRectF fenceBox = {};  ///< place of the switch for the fence
-    bool hasFence = false;
-    bool isFile = true;
-    bool operator==(const LockedFile&) const = default;
+    QString token;           ///< with its label; for the word on the token, the same token as programs print it
+    QString note;            ///< for the word on the token alone
+    QRectF fencingBox = {};  ///< place of the switch for the fence
+    bool hasFencing = false;
+    bool isResource = true;
+    bool operator==(const SharedResource&) const = default;
 };
 
 /// A frame around cards that belong together, with its title at the top.
@@ -72,30 +72,30 @@ struct RecipeFrame {
 };
 
 /// The end of a row in which not all have a card.
-struct RecipeRest {
+struct RecipeOverflow {
     QRectF box;
     std::size_t count = 0;  ///< number of those without a card
-    bool operator==(const RecipeRest&) const = default;
+    bool operator==(const RecipeOverflow&) const = default;
 };
 
 struct RecipeScene {
     static constexpr qreal MinHeight = 320;  ///< height that every picture fits into, in pixels, to be scaled
 
     QString path;
-    QString rule;         ///< what the znodes mean, in a few words, or what is wrong with them
-    bool warns = false;   ///< `rule` says what is wrong
-    bool waits = false;   ///< the picture waits for time to go on, and has a button for it
-    bool offers = false;  ///< nobody runs the recipe, and the picture has a button that begins it
-    QString empty;        ///< text in place of the picture while there is nothing to show; else empty
+    QString subtitle;                ///< what the znodes mean, in a few words, or what is wrong with them
+    bool isWarning = false;          ///< `rule` says what is wrong
+    bool showsResumeButton = false;  ///< the picture waits for time to go on, and has a button for it
+    bool showsStartButton = false;   ///< nobody runs the recipe, and the picture has a button that begins it
+    QString placeholder;             ///< text in place of the picture while there is nothing to show; else empty
     std::vector<RecipeFrame> frames;
     std::vector<RecipeCard> cards;
-    std::vector<RecipeRest> rests;
+    std::vector<RecipeOverflow> overflows;
     std::vector<RecipeArrow> arrows;
-    std::optional<LockedFile> file;
+    std::optional<SharedResource> resource;
     bool operator==(const RecipeScene&) const = default;
 };
 
-// `size`: room for the picture; `scale`: factor by which type is larger than its sizes (typeScale()).
+// `size`: room for the picture; `scale`: factor by which type is larger than its sizes (fontScale()).
 /// `recipe`: Lock or Election.
 RecipeScene lockSceneOf(const LockState& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size,
                         qreal scale);

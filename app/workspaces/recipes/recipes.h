@@ -9,6 +9,6 @@ namespace qs::app {
 Workspace recipesWorkspace(const Context& context, const RecipeHooks& hooks);
 /// The same place for an ensemble that cannot run recipes: it says why, and offers another ensemble. `begin`: begins
 /// one that can.
-Workspace noRecipesWorkspace(const std::function<void()>& begin);
+Workspace recipesPlaceholderWorkspace(const std::function<void()>& startZab);
 
 }  // namespace qs::app

@@ -9,6 +9,6 @@
 namespace qs::app {
 
 /// Requires: the scene was made for `room`.
-void paintScene(QPainter& painter, const RecipeScene& scene, const Theme& theme, QRectF room);
+void paintScene(QPainter& painter, const RecipeScene& scene, const Theme& theme, QRectF bounds);
 
 }  // namespace qs::app

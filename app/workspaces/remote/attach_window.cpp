@@ -15,8 +15,8 @@
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
 #include "app/ui/widgets/label.h"
-#include "app/ui/widgets/screen_room.h"
 #include "app/ui/widgets/second_click.h"
+#include "app/ui/widgets/window_placement.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/workspaces/remote/connect_dialog.h"
 #include "app/workspaces/remote/remote_znodes.h"
@@ -31,10 +31,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr QSize UsualSize(1100, 720);
-constexpr int ServersShown = 5;  ///< number of servers for which the table has room; it scrolls to the others
-constexpr int FrameWidth = 5;    ///< width of the coloured frame, in pixels
-constexpr int SaidMs = 20'000;   ///< time for which an answer stays
+constexpr QSize DefaultSize(1100, 720);
+constexpr int MaxVisibleServers = 5;      ///< number of servers for which the table has room; it scrolls to the others
+constexpr int FrameWidth = 5;             ///< width of the coloured frame, in pixels
+constexpr int MessageTimeoutMs = 20'000;  ///< time for which an answer stays
 
 QStringList namesOf(const client::ConnectString& ensemble) {
     QStringList out;
@@ -59,62 +59,62 @@ AttachWindow::AttachWindow(const Connection& connection, const std::optional<Tls
       m_client(m_ensemble, tls),
       m_servers(new ServerTable(m_ensemble.servers, tls, this)),
       m_state(named(new ElidedLabel(this), u"attachState"_s)),
-      m_said(named(new ElidedLabel(this), u"attachSaid"_s)),
-      m_lock(named(new Label(this), u"attachLock"_s)),
+      m_messageLabel(named(new ElidedLabel(this), u"attachSaid"_s)),
+      m_accessLabel(named(new Label(this), u"attachLock"_s)),
       m_allow(named(new QAction(tr("&Allow changes"), this), u"attachAllow"_s)),
-      m_who(named(new QAction(this), u"attachWho"_s)),
+      m_signIn(named(new QAction(this), u"attachWho"_s)),
       m_znodes(new RemoteZnodes(m_client, m_ensemble.chroot, this)),
       m_sessions(new SessionPage(m_client, m_ensemble.servers, tls, this)) {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(u"attachWindow"_s);
     setWindowTitle(tr("%1 - Quorumscope").arg(abbreviated(connection.title())));
-    makeActions();
+    setUpActions();
     auto* tools = new QHBoxLayout;
     tools->addWidget(m_state, 1);
-    if (!connection.shade().isValid()) tools->addWidget(m_lock);
-    for (QAction* action : {m_allow, m_who}) {
+    if (!connection.shade().isValid()) tools->addWidget(m_accessLabel);
+    for (QAction* action : {m_allow, m_signIn}) {
         auto* button = new QToolButton(this);
         button->setDefaultAction(action);
         tools->addWidget(button);
     }
     auto* inner = new QWidget(this);
     inner->setAutoFillBackground(true);
-    vbox(inner, {tools, makeServers(), {makePages(), 1}, m_said});
+    vbox(inner, {tools, createServerTable(), {createTabs(), 1}, m_messageLabel});
     auto* whole = new QVBoxLayout(this);
     const int frame = connection.shade().isValid() ? FrameWidth : 0;
     whole->setContentsMargins(frame, 0, frame, frame);
     whole->setSpacing(0);
-    if (connection.shade().isValid()) whole->addWidget(makeBand());
+    if (connection.shade().isValid()) whole->addWidget(createBanner());
     whole->addWidget(inner, 1);
-    m_passing.setSingleShot(true);
-    connect(&m_passing, &QTimer::timeout, m_said, &QLabel::clear);
+    m_messageTimer.setSingleShot(true);
+    connect(&m_messageTimer, &QTimer::timeout, m_messageLabel, &QLabel::clear);
     connect(&m_client, &RemoteClient::stateChanged, this, &AttachWindow::showState);
     showState();
-    setAllowed(false);
-    resize(UsualSize.boundedTo(roomOnScreen(*this)));
+    setChangesAllowed(false);
+    resize(DefaultSize.boundedTo(maxSizeOnScreen(*this)));
     m_znodes->setFocus();
 }
 
-void AttachWindow::makeActions() {
+void AttachWindow::setUpActions() {
     m_allow->setCheckable(true);
     m_allow->setToolTip(tr("This window is read-only until you turn this on."));
-    m_who->setToolTip(
+    m_signIn->setToolTip(
         tr("Authenticate the session with a user name and password to access znodes protected by an ACL."));
-    connect(m_allow, &QAction::toggled, this, &AttachWindow::setAllowed);
+    connect(m_allow, &QAction::toggled, this, &AttachWindow::setChangesAllowed);
     connect(m_allow, &QAction::triggered, this, &ignoreSecondClick);
-    connect(m_who, &QAction::triggered, this, &AttachWindow::showSignInDialog);
+    connect(m_signIn, &QAction::triggered, this, &AttachWindow::showSignInDialog);
 }
 
 /// The upper side of the frame, with the name of the ensemble.
-QWidget* AttachWindow::makeBand() {
+QWidget* AttachWindow::createBanner() {
     auto* band = named(new QWidget(this), u"attachBand"_s);
     auto* name = new ElidedLabel(band);
     name->setText(m_connection.title());
     QFont bold = name->font();
     bold.setBold(true);
     name->setFont(bold);
-    hbox(band, {8, 4, 8, 4}, {{name, 1}, m_lock});
-    for (QLabel* label : {static_cast<QLabel*>(name), m_lock}) {
+    hbox(band, {8, 4, 8, 4}, {{name, 1}, m_accessLabel});
+    for (QLabel* label : {static_cast<QLabel*>(name), m_accessLabel}) {
         QPalette white = label->palette();
         white.setColor(QPalette::WindowText, Qt::white);
         label->setPalette(white);
@@ -122,7 +122,7 @@ QWidget* AttachWindow::makeBand() {
     return band;
 }
 
-QWidget* AttachWindow::makeServers() {
+QWidget* AttachWindow::createServerTable() {
     auto* view = named(new QTableView(this), u"attachServers"_s);
     view->setAccessibleName(tr("Servers"));
     view->setModel(m_servers);
@@ -133,13 +133,13 @@ QWidget* AttachWindow::makeServers() {
     view->verticalHeader()->hide();
     view->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     view->horizontalHeader()->setStretchLastSection(true);
-    const int rows = std::min(ServersShown, static_cast<int>(m_ensemble.servers.size()));
+    const int rows = std::min(MaxVisibleServers, static_cast<int>(m_ensemble.servers.size()));
     view->setFixedHeight(view->horizontalHeader()->sizeHint().height() +
                          rows * view->verticalHeader()->defaultSectionSize() + 2 * view->frameWidth());
     return view;
 }
 
-QTabWidget* AttachWindow::makePages() {
+QTabWidget* AttachWindow::createTabs() {
     auto* pages = named(new QTabWidget(this), u"attachPages"_s);
     pages->setDocumentMode(true);
     auto* charts = new ServerCharts(namesOf(m_ensemble), this);
@@ -148,10 +148,10 @@ QTabWidget* AttachWindow::makePages() {
     pages->addTab(m_sessions, tr("S&essions"));
     connect(m_servers, &ServerTable::reported, charts,
             qOverload<int, const std::optional<ServerReport>&>(&ServerCharts::add));
-    connect(m_znodes, &RemoteZnodes::said, this, &AttachWindow::say);
+    connect(m_znodes, &RemoteZnodes::statusMessage, this, &AttachWindow::showMessage);
     connect(m_znodes, &RemoteZnodes::sessionRequested, this, [this, pages](SessionId session) {
         pages->setCurrentWidget(m_sessions);
-        m_sessions->choose(session);
+        m_sessions->selectSession(session);
     });
     connect(m_sessions, &SessionPage::znodeRequested, this, [this, pages](const QString& path) {
         pages->setCurrentWidget(m_znodes);
@@ -160,15 +160,15 @@ QTabWidget* AttachWindow::makePages() {
     return pages;
 }
 
-void AttachWindow::setAllowed(bool allowed) {
-    m_lock->setText(allowed ? tr("\u26a0 changes allowed") : tr("read-only"));
-    m_znodes->setAllowed(allowed);
+void AttachWindow::setChangesAllowed(bool allowed) {
+    m_accessLabel->setText(allowed ? tr("\u26a0 changes allowed") : tr("read-only"));
+    m_znodes->setChangesAllowed(allowed);
 }
 
 void AttachWindow::showState() {
-    m_state->setText(m_client.state());
+    m_state->setText(m_client.statusText());
     const QStringList users = usersOf(m_client.identities());
-    m_who->setText(users.isEmpty() ? tr("&Sign in...") : tr("&Signed in: %1").arg(buttonText(users.join(u", "_s))));
+    m_signIn->setText(users.isEmpty() ? tr("&Sign in...") : tr("&Signed in: %1").arg(buttonText(users.join(u", "_s))));
 }
 
 /// The password goes to the server with the next request, and is kept nowhere else but in the session.
@@ -178,16 +178,16 @@ void AttachWindow::showSignInDialog() {
     connect(dialog, &SignInDialog::signOutRequested, this, [this] { m_client.signOut(); });
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         m_client.signIn(dialog->user(), dialog->password(), this, [this](const QString& problem) {
-            say(problem);
-            m_znodes->readAgain();
+            showMessage(problem);
+            m_znodes->reload();
         });
     });
     dialog->open();
 }
 
-void AttachWindow::say(const QString& sentence) {
-    m_said->setText(sentence);
-    m_passing.start(SaidMs);
+void AttachWindow::showMessage(const QString& message) {
+    m_messageLabel->setText(message);
+    m_messageTimer.start(MessageTimeoutMs);
 }
 
 void AttachWindow::paintEvent(QPaintEvent* event) {
@@ -245,13 +245,13 @@ bool closeAttachWindows() {
     return std::ranges::all_of(open, [](AttachWindow* window) { return !window || window->close(); });
 }
 
-void lookInto(const QString& address) {
+void openAttachWindow(const QString& address) {
     const Connection connection = connectionTo(address);
-    if (!connection.tls.isOn) return (new AttachWindow(connection))->show();
+    if (!connection.tls.enabled) return (new AttachWindow(connection))->show();
     const LoadedTls loaded = loadTls(connection.tls, {});
-    if (loaded.problem.isEmpty()) return (new AttachWindow(connection, loaded.tls))->show();
+    if (loaded.error.isEmpty()) return (new AttachWindow(connection, loaded.tls))->show();
     ConnectDialog* dialog = makeDialog(nullptr);
-    dialog->fill(connection);
+    dialog->setConnection(connection);
     QObject::connect(dialog, &QDialog::rejected, qApp, &QCoreApplication::quit);
     dialog->open();
     dialog->accept();  // says what is wrong

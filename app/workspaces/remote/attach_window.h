@@ -31,33 +31,33 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    void makeActions();
-    QWidget* makeBand();
-    QWidget* makeServers();
-    QTabWidget* makePages();
+    void setUpActions();
+    QWidget* createBanner();
+    QWidget* createServerTable();
+    QTabWidget* createTabs();
 
-    void setAllowed(bool allowed);
+    void setChangesAllowed(bool allowed);
     void showState();
     void showSignInDialog();
-    void say(const QString& sentence);
+    void showMessage(const QString& message);
 
     const Connection m_connection;
     const client::ConnectString m_ensemble;
     RemoteClient m_client;
     ServerTable* m_servers;
     ElidedLabel* m_state;
-    ElidedLabel* m_said;
-    QLabel* m_lock;  ///< says in the frame, or else beside the buttons, whether changes are allowed
+    ElidedLabel* m_messageLabel;
+    QLabel* m_accessLabel;  ///< says in the frame, or else beside the buttons, whether changes are allowed
     QAction* m_allow;
-    QAction* m_who;
+    QAction* m_signIn;
     RemoteZnodes* m_znodes;
     SessionPage* m_sessions;
-    QTimer m_passing;  ///< takes away what was said
+    QTimer m_messageTimer;  ///< takes away what was said
 };
 
 /// Opens a window into the ensemble at this address, with the name, the colour and the files that were saved for it. If
 /// one of the files is of no use, as its key has a passphrase, a dialog asks. Requires: the address is valid.
-void lookInto(const QString& address);
+void openAttachWindow(const QString& address);
 /// Asks for an ensemble, and opens a window into it.
 void showConnectDialog(QWidget* parent);
 /// Closes every AttachWindow. False: the user has kept one open, because of unsaved text.

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "app/views/znodes/actions/subtree.h"
-#include "app/views/znodes/editor/aside.h"
+#include "app/views/znodes/editor/async.h"
 #include "app/workspaces/remote/subtree_walk.h"
 
 namespace qs::app {
@@ -20,10 +20,10 @@ constexpr int CooldownFactor = 20;   ///< The cooldown as a multiple of the late
 }  // namespace
 
 ClientZnodeSource::ClientZnodeSource(RemoteClient& client, QObject* parent) : ZnodeSource(parent), m_client(client) {
-    connect(&client, &RemoteClient::changed, this, [this](const std::string& path, tree::WatchEventType type) {
+    connect(&client, &RemoteClient::watchFired, this, [this](const std::string& path, tree::WatchEventType type) {
         if (type == tree::WatchEventType::NodeChildrenChanged) refetch(path);
     });
-    connect(&client, &RemoteClient::renewed, this, [this] {
+    connect(&client, &RemoteClient::resyncNeeded, this, [this] {
         for (const auto& [path, folder] : m_folders)
             refetch(path);
     });
@@ -59,8 +59,8 @@ void ClientZnodeSource::fetch(const std::string& path) {
         Folder& folder = m_folders[path];
         const bool isTimed = latency.isValid() && !response.withdrawn && !response.connectionLoss;
         folder.cooldownMs = std::max(MinCooldownMs, isTimed ? static_cast<int>(latency.elapsed()) * CooldownFactor : 0);
-        folder.problem = problemOf(response);
-        if (!folder.problem.isEmpty()) {
+        folder.error = failureReason(response);
+        if (!folder.error.isEmpty()) {
             finishFetch(path, folder);
             return emit fetchFailed(path);
         }
@@ -104,7 +104,7 @@ std::optional<ZnodeSource::Page> ClientZnodeSource::children(const std::string& 
         page.entries.push_back({*name});
     }
     folder.childCount = folder.names->size();
-    freeAside(std::exchange(folder.names, std::nullopt));
+    destroyAsync(std::exchange(folder.names, std::nullopt));
     finishFetch(path, folder);
     return page;
 }
@@ -122,7 +122,7 @@ QVariant ClientZnodeSource::data(const std::string& path, int column, int role) 
     if (role == Qt::TextAlignmentRole && column == Children) return int(Qt::AlignRight | Qt::AlignVCenter);
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
     const Folder& folder = folderAt(path);
-    if (!folder.problem.isEmpty()) return folder.problem;
+    if (!folder.error.isEmpty()) return folder.error;
     if (role == Qt::ToolTipRole) return QString::fromStdString(path);
     if (!folder.isRead) return folder.isBusy ? tr("loading...") : QString();
     return folder.childCount == 0 ? QString() : QLocale().toString(folder.childCount);

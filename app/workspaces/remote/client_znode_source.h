@@ -22,7 +22,7 @@ public:
     /// Returns true if the children of `path` are being loaded or a refetch is scheduled.
     bool isPending(const std::string& path) const;
     /// Returns why the last fetch of the children of `path` failed, or an empty string.
-    QString problemAt(const std::string& path) const { return folderAt(path).problem; }
+    QString errorAt(const std::string& path) const { return folderAt(path).error; }
 
     bool isRemote() const override { return true; }
     std::optional<Entry> entry(const std::string& path) const override;
@@ -39,7 +39,7 @@ private:
         bool isRead = false;   ///< At least one fetch has finished.
         int cooldownMs = 0;
         std::size_t childCount = 0;
-        QString problem;
+        QString error;
         std::optional<std::vector<std::string>> names;  ///< Sorted. Released when the last page is read.
     };
 

@@ -22,7 +22,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int Columns = 44;
+constexpr int AddressWidthChars = 44;
 
 /// A small square of the colour; an empty one for none.
 QIcon swatch(const QColor& shade) {
@@ -41,13 +41,13 @@ ConnectDialog::ConnectDialog(QWidget* parent)
       m_name(named(new QLineEdit(this), u"attachName"_s)),
       m_color(named(new QComboBox(this), u"attachColor"_s)),
       m_encrypted(named(new QCheckBox(tr("Use &TLS"), this), u"attachEncrypted"_s)),
-      m_problem(named(new WrappedLabel(this), u"attachProblem"_s)) {
+      m_errorLabel(named(new WrappedLabel(this), u"attachProblem"_s)) {
     setWindowTitle(tr("Connect to ZooKeeper"));
     auto* intro = new WrappedLabel(this);
     intro->setWrappedText(tr(
         "Enter the connect string: host:port,host:port/chroot. The connection is read-only until you allow changes."));
     m_address->setPlaceholderText(u"127.0.0.1:2181"_s);
-    m_address->setMinimumWidth(Columns * fontMetrics().averageCharWidth());
+    m_address->setMinimumWidth(AddressWidthChars * fontMetrics().averageCharWidth());
     m_name->setPlaceholderText(tr("Optional, e.g. Production"));
     const QStringList colorNames{tr("none"), tr("red"), tr("orange"), tr("green"), tr("blue"), tr("violet")};
     for (const Connection::Color color : Connection::Colors)
@@ -58,59 +58,61 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     form->addRow(tr("&Name"), m_name);
     form->addRow(tr("C&olor"), m_color);
     form->addRow({}, m_encrypted);
-    QWidget* files = makeTls();  // before the buttons, as the Tab key goes in this order
+    QWidget* files = createTlsForm();  // before the buttons, as the Tab key goes in this order
     QDialogButtonBox* buttons = dialogButtons(this);
     m_connect = buttons->addButton(tr("&Connect"), QDialogButtonBox::AcceptRole);
     m_connect->setObjectName(u"attachConnect"_s);
     m_connect->setDefault(true);
-    auto* right = vbox(nullptr, {intro, form, files, m_problem, Spacer{1}});
-    auto* both = hbox({makeSaved(), {right, 1}});
+    auto* right = vbox(nullptr, {intro, form, files, m_errorLabel, Spacer{1}});
+    auto* both = hbox({createRecentList(), {right, 1}});
     vbox(this, {{both, 1}, buttons});
     for (const QLineEdit* field : findChildren<QLineEdit*>())
         connect(field, &QLineEdit::textChanged, this, &ConnectDialog::validate);
     connect(m_encrypted, &QCheckBox::toggled, files, &QWidget::setVisible);
     files->hide();
-    fillSaved();
-    if (const QList<Connection> saved = savedConnections(); !saved.isEmpty()) fill(saved.first());
+    populateRecentList();
+    if (const QList<Connection> saved = savedConnections(); !saved.isEmpty()) setConnection(saved.first());
     m_address->setFocus();
     m_address->selectAll();
     validate();
 }
 
-QWidget* ConnectDialog::makeSaved() {
-    auto* whole = named(new QWidget(this), u"attachSavedPart"_s);
+QWidget* ConnectDialog::createRecentList() {
+    auto* container = named(new QWidget(this), u"attachSavedPart"_s);
     m_saved->setAccessibleName(tr("Recent connections"));
     m_saved->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_saved->setMinimumWidth(Columns / 2 * fontMetrics().averageCharWidth());
-    m_forget = named(new QPushButton(tr("&Remove from list"), whole), u"attachForget"_s);
-    m_forget->setAutoDefault(false);
-    vbox(whole, {0, 0, 8, 0}, {{m_saved, 1}, m_forget});
-    connect(m_forget, &QPushButton::clicked, this, &ConnectDialog::forget);
+    m_saved->setMinimumWidth(AddressWidthChars / 2 * fontMetrics().averageCharWidth());
+    m_removeButton = named(new QPushButton(tr("&Remove from list"), container), u"attachForget"_s);
+    m_removeButton->setAutoDefault(false);
+    vbox(container, {0, 0, 8, 0}, {{m_saved, 1}, m_removeButton});
+    connect(m_removeButton, &QPushButton::clicked, this, &ConnectDialog::removeSelected);
     connect(m_saved, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem* item) {
-        if (item) fill(connectionTo(item->data(Qt::UserRole).toString()));
+        if (item) setConnection(connectionTo(item->data(Qt::UserRole).toString()));
     });
     connect(m_saved, &QListWidget::itemActivated, this, &ConnectDialog::accept);
-    return whole;
+    return container;
 }
 
-QWidget* ConnectDialog::makeTls() {
-    auto* whole = new QWidget(this);
-    auto* form = new QFormLayout(whole);
+QWidget* ConnectDialog::createTlsForm() {
+    auto* container = new QWidget(this);
+    auto* form = new QFormLayout(container);
     form->setContentsMargins(0, 0, 0, 0);
-    m_authorities = addFile(*form, tr("CA certi&ficates"), u"attachAuthorities"_s, tr("PEM; default: system CAs"));
-    m_certificate = addFile(*form, tr("C&lient certificate"), u"attachCertificate"_s, tr("PEM or PKCS #12; optional"));
-    m_key = addFile(*form, tr("Private &key"), u"attachKey"_s, tr("PEM; default: certificate file"));
-    m_passphrase = named(new QLineEdit(whole), u"attachPassphrase"_s);
+    m_authorities = addFileField(*form, tr("CA certi&ficates"), u"attachAuthorities"_s, tr("PEM; default: system CAs"));
+    m_certificate =
+        addFileField(*form, tr("C&lient certificate"), u"attachCertificate"_s, tr("PEM or PKCS #12; optional"));
+    m_key = addFileField(*form, tr("Private &key"), u"attachKey"_s, tr("PEM; default: certificate file"));
+    m_passphrase = named(new QLineEdit(container), u"attachPassphrase"_s);
     m_passphrase->setEchoMode(QLineEdit::Password);
     m_passphrase->setPlaceholderText(tr("Never saved"));
     form->addRow(tr("&Passphrase"), m_passphrase);
-    m_names = named(new QCheckBox(tr("Verify server &host names"), whole), u"attachNames"_s);
-    m_names->setChecked(true);
-    form->addRow({}, m_names);
-    return whole;
+    m_verifyHostName = named(new QCheckBox(tr("Verify server &host names"), container), u"attachNames"_s);
+    m_verifyHostName->setChecked(true);
+    form->addRow({}, m_verifyHostName);
+    return container;
 }
 
-QLineEdit* ConnectDialog::addFile(QFormLayout& form, const QString& label, const QString& name, const QString& hint) {
+QLineEdit* ConnectDialog::addFileField(QFormLayout& form, const QString& label, const QString& name,
+                                       const QString& hint) {
     auto* field = named(new QLineEdit(this), name);
     field->setPlaceholderText(hint);
     auto* browse = new QPushButton(tr("Browse..."), this);
@@ -127,7 +129,7 @@ QLineEdit* ConnectDialog::addFile(QFormLayout& form, const QString& label, const
     return field;
 }
 
-void ConnectDialog::fillSaved() {
+void ConnectDialog::populateRecentList() {
     const QSignalBlocker quiet(m_saved);
     m_saved->clear();
     const QList<Connection> saved = savedConnections();
@@ -139,21 +141,21 @@ void ConnectDialog::fillSaved() {
     findChild<QWidget*>(u"attachSavedPart"_s)->setVisible(!saved.isEmpty());
 }
 
-void ConnectDialog::forget() {
+void ConnectDialog::removeSelected() {
     forgetConnection(m_address->text().trimmed());
-    fillSaved();
+    populateRecentList();
     validate();
 }
 
-void ConnectDialog::fill(const Connection& connection) {
+void ConnectDialog::setConnection(const Connection& connection) {
     m_address->setText(connection.address);
     m_name->setText(connection.name);
     m_color->setCurrentIndex(static_cast<int>(connection.color));
-    m_encrypted->setChecked(connection.tls.isOn);
-    m_authorities->setText(connection.tls.authorities);
+    m_encrypted->setChecked(connection.tls.enabled);
+    m_authorities->setText(connection.tls.caCertificates);
     m_certificate->setText(connection.tls.certificate);
     m_key->setText(connection.tls.key);
-    m_names->setChecked(connection.tls.checksNames);
+    m_verifyHostName->setChecked(connection.tls.verifyHostname);
     m_passphrase->clear();
 }
 
@@ -162,30 +164,30 @@ Connection ConnectDialog::connection() const {
             m_name->text().trimmed(),
             static_cast<Connection::Color>(m_color->currentIndex()),
             {m_encrypted->isChecked(), m_authorities->text().trimmed(), m_certificate->text().trimmed(),
-             m_key->text().trimmed(), m_names->isChecked()}};
+             m_key->text().trimmed(), m_verifyHostName->isChecked()}};
 }
 
 void ConnectDialog::validate() {
     const QString address = m_address->text().trimmed();
     const auto parsed = client::parseConnectString(address.toStdString());
     m_connect->setEnabled(parsed.ok());
-    m_problem->setWrappedText(parsed.ok() || address.isEmpty() ? QString() : inWindowLanguage(parsed.error()));
+    m_errorLabel->setWrappedText(parsed.ok() || address.isEmpty() ? QString() : translated(parsed.error()));
     int row = -1;
     for (int i = 0; i < m_saved->count(); ++i)
         if (m_saved->item(i)->data(Qt::UserRole).toString() == address) row = i;
     const QSignalBlocker quiet(m_saved);
     m_saved->setCurrentRow(row);
-    m_forget->setEnabled(row >= 0);
+    m_removeButton->setEnabled(row >= 0);
 }
 
 void ConnectDialog::accept() {
     if (!m_connect->isEnabled()) return;
     const Connection chosen = connection();
     m_tls.reset();
-    if (chosen.tls.isOn) {
+    if (chosen.tls.enabled) {
         const LoadedTls loaded = loadTls(chosen.tls, m_passphrase->text());
-        m_problem->setWrappedText(loaded.problem);
-        if (!loaded.problem.isEmpty()) return;
+        m_errorLabel->setWrappedText(loaded.error);
+        if (!loaded.error.isEmpty()) return;
         m_tls = loaded.tls;
     }
     saveConnection(chosen);

@@ -24,7 +24,7 @@ public:
     explicit ConnectDialog(QWidget* parent = nullptr);
 
     /// Fills the fields.
-    void fill(const Connection& connection);
+    void setConnection(const Connection& connection);
     Connection connection() const;
     /// The files that the connection names, as they were read. Requires: the dialog was accepted.
     const std::optional<Tls>& tls() const { return m_tls; }
@@ -34,11 +34,11 @@ public slots:
     void accept() override;
 
 private:
-    QWidget* makeSaved();
-    QWidget* makeTls();
-    QLineEdit* addFile(QFormLayout& form, const QString& label, const QString& name, const QString& hint);
-    void fillSaved();
-    void forget();
+    QWidget* createRecentList();
+    QWidget* createTlsForm();
+    QLineEdit* addFileField(QFormLayout& form, const QString& label, const QString& name, const QString& hint);
+    void populateRecentList();
+    void removeSelected();
     void validate();
 
     QListWidget* m_saved;
@@ -50,9 +50,9 @@ private:
     QLineEdit* m_certificate = nullptr;
     QLineEdit* m_key = nullptr;
     QLineEdit* m_passphrase = nullptr;
-    QCheckBox* m_names = nullptr;
-    WrappedLabel* m_problem;
-    QPushButton* m_forget = nullptr;
+    QCheckBox* m_verifyHostName = nullptr;
+    WrappedLabel* m_errorLabel;
+    QPushButton* m_removeButton = nullptr;
     QPushButton* m_connect = nullptr;
     std::optional<Tls> m_tls;
 };

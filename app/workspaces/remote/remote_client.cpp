@@ -4,15 +4,15 @@
 #include <utility>
 
 #include "app/backend/remote/connection.h"
-#include "app/backend/remote/remote_line.h"
+#include "app/backend/remote/remote_session.h"
 #include "app/common/handoff.h"
 #include "app/views/znodes/actions/acl_dialog.h"
-#include "app/views/znodes/actions/write_run.h"
+#include "app/views/znodes/actions/write_batch.h"
 #include "engine/base/overload.h"
 
 namespace qs::app {
 
-QString problemOf(const client::Response& response, const command::ClientRequest& request) {
+QString failureReason(const client::Response& response, const command::ClientRequest& request) {
     if (response.withdrawn) return RemoteClient::tr("the request was not sent because no server is reachable");
     if (response.connectionLoss) return RemoteClient::tr("the connection was lost");
     constexpr std::size_t MaxDataMiB = 16;
@@ -21,54 +21,55 @@ QString problemOf(const client::Response& response, const command::ClientRequest
     return response.error == tree::ErrorCode::Ok ? QString() : rejectionReason(request, response.error);
 }
 
-QString problemOf(const client::Response& response) {
+QString failureReason(const client::Response& response) {
     command::ClientRequest reading;
     reading.verb = command::ClientVerb::Get;
-    return problemOf(response, reading);
+    return failureReason(response, reading);
 }
 
 RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::optional<Tls>& tls, QObject* parent)
-    : QObject(parent), m_ensemble(ensemble), m_tls(tls), m_line(new RemoteLine(ensemble, tls)) {
-    connect(m_line, &RemoteLine::stepped, this, [this](int opening, const std::shared_ptr<RemoteLine::Step>& step) {
-        handoff::takeOver();
-        if (opening != m_openings) return;
-        m_session = step->session;
-        m_isConnected = step->isConnected;
-        for (client::Effect& effect : step->effects)
-            hear(effect);
-    });
-    connect(m_line, &RemoteLine::lost, this,
-            [this](int opening, NodeId server, QAbstractSocket::SocketError error, const QString& why) {
+    : QObject(parent), m_ensemble(ensemble), m_tls(tls), m_connection(new RemoteSession(ensemble, tls)) {
+    connect(m_connection, &RemoteSession::stepped, this,
+            [this](int generation, const std::shared_ptr<RemoteSession::Step>& step) {
                 handoff::takeOver();
-                if (opening == m_openings) onLost(server, error, why);
+                if (generation != m_generation) return;
+                m_session = step->session;
+                m_isConnected = step->isConnected;
+                for (client::Effect& effect : step->effects)
+                    handleEffect(effect);
+            });
+    connect(m_connection, &RemoteSession::connectionLost, this,
+            [this](int generation, NodeId server, QAbstractSocket::SocketError error, const QString& why) {
+                handoff::takeOver();
+                if (generation == m_generation) onConnectionLost(server, error, why);
             });
     open();
 }
 
 RemoteClient::~RemoteClient() {
-    m_line->leave();
+    m_connection->closeAndDelete();
 }
 
 void RemoteClient::open() {
     m_session = {};
     m_isConnected = false;
-    m_line->open(++m_openings);
+    m_connection->open(++m_generation);
 }
 
-void RemoteClient::onLost(NodeId server, QAbstractSocket::SocketError error, const QString& why) {
+void RemoteClient::onConnectionLost(NodeId server, QAbstractSocket::SocketError error, const QString& why) {
     const bool wasUp = static_cast<bool>(std::exchange(m_server, {}));
-    m_problem = tr("%1: %2").arg(nameAt(server), why);
+    m_lastError = tr("%1: %2").arg(serverName(server), why);
     if (!wasUp && error == QAbstractSocket::RemoteHostClosedError) {
         const QString hint = m_tls ? tr("The server may not use TLS on this port.")
                                    : tr("The server may still be starting, or may require TLS on this port.");
-        m_problem = tr("%1. %2").arg(m_problem, hint);
+        m_lastError = tr("%1. %2").arg(m_lastError, hint);
     }
     emit stateChanged();
 }
 
-void RemoteClient::sendRequest(const client::Request& request, QObject* context, Done done) {
-    m_waiting[++m_lastRequestId] = {context, std::move(done)};
-    m_line->submit(request);
+void RemoteClient::sendRequest(const client::Request& request, QObject* context, Callback done) {
+    m_pending[++m_lastRequestId] = {context, std::move(done)};
+    m_connection->submit(request);
 }
 
 // --- Users ---------------------------------------------------------------------------------------------------------
@@ -78,13 +79,14 @@ void RemoteClient::signIn(const QString& user, const QString& password, QObject*
     client::Request request;
     request.verb = client::Verb::Auth;
     request.data = (user + u':' + password).toStdString();
-    sendRequest(request, context, [this, who = request.data, done = std::move(done)](const client::Response& response) {
-        // The client proves what it has once sent at each new connection.
-        const QString problem = response.connectionLoss ? QString() : problemOf(response);
-        if (problem.isEmpty()) addIdentity(m_identities, who);
-        emit stateChanged();
-        done(problem);
-    });
+    sendRequest(request, context,
+                [this, credentials = request.data, done = std::move(done)](const client::Response& response) {
+                    // The client proves what it has once sent at each new connection.
+                    const QString problem = response.connectionLoss ? QString() : failureReason(response);
+                    if (problem.isEmpty()) addIdentity(m_identities, credentials);
+                    emit stateChanged();
+                    done(problem);
+                });
 }
 
 void RemoteClient::signOut() {
@@ -94,45 +96,45 @@ void RemoteClient::signOut() {
     client::Response unknown;
     unknown.error = client::ConnectionLoss;
     unknown.connectionLoss = true;
-    for (const auto& [number, waiting] : std::exchange(m_waiting, {}))
+    for (const auto& [number, waiting] : std::exchange(m_pending, {}))
         if (waiting.context) waiting.done(unknown);
     m_identities.clear();
     emit stateChanged();
 }
 
-void RemoteClient::hear(client::Effect& effect) {
+void RemoteClient::handleEffect(client::Effect& effect) {
     std::visit(overload{
                    // A client that gives a connection up by itself says so by dialling again.
                    [this](const client::Dial&) {
                        if (std::exchange(m_server, {})) emit stateChanged();
                    },
                    [this](client::Response& response) {
-                       m_hasMissed = m_hasMissed || response.withdrawn || response.connectionLoss;
-                       const auto waiting = m_waiting.extract(response.request);
+                       m_hasFailedRequest = m_hasFailedRequest || response.withdrawn || response.connectionLoss;
+                       const auto waiting = m_pending.extract(response.request);
                        if (waiting && waiting.mapped().context) waiting.mapped().done(response);
                    },
-                   [this](const client::WatchEvent& event) { emit changed(event.path, event.type); },
+                   [this](const client::WatchEvent& event) { emit watchFired(event.path, event.type); },
                    [this](const client::SessionEstablished& session) {
                        m_server = session.server;
                        m_isReadOnly = session.readOnly;
-                       m_problem.clear();
+                       m_lastError.clear();
                        emit stateChanged();
                        const bool isNew = std::exchange(m_hadSession, true) && !session.resumed;
-                       if (std::exchange(m_hasMissed, false) || isNew) emit renewed();
+                       if (std::exchange(m_hasFailedRequest, false) || isNew) emit resyncNeeded();
                    },
                    [](const client::SessionExpired&) {}, [](const auto&) {},  // ClientSocket carries out the others
                },
                effect);
 }
 
-QString RemoteClient::nameAt(NodeId server) const {
+QString RemoteClient::serverName(NodeId server) const {
     return nameOf(m_ensemble.servers[server.value - 1U]);
 }
 
-QString RemoteClient::state() const {
-    if (m_server && m_isReadOnly) return tr("Connected to %1 in read-only mode (no quorum).").arg(nameAt(m_server));
-    if (m_server) return tr("Connected to %1.").arg(nameAt(m_server));
-    return m_problem.isEmpty() ? tr("Connecting...") : tr("Not connected, retrying. %1").arg(m_problem);
+QString RemoteClient::statusText() const {
+    if (m_server && m_isReadOnly) return tr("Connected to %1 in read-only mode (no quorum).").arg(serverName(m_server));
+    if (m_server) return tr("Connected to %1.").arg(serverName(m_server));
+    return m_lastError.isEmpty() ? tr("Connecting...") : tr("Not connected, retrying. %1").arg(m_lastError);
 }
 
 }  // namespace qs::app

@@ -12,19 +12,19 @@
 
 namespace qs::app {
 
-class RemoteLine;
+class RemoteSession;
 
 /// The reason that a request was not carried out, or that it is unknown whether it was, as the end of a sentence;
 /// empty: it was.
-QString problemOf(const client::Response& response, const command::ClientRequest& request);
+QString failureReason(const client::Response& response, const command::ClientRequest& request);
 /// The same for a request that creates nothing.
-QString problemOf(const client::Response& response);
+QString failureReason(const client::Response& response);
 
 class RemoteClient : public QObject {
     Q_OBJECT
 public:
     /// The function may take parts out of the answer. Its children are sorted.
-    using Done = std::function<void(client::Response&)>;
+    using Callback = std::function<void(client::Response&)>;
 
     /// Connects at once. Requires: at most NodeId::MaxTraced servers.
     explicit RemoteClient(const client::ConnectString& ensemble, const std::optional<Tls>& tls = {},
@@ -34,7 +34,7 @@ public:
 
     /// Calls `done` with the answer, unless `context` is deleted before. A request that cannot be sent for ten seconds
     /// is withdrawn. Paths are those below the chroot.
-    void sendRequest(const client::Request& request, QObject* context, Done done);
+    void sendRequest(const client::Request& request, QObject* context, Callback done);
 
     /// Adds a user to the session. `done` gets the reason of a refusal; empty: there is none. The servers take any
     /// password here; a wrong one merely fits no ACL.
@@ -49,42 +49,42 @@ public:
     SessionId session() const { return m_session; }
     bool connected() const { return m_isConnected; }
     /// One sentence: the server that answers, or the reason that none does.
-    QString state() const;
+    QString statusText() const;
 
 signals:
     /// The connection or the users have changed.
     void stateChanged();
     /// A server answers again. What was read may be old, or missing: the session and its watches are new, or requests
     /// have got no answer before.
-    void renewed();
+    void resyncNeeded();
     /// A watch fired.
-    void changed(const std::string& path, qs::tree::WatchEventType type);
+    void watchFired(const std::string& path, qs::tree::WatchEventType type);
 
 private:
-    struct Waiting {
+    struct PendingRequest {
         QPointer<QObject> context;
-        Done done;
+        Callback done;
     };
 
     void open();
-    void onLost(NodeId server, QAbstractSocket::SocketError error, const QString& why);
-    void hear(client::Effect& effect);
-    QString nameAt(NodeId server) const;
+    void onConnectionLost(NodeId server, QAbstractSocket::SocketError error, const QString& why);
+    void handleEffect(client::Effect& effect);
+    QString serverName(NodeId server) const;
 
     const client::ConnectString m_ensemble;
     const std::optional<Tls> m_tls;
-    RemoteLine* const m_line;
-    int m_openings = 0;  ///< number of calls of open() so far
+    RemoteSession* const m_connection;
+    int m_generation = 0;  ///< number of calls of open() so far
     SessionId m_session;
     bool m_isConnected = false;
     QStringList m_identities;
-    std::map<std::uint64_t, Waiting> m_waiting;  ///< requests without an answer, by number
-    std::uint64_t m_lastRequestId = 0;           ///< number of the last request
-    NodeId m_server;                             ///< the server that answers; none: nobody does
-    bool m_isReadOnly = false;                   ///< that server has no quorum, and only reads
-    QString m_problem;                           ///< why the last attempt to connect failed; empty: none has
+    std::map<std::uint64_t, PendingRequest> m_pending;  ///< requests without an answer, by number
+    std::uint64_t m_lastRequestId = 0;                  ///< number of the last request
+    NodeId m_server;                                    ///< the server that answers; none: nobody does
+    bool m_isReadOnly = false;                          ///< that server has no quorum, and only reads
+    QString m_lastError;                                ///< why the last attempt to connect failed; empty: none has
     bool m_hadSession = false;
-    bool m_hasMissed = false;  ///< a request has got no answer since the last renewed()
+    bool m_hasFailedRequest = false;  ///< a request has got no answer since the last resyncNeeded()
 };
 
 }  // namespace qs::app

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-VirtualTime instant(double seconds) {
+VirtualTime fromSeconds(double seconds) {
     return VirtualTime{std::llround(seconds * 1e6)};
 }
 
@@ -22,11 +22,11 @@ VirtualTime instant(double seconds) {
 
 ServerCharts::ServerCharts(const QStringList& names, QWidget* parent)
     : QWidget(parent), m_names(names), m_samples(static_cast<std::size_t>(names.size())) {
-    m_since.start();
+    m_elapsed.start();
     m_window.showWholeRun();
     auto* grid = new QGridLayout(this);
     grid->setSpacing(12);
-    for (int i = 0; i < MeasureCount; ++i) {
+    for (int i = 0; i < MetricCount; ++i) {
         auto* chart = new TimeChart(topics()[static_cast<std::size_t>(i)], this);
         connectPlot(*chart);
         grid->addWidget(chart, i / 2, i % 2);
@@ -34,7 +34,7 @@ ServerCharts::ServerCharts(const QStringList& names, QWidget* parent)
     }
 }
 
-std::array<ChartTopic, ServerCharts::MeasureCount> ServerCharts::topics() {
+std::array<ChartDescriptor, ServerCharts::MetricCount> ServerCharts::topics() {
     const QString empty = tr("Each server is polled every five seconds.");
     const QString latency =
         tr("Mean server-side request latency between two polls. The curve has a gap where the server handled too few "
@@ -48,39 +48,40 @@ std::array<ChartTopic, ServerCharts::MeasureCount> ServerCharts::topics() {
 }
 
 void ServerCharts::add(int server, const std::optional<ServerReport>& report) {
-    add(server, report, static_cast<double>(m_since.elapsed()) / 1000);
+    add(server, report, static_cast<double>(m_elapsed.elapsed()) / 1000);
 }
 
 void ServerCharts::add(int server, const std::optional<ServerReport>& report, double second) {
-    std::vector<Sample>& its = m_samples[static_cast<std::size_t>(server)];
+    std::vector<Sample>& series = m_samples[static_cast<std::size_t>(server)];
     Sample now{second, report, {}};
-    if (report && !its.empty() && its.back().report) now.latencyMs = latencyBetween(*its.back().report, *report);
-    its.push_back(now);
-    std::erase_if(its, [second](const Sample& sample) { return sample.second < second - RetentionSeconds; });
+    if (report && !series.empty() && series.back().report)
+        now.latencyMs = latencyBetween(*series.back().report, *report);
+    series.push_back(now);
+    std::erase_if(series, [second](const Sample& sample) { return sample.second < second - RetentionSeconds; });
     m_now = second;
     if (isVisible()) draw();
 }
 
-std::optional<double> ServerCharts::valueOf(const Sample& sample, Measure measure) {
-    if (measure == Latency || !sample.report) return sample.latencyMs;
-    if (measure == Connections) return sample.report->connections;
-    if (measure == Waiting) return sample.report->outstanding;
+std::optional<double> ServerCharts::valueOf(const Sample& sample, Metric metric) {
+    if (metric == Latency || !sample.report) return sample.latencyMs;
+    if (metric == Connections) return sample.report->connections;
+    if (metric == Outstanding) return sample.report->outstanding;
     return static_cast<double>(sample.report->znodes);
 }
 
-ChartContent ServerCharts::contentOf(Measure measure) const {
+ChartContent ServerCharts::contentOf(Metric metric) const {
     ChartContent out;
     for (std::size_t server = 0; server < m_samples.size(); ++server) {
         const QString& name = m_names[static_cast<qsizetype>(server)];
         const int number = static_cast<int>(server) + 1;
-        Curve curve{name, QString::number(number), {CurveLook::Of::Node, number}, {}};
+        Curve curve{name, QString::number(number), {CurveStyle::Kind::Node, number}, {}};
         bool isGap = false;
         for (const Sample& sample : m_samples[server]) {
-            const std::optional<double> value = valueOf(sample, measure);
+            const std::optional<double> value = valueOf(sample, metric);
             if (value && isGap && !curve.points.isEmpty()) {
-                curve.goesOn = true;
+                curve.isContinued = true;
                 out.curves.append(curve);
-                curve.goesOn = false;
+                curve.isContinued = false;
                 curve.points.clear();
             }
             isGap = !value;
@@ -98,15 +99,15 @@ ChartContent ServerCharts::contentOf(Measure measure) const {
 void ServerCharts::connectPlot(TimeChart& chart) {
     const PlotView& plot = chart.plot();
     connect(&plot, &PlotView::selected, this, [this](double from, double to) {
-        m_window.select(instant(from), instant(to), instant(m_now));
+        m_window.select(fromSeconds(from), fromSeconds(to), fromSeconds(m_now));
         draw();
     });
     connect(&plot, &PlotView::zoomed, this, [this](double factor, double about) {
-        m_window.zoom(factor, instant(about), instant(m_now));
+        m_window.zoom(factor, fromSeconds(about), fromSeconds(m_now));
         draw();
     });
     connect(&plot, &PlotView::panned, this, [this](double fraction) {
-        m_window.pan(fraction, instant(m_now));
+        m_window.pan(fraction, fromSeconds(m_now));
         draw();
     });
     connect(&plot, &PlotView::resetRequested, this, [this] {
@@ -116,14 +117,14 @@ void ServerCharts::connectPlot(TimeChart& chart) {
 }
 
 void ServerCharts::draw() {
-    TimeSpan span = m_window.span(instant(m_now));
-    span.from = std::max(span.from, instant(m_now - RetentionSeconds));
-    for (int i = 0; i < MeasureCount; ++i)
-        m_charts[static_cast<std::size_t>(i)]->setContent(contentOf(static_cast<Measure>(i)), {}, span);
+    TimeSpan span = m_window.span(fromSeconds(m_now));
+    span.from = std::max(span.from, fromSeconds(m_now - RetentionSeconds));
+    for (int i = 0; i < MetricCount; ++i)
+        m_charts[static_cast<std::size_t>(i)]->setContent(contentOf(static_cast<Metric>(i)), {}, span);
     for (std::size_t i = 0; i < m_charts.size(); i += 2) {
-        const int room = std::max(m_charts[i]->headingHeight(), m_charts[i + 1]->headingHeight());
-        m_charts[i]->setHeadingRoom(room);
-        m_charts[i + 1]->setHeadingRoom(room);
+        const int maxHeight = std::max(m_charts[i]->headingHeight(), m_charts[i + 1]->headingHeight());
+        m_charts[i]->reserveHeadingHeight(maxHeight);
+        m_charts[i + 1]->reserveHeadingHeight(maxHeight);
     }
 }
 

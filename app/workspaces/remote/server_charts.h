@@ -35,25 +35,25 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    enum Measure { Latency, Connections, Waiting, Znodes, MeasureCount };
+    enum Metric { Latency, Connections, Outstanding, Znodes, MetricCount };
     struct Sample {
         double second = 0;
         std::optional<ServerReport> report;
         std::optional<double> latencyMs;  ///< mean since the sample before; nullopt: not known
     };
 
-    static std::array<ChartTopic, MeasureCount> topics();
-    static std::optional<double> valueOf(const Sample& sample, Measure measure);
-    ChartContent contentOf(Measure measure) const;
+    static std::array<ChartDescriptor, MetricCount> topics();
+    static std::optional<double> valueOf(const Sample& sample, Metric metric);
+    ChartContent contentOf(Metric metric) const;
     void connectPlot(TimeChart& chart);
     void draw();
 
     const QStringList m_names;
-    QElapsedTimer m_since;
+    QElapsedTimer m_elapsed;
     double m_now = 0;                            ///< time of the newest sample
     std::vector<std::vector<Sample>> m_samples;  ///< of each server, oldest first
     TimeWindow m_window;
-    std::array<TimeChart*, MeasureCount> m_charts{};
+    std::array<TimeChart*, MetricCount> m_charts{};
 };
 
 }  // namespace qs::app

@@ -3,14 +3,14 @@
 #include <QLocale>
 
 #include "app/backend/remote/connection.h"
-#include "app/backend/remote/server_word.h"
+#include "app/backend/remote/four_letter_word.h"
 #include "app/model/store/znode_text.h"
 
 namespace qs::app {
 
 namespace {
 
-constexpr int EveryMs = 5000;
+constexpr int ServerPollMs = 5000;
 
 }  // namespace
 
@@ -23,7 +23,7 @@ ServerTable::ServerTable(const std::vector<client::ServerAddress>& servers, cons
     for (const client::ServerAddress& server : servers)
         m_rows.push_back({server});
     connect(&m_timer, &QTimer::timeout, this, &ServerTable::pollAll);
-    m_timer.start(EveryMs);
+    m_timer.start(ServerPollMs);
     pollAll();
 }
 
@@ -33,32 +33,32 @@ void ServerTable::pollAll() {
 }
 
 void ServerTable::poll(std::size_t row) {
-    Row& its = m_rows[row];
-    its.isPolling = true;
-    sendFourLetterWord({QString::fromStdString(its.address.host), its.address.port}, m_tls, "srvr", MaxStatusBytes,
+    Row& entry = m_rows[row];
+    entry.isPolling = true;
+    sendFourLetterWord({QString::fromStdString(entry.address.host), entry.address.port}, m_tls, "srvr", MaxStatusBytes,
                        this, [this, row](const QByteArray& response, const QString& problem) {
                            m_rows[row].isPolling = false;
-                           take(row, response, problem);
+                           onResponse(row, response, problem);
                        });
 }
 
-void ServerTable::take(std::size_t row, const QByteArray& response, const QString& why) {
-    Row& its = m_rows[row];
-    its.report = parseReport(response);
-    its.problem.clear();
-    its.details = response.isEmpty() ? why : QString::fromUtf8(response).trimmed();
-    if (its.report) {
-        its.details.clear();
+void ServerTable::onResponse(std::size_t row, const QByteArray& response, const QString& why) {
+    Row& entry = m_rows[row];
+    entry.report = parseReport(response);
+    entry.problem.clear();
+    entry.details = response.isEmpty() ? why : QString::fromUtf8(response).trimmed();
+    if (entry.report) {
+        entry.details.clear();
     } else if (response.isEmpty()) {
-        its.problem = tr("unreachable");
+        entry.problem = tr("unreachable");
     } else if (isForbidden(response)) {
-        its.problem = tr("srvr not allowed");
-        its.details = tr("Add this line to the server's zoo.cfg: 4lw.commands.whitelist=srvr");
+        entry.problem = tr("srvr not allowed");
+        entry.details = tr("Add this line to the server's zoo.cfg: 4lw.commands.whitelist=srvr");
     } else {
-        its.problem = tr("not serving");
+        entry.problem = tr("not serving");
     }
     emit dataChanged(index(static_cast<int>(row), 0), index(static_cast<int>(row), columnCount() - 1));
-    emit reported(static_cast<int>(row), its.report);
+    emit reported(static_cast<int>(row), entry.report);
 }
 
 QVariant ServerTable::data(const QModelIndex& index, int role) const {
@@ -84,7 +84,7 @@ QString ServerTable::cellText(const ServerReport& report, int column) const {
                 .arg(locale.toString(report.latencyMs, 'f', 1), locale.toString(report.maxLatencyMs));
         case Connections:
             return locale.toString(report.connections);
-        case Waiting:
+        case Outstanding:
             return locale.toString(report.outstanding);
         case Znodes:
             return locale.toString(report.znodes);

@@ -14,7 +14,7 @@ namespace qs::app {
 class ServerTable : public TableModel {
     Q_OBJECT
 public:
-    enum Column { Address, Role, Zxid, Latency, Connections, Waiting, Znodes, Version };
+    enum Column { Address, Role, Zxid, Latency, Connections, Outstanding, Znodes, Version };
 
     ServerTable(const std::vector<client::ServerAddress>& servers, const std::optional<Tls>& tls,
                 QObject* parent = nullptr);
@@ -37,7 +37,7 @@ private:
 
     void pollAll();
     void poll(std::size_t row);
-    void take(std::size_t row, const QByteArray& response, const QString& why);
+    void onResponse(std::size_t row, const QByteArray& response, const QString& why);
     QString cellText(const ServerReport& report, int column) const;
 
     std::vector<Row> m_rows;

@@ -27,19 +27,19 @@ SessionPage::SessionPage(const RemoteClient& client, const std::vector<client::S
     : QWidget(parent),
       m_client(client),
       m_table(new SessionTable(servers, tls, this)),
-      m_found(new QSortFilterProxyModel(this)),
+      m_proxy(new QSortFilterProxyModel(this)),
       m_view(named(new QTableView(this), u"attachSessions"_s)),
       m_filter(named(new QLineEdit(this), u"sessionFilter"_s)),
-      m_owned(named(new QListWidget(this), u"sessionOwned"_s)),
-      m_silent(named(new WrappedLabel(this), u"sessionSilent"_s)) {
+      m_ephemerals(named(new QListWidget(this), u"sessionOwned"_s)),
+      m_warning(named(new WrappedLabel(this), u"sessionSilent"_s)) {
     m_filter->setPlaceholderText(tr("Address, session or server"));
     m_filter->setAccessibleName(m_filter->placeholderText());
     m_filter->setClearButtonEnabled(true);
-    m_found->setSourceModel(m_table);
-    m_found->setFilterKeyColumn(-1);
-    m_found->setFilterCaseSensitivity(Qt::CaseInsensitive);
+    m_proxy->setSourceModel(m_table);
+    m_proxy->setFilterKeyColumn(-1);
+    m_proxy->setFilterCaseSensitivity(Qt::CaseInsensitive);
     m_view->setAccessibleName(tr("Sessions"));
-    m_view->setModel(m_found);
+    m_view->setModel(m_proxy);
     m_view->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_view->setSelectionMode(QAbstractItemView::SingleSelection);
     m_view->setTabKeyNavigation(false);
@@ -47,64 +47,64 @@ SessionPage::SessionPage(const RemoteClient& client, const std::vector<client::S
     m_view->verticalHeader()->hide();
     m_view->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_view->horizontalHeader()->setStretchLastSection(true);
-    m_silent->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_warning->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* right = new QWidget(this);
     auto* owned = new Label(tr("Ephemera&l znodes"), right);
-    owned->setBuddy(m_owned);
-    vbox(right, NoMargins, {owned, {m_owned, 1}});
+    owned->setBuddy(m_ephemerals);
+    vbox(right, NoMargins, {owned, {m_ephemerals, 1}});
     auto* parts = new QSplitter(this);
     parts->setChildrenCollapsible(false);
     parts->addWidget(m_view);
     parts->addWidget(right);
     parts->setStretchFactor(0, 3);
     parts->setStretchFactor(1, 1);
-    vbox(this, {0, 8, 0, 0}, {m_filter, {parts, 1}, m_silent});
+    vbox(this, {0, 8, 0, 0}, {m_filter, {parts, 1}, m_warning});
     connect(&m_timer, &QTimer::timeout, this, &SessionPage::poll);
-    connect(m_filter, &QLineEdit::textChanged, m_found, &QSortFilterProxyModel::setFilterFixedString);
-    connect(m_table, &SessionTable::told, this, &SessionPage::take);
+    connect(m_filter, &QLineEdit::textChanged, m_proxy, &QSortFilterProxyModel::setFilterFixedString);
+    connect(m_table, &SessionTable::updated, this, &SessionPage::onTableUpdated);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& now) {
         if (!now.isValid()) return;
-        m_chosen = m_table->sessionAt(m_found->mapToSource(now).row());
-        showOwned();
+        m_selected = m_table->sessionAt(m_proxy->mapToSource(now).row());
+        updateEphemerals();
     });
-    connect(m_owned, &QListWidget::itemActivated, this,
+    connect(m_ephemerals, &QListWidget::itemActivated, this,
             [this](const QListWidgetItem* item) { emit znodeRequested(item->text()); });
 }
 
-void SessionPage::choose(SessionId session) {
+void SessionPage::selectSession(SessionId session) {
     m_filter->clear();
-    m_chosen = session;
-    take();
+    m_selected = session;
+    onTableUpdated();
 }
 
 void SessionPage::poll() {
-    m_table->setOwn(m_client.session());
+    m_table->setOwnSession(m_client.session());
     m_table->poll();
 }
 
 /// Shows what the servers have told, with the same session chosen as before.
-void SessionPage::take() {
-    const QStringList silent = m_table->silentServers();
-    m_silent->setVisible(!silent.isEmpty() || !m_table->limitError().isEmpty());
-    m_silent->setWrappedText(silent.isEmpty()
-                                 ? m_table->limitError()
-                                 : tr("Cannot list the clients of %1 because the four-letter word cons is not allowed. "
-                                      "Add this line to zoo.cfg: 4lw.commands.whitelist=srvr,cons,dump")
-                                       .arg(silent.join(u", "_s)));
-    const int row = m_table->rowOf(m_chosen);
-    const QModelIndex at = row < 0 ? QModelIndex() : m_found->mapFromSource(m_table->index(row, 0));
+void SessionPage::onTableUpdated() {
+    const QStringList restricted = m_table->restrictedServers();
+    m_warning->setVisible(!restricted.isEmpty() || !m_table->limitError().isEmpty());
+    m_warning->setWrappedText(restricted.isEmpty()
+                                  ? m_table->limitError()
+                                  : tr("Cannot list the clients of %1 because the four-letter word cons is not "
+                                       "allowed. Add this line to zoo.cfg: 4lw.commands.whitelist=srvr,cons,dump")
+                                        .arg(restricted.join(u", "_s)));
+    const int row = m_table->rowOf(m_selected);
+    const QModelIndex at = row < 0 ? QModelIndex() : m_proxy->mapFromSource(m_table->index(row, 0));
     if (at.isValid()) m_view->setCurrentIndex(at);
-    showOwned();
+    updateEphemerals();
 }
 
-void SessionPage::showOwned() {
-    const QStringList paths = m_table->ownedBy(m_chosen);
+void SessionPage::updateEphemerals() {
+    const QStringList paths = m_table->ephemeralsOf(m_selected);
     QStringList before;
-    for (int i = 0; i < m_owned->count(); ++i)
-        before << m_owned->item(i)->text();
+    for (int i = 0; i < m_ephemerals->count(); ++i)
+        before << m_ephemerals->item(i)->text();
     if (paths == before) return;
-    m_owned->clear();
-    m_owned->addItems(paths);
+    m_ephemerals->clear();
+    m_ephemerals->addItems(paths);
 }
 
 void SessionPage::showEvent(QShowEvent* event) {

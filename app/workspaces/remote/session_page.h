@@ -24,7 +24,7 @@ public:
                 const std::optional<Tls>& tls, QWidget* parent = nullptr);
 
     /// Chooses the session, as soon as the servers have told of it.
-    void choose(SessionId session);
+    void selectSession(SessionId session);
 
 signals:
     /// `path`: as the servers have it.
@@ -36,17 +36,17 @@ protected:
 
 private:
     void poll();
-    void take();
-    void showOwned();
+    void onTableUpdated();
+    void updateEphemerals();
 
     const RemoteClient& m_client;
     SessionTable* m_table;
-    QSortFilterProxyModel* m_found;
+    QSortFilterProxyModel* m_proxy;
     QTableView* m_view;
     QLineEdit* m_filter;
-    QListWidget* m_owned;
-    WrappedLabel* m_silent;
-    SessionId m_chosen;  ///< stays chosen when the table is read anew
+    QListWidget* m_ephemerals;
+    WrappedLabel* m_warning;
+    SessionId m_selected;  ///< stays chosen when the table is read anew
     QTimer m_timer;
 };
 

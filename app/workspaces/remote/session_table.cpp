@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/backend/remote/server_word.h"
+#include "app/backend/remote/four_letter_word.h"
 #include "app/model/store/znode_text.h"
 
 namespace qs::app {
@@ -37,16 +37,16 @@ ServerEndpoint SessionTable::endpointOf(std::size_t server) const {
 }
 
 void SessionTable::poll() {
-    if (m_open > 0) return;
+    if (m_pendingServers > 0) return;
     m_hasOwners = false;
     m_limitError.clear();
-    m_open = static_cast<int>(m_servers.size());
+    m_pendingServers = static_cast<int>(m_servers.size());
     for (std::size_t server = 0; server < m_servers.size(); ++server)
         queryFourLetterWords(server);
 }
 
 /// The table of servers already shows all other problems.
-void SessionTable::noteProblem(std::size_t server, const QString& problem) {
+void SessionTable::recordError(std::size_t server, const QString& problem) {
     if (problem != responseTooLarge(MaxListingBytes)) return;
     m_limitError = tr("%1: %2. This list is incomplete.").arg(nameOf(m_servers[server].address), problem);
 }
@@ -54,21 +54,21 @@ void SessionTable::noteProblem(std::size_t server, const QString& problem) {
 void SessionTable::queryFourLetterWords(std::size_t server) {
     sendFourLetterWord(endpointOf(server), m_tls, "cons", MaxListingBytes, this,
                        [this, server](const QByteArray& response, const QString& problem) {
-                           noteProblem(server, problem);
+                           recordError(server, problem);
                            m_servers[server].clients = parseConnections(response);
-                           m_servers[server].isSilent = isForbidden(response);
-                           if (m_servers[server].isSilent) return queryAdminServer(server);
-                           if (response.isEmpty() || m_hasOwners) return end();
+                           m_servers[server].isRestricted = isForbidden(response);
+                           if (m_servers[server].isRestricted) return queryAdminServer(server);
+                           if (response.isEmpty() || m_hasOwners) return finishServer();
                            m_hasOwners = true;
                            sendFourLetterWord(endpointOf(server), m_tls, "dump", MaxListingBytes, this,
                                               [this, server](const QByteArray& dump, const QString& dumpProblem) {
-                                                  noteProblem(server, dumpProblem);
+                                                  recordError(server, dumpProblem);
                                                   if (dump.isEmpty() || isForbidden(dump)) {
                                                       m_hasOwners = false;
                                                   } else {
                                                       m_owners = parseOwners(dump);
                                                   }
-                                                  end();
+                                                  finishServer();
                                               });
                        });
 }
@@ -77,18 +77,18 @@ void SessionTable::queryFourLetterWords(std::size_t server) {
 void SessionTable::queryAdminServer(std::size_t server) {
     const std::string& host = m_servers[server].address.host;
     const auto sharesHost = [&host](const ServerEntry& other) { return other.address.host == host; };
-    if (std::ranges::count_if(m_servers, sharesHost) > 1) return end();
+    if (std::ranges::count_if(m_servers, sharesHost) > 1) return finishServer();
     queryAdminServer(server, u"connections"_s, [this, server](const QByteArray& response) {
         const auto clients = parseAdminConnections(response);
-        if (!clients) return end();
-        m_servers[server].isSilent = false;
+        if (!clients) return finishServer();
+        m_servers[server].isRestricted = false;
         m_servers[server].clients = *clients;
-        if (std::exchange(m_hasOwners, true)) return end();
+        if (std::exchange(m_hasOwners, true)) return finishServer();
         queryAdminServer(server, u"dump"_s, [this](const QByteArray& dump) {
             const auto owners = parseAdminOwners(dump);
             m_hasOwners = owners.has_value();
             if (owners) m_owners = *owners;
-            end();
+            finishServer();
         });
     });
 }
@@ -108,7 +108,7 @@ void SessionTable::queryAdminServer(std::size_t server, const QString& command,
     reply->setReadBufferSize(MaxListingBytes + 1);
     connect(reply, &QNetworkReply::readyRead, this, [this, server, reply] {
         if (reply->bytesAvailable() <= MaxListingBytes) return;
-        noteProblem(server, responseTooLarge(MaxListingBytes));
+        recordError(server, responseTooLarge(MaxListingBytes));
         reply->abort();
     });
     connect(reply, &QNetworkReply::finished, this, [reply, then] {
@@ -118,8 +118,8 @@ void SessionTable::queryAdminServer(std::size_t server, const QString& command,
 }
 
 /// Ends the questions to one server. After the last one the rows are made anew.
-void SessionTable::end() {
-    if (--m_open > 0) return;
+void SessionTable::finishServer() {
+    if (--m_pendingServers > 0) return;
     if (!m_hasOwners) m_owners.clear();
     beginResetModel();
     m_rows.clear();
@@ -136,13 +136,13 @@ void SessionTable::end() {
     }
     std::ranges::sort(m_rows, {}, [](const Row& row) { return row.client.session; });
     endResetModel();
-    emit told();
+    emit updated();
 }
 
-QStringList SessionTable::silentServers() const {
+QStringList SessionTable::restrictedServers() const {
     QStringList out;
     for (const ServerEntry& server : m_servers)
-        if (server.isSilent) out << nameOf(server.address);
+        if (server.isRestricted) out << nameOf(server.address);
     return out;
 }
 
@@ -151,7 +151,7 @@ int SessionTable::rowOf(SessionId session) const {
     return row == m_rows.end() ? -1 : static_cast<int>(row - m_rows.begin());
 }
 
-QStringList SessionTable::ownedBy(SessionId session) const {
+QStringList SessionTable::ephemeralsOf(SessionId session) const {
     const auto found = m_owners.find(session);
     return found == m_owners.end() ? QStringList() : found->second;
 }
@@ -159,7 +159,7 @@ QStringList SessionTable::ownedBy(SessionId session) const {
 // --- Item data ------------------------------------------------------------------------------------------------------
 
 QVariant SessionTable::data(const QModelIndex& index, int role) const {
-    const bool isNumber = index.column() >= Owns && index.column() != Last;
+    const bool isNumber = index.column() >= Ephemerals && index.column() != LastRequest;
     if (role == Qt::TextAlignmentRole) return int((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     if (role != Qt::DisplayRole) return {};
     return cellText(m_rows[static_cast<std::size_t>(index.row())], index.column());
@@ -169,17 +169,17 @@ QString SessionTable::cellText(const Row& row, int column) const {
     const QLocale locale;
     const ConnectedClient& client = row.client;
     if (column == Session) return toText(client.session);
-    if (column == Owns) return locale.toString(ownedBy(client.session).size());
+    if (column == Ephemerals) return locale.toString(ephemeralsOf(client.session).size());
     if (row.server.isEmpty()) return column == Client ? tr("unknown") : QString();
     switch (column) {
         case Client:
-            return client.session == m_own ? tr("%1 (this window)").arg(client.address) : client.address;
+            return client.session == m_ownSession ? tr("%1 (this window)").arg(client.address) : client.address;
         case Server:
             return row.server;
         case Requests:
             return locale.toString(client.requests);
-        case Last:
-            return client.last;
+        case LastRequest:
+            return client.lastOperation;
         default:
             return tr("%1 ms").arg(locale.toString(client.latencyMs, 'f', 0));
     }

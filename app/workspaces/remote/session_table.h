@@ -16,7 +16,7 @@ namespace qs::app {
 class SessionTable : public TableModel {
     Q_OBJECT
 public:
-    enum Column { Client, Server, Session, Owns, Requests, Last, Latency };
+    enum Column { Client, Server, Session, Ephemerals, Requests, LastRequest, Latency };
     static constexpr int AdminPort = 8080;  ///< as in ZooKeeper's default configuration
 
     SessionTable(const std::vector<client::ServerAddress>& servers, const std::optional<Tls>& tls,
@@ -25,9 +25,9 @@ public:
     /// Asks all servers, unless answers are still missing.
     void poll();
     /// The session of this window, which is marked.
-    void setOwn(SessionId session) { m_own = session; }
+    void setOwnSession(SessionId session) { m_ownSession = session; }
     /// The servers that do not allow to be asked, as "host:port".
-    QStringList silentServers() const;
+    QStringList restrictedServers() const;
     /// Returns a message if a response was discarded because of its size, or an empty string otherwise.
     const QString& limitError() const { return m_limitError; }
 
@@ -35,19 +35,19 @@ public:
     /// The row of the session; -1: there is none.
     int rowOf(SessionId session) const;
     /// Paths of the ephemeral znodes of the session, as the servers have them.
-    QStringList ownedBy(SessionId session) const;
+    QStringList ephemeralsOf(SessionId session) const;
 
     std::size_t size() const override { return m_rows.size(); }
     QVariant data(const QModelIndex& index, int role) const override;
 
 signals:
     /// All servers have answered, or have let the time for it pass.
-    void told();
+    void updated();
 
 private:
     struct ServerEntry {
         client::ServerAddress address;
-        bool isSilent = false;  ///< does not allow to be asked
+        bool isRestricted = false;  ///< does not allow to be asked
         QList<ConnectedClient> clients = {};
     };
     struct Row {
@@ -56,22 +56,22 @@ private:
     };
 
     ServerEndpoint endpointOf(std::size_t server) const;
-    void noteProblem(std::size_t server, const QString& problem);
+    void recordError(std::size_t server, const QString& problem);
     void queryFourLetterWords(std::size_t server);
     void queryAdminServer(std::size_t server);
     void queryAdminServer(std::size_t server, const QString& command,
                           const std::function<void(const QByteArray&)>& then);
-    void end();
+    void finishServer();
     QString cellText(const Row& row, int column) const;
 
     std::vector<ServerEntry> m_servers;
     const std::optional<Tls> m_tls;
     QNetworkAccessManager m_network;
-    int m_open = 0;            ///< number of questions under way
+    int m_pendingServers = 0;  ///< number of questions under way
     bool m_hasOwners = false;  ///< m_owners is from the present round of questions, or on its way
     Owners m_owners;
     QString m_limitError;
-    SessionId m_own;
+    SessionId m_ownSession;
     std::vector<Row> m_rows;  ///< by session
 };
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "app/views/znodes/actions/subtree.h"
-#include "app/views/znodes/editor/aside.h"
+#include "app/views/znodes/editor/async.h"
 
 namespace qs::app {
 
@@ -36,22 +36,22 @@ SubtreeWalk::SubtreeWalk(RemoteClient& client, const std::string& path, Options 
 
 /// Freeing the names of a long list takes longer than a key may take.
 SubtreeWalk::~SubtreeWalk() {
-    freeAside(std::move(m_todo));
+    destroyAsync(std::move(m_todo));
 }
 
-void SubtreeWalk::goOn() {
+void SubtreeWalk::sendNextRequests() {
     const int limit = m_options.withData ? MaxInFlight / 2 : MaxInFlight;
     while (!m_isStopped && !m_todo.empty() && m_inFlight < limit) {
         Folder& folder = m_todo.front();
         const std::string name = std::move(folder.names[folder.next++]);  // frees a long list bit by bit
-        readZnode(folder.start + name);
+        readZnode(folder.prefix + name);
         if (folder.next == folder.names.size()) m_todo.pop_front();
     }
     if (m_inFlight == 0 && !std::exchange(m_isStopped, true)) emit finished({});
 }
 
 /// Calls `done` unless the znode is gone or the walk is over.
-void SubtreeWalk::issueRequest(client::Verb verb, const std::string& path, RemoteClient::Done done) {
+void SubtreeWalk::issueRequest(client::Verb verb, const std::string& path, RemoteClient::Callback done) {
     client::Request request;
     request.verb = verb;
     request.path = path;
@@ -59,7 +59,7 @@ void SubtreeWalk::issueRequest(client::Verb verb, const std::string& path, Remot
     m_client.sendRequest(request, this, [this, path, done = std::move(done)](client::Response& response) {
         --m_inFlight;
         if (m_isStopped) return;
-        const QString problem = problemOf(response);
+        const QString problem = failureReason(response);
         const bool isSkipped = m_options.skipsProtected && response.error == tree::ErrorCode::NoAuth;
         if (isSkipped) ++m_skipped;
         if (problem.isEmpty() || isSkipped) {
@@ -68,7 +68,7 @@ void SubtreeWalk::issueRequest(client::Verb verb, const std::string& path, Remot
             m_isStopped = true;
             return emit finished(tr("Cannot read %1: %2.").arg(QString::fromStdString(path), problem));
         }
-        goOn();
+        sendNextRequests();
     });
 }
 
@@ -78,11 +78,11 @@ void SubtreeWalk::readZnode(const std::string& path) {
                      tree::Znode znode = znodeOf(response.stat);
                      znode.data = tree::Data(response.data);
                      emit visited(path, znode);
-                     if (!m_isStopped && response.stat.numChildren > 0) readNames(path);
+                     if (!m_isStopped && response.stat.numChildren > 0) listChildren(path);
                  });
 }
 
-void SubtreeWalk::readNames(const std::string& path) {
+void SubtreeWalk::listChildren(const std::string& path) {
     issueRequest(client::Verb::List, path, [this, path](client::Response& response) {
         constexpr std::size_t OverheadPerPath = 64;
         for (const std::string& name : response.children)

@@ -35,15 +35,15 @@ public:
 
 private:
     struct Folder {
-        std::string start;  ///< the beginning of the paths of its children
+        std::string prefix;  ///< the beginning of the paths of its children
         std::vector<std::string> names;
         std::size_t next = 0;  ///< index of the first name that was not asked for. Invariant: there is one
     };
 
-    void goOn();
-    void issueRequest(client::Verb verb, const std::string& path, RemoteClient::Done done);
+    void sendNextRequests();
+    void issueRequest(client::Verb verb, const std::string& path, RemoteClient::Callback done);
     void readZnode(const std::string& path);
-    void readNames(const std::string& path);
+    void listChildren(const std::string& path);
 
     RemoteClient& m_client;
     const Options m_options;

@@ -17,10 +17,10 @@ constexpr int CardGap = 12;
 
 }  // namespace
 
-QLabel* mutedLabel(const QString& text, Type size, QWidget* parent) {
+QLabel* mutedLabel(const QString& text, FontSize size, QWidget* parent) {
     auto* label = new ElidedLabel(parent);
     label->setText(text);
-    label->setFont(typeFont(size));
+    label->setFont(uiFont(size));
     label->setForegroundRole(QPalette::PlaceholderText);
     label->setContentsMargins(Card::Inset, 0, Card::Inset, 0);
     return label;
@@ -30,43 +30,43 @@ Card::Card(Icon icon, const QString& title, const QString& description, QWidget*
     : QWidget(parent),
       m_icon(icon),
       m_column(new QVBoxLayout(this)),
-      m_head(new QHBoxLayout),
+      m_header(new QHBoxLayout),
       m_title(new Label(title, this)),
-      m_aside(new Label(this)),
-      m_description(mutedLabel(description, Type::Text, this)) {
-    m_title->setFont(typeFont(Type::Heading, true));
-    m_aside->setFont(typeFont(Type::Text));
-    m_aside->setForegroundRole(QPalette::PlaceholderText);
+      m_trailingLabel(new Label(this)),
+      m_description(mutedLabel(description, FontSize::Body, this)) {
+    m_title->setFont(uiFont(FontSize::Heading, true));
+    m_trailingLabel->setFont(uiFont(FontSize::Body));
+    m_trailingLabel->setForegroundRole(QPalette::PlaceholderText);
     auto* heading = new QHBoxLayout;
     heading->setContentsMargins(Inset, 0, Inset, 0);
     heading->addSpacing(scaled(CardIconSide + CardGap));
     heading->addWidget(m_title, 1);
-    heading->addWidget(m_aside);
+    heading->addWidget(m_trailingLabel);
     auto* lines = vbox(nullptr, {heading, m_description});
     lines->setSpacing(scaled(4));
-    m_head->setSpacing(scaled(8));
-    m_head->addLayout(lines, 1);
+    m_header->setSpacing(scaled(8));
+    m_header->addLayout(lines, 1);
     m_column->setSpacing(0);
-    m_column->addLayout(m_head);
+    m_column->addLayout(m_header);
 }
 
-void Card::addBeside(QWidget* widget) {
-    m_head->setContentsMargins(0, 0, Inset, 0);
-    m_head->addWidget(widget, 0, Qt::AlignVCenter);
+void Card::addHeaderWidget(QWidget* widget) {
+    m_header->setContentsMargins(0, 0, Inset, 0);
+    m_header->addWidget(widget, 0, Qt::AlignVCenter);
 }
 
 void Card::setDescription(const QString& description) {
     m_description->setText(description);
 }
 
-void Card::setPadding(int pixels, int below) {
-    m_column->setContentsMargins(pixels - Inset, pixels, pixels - Inset, below);
+void Card::setPadding(int pixels, int bottom) {
+    m_column->setContentsMargins(pixels - Inset, pixels, pixels - Inset, bottom);
 }
 
 void Card::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
     QPainter painter(this);
-    paintPlate(painter, rect(), theme.surface, theme.border);
+    paintRoundedBox(painter, rect(), theme.surface, theme.border);
     const int side = scaled(CardIconSide);
     const int left = m_column->contentsMargins().left() + Inset;
     paintIcon(painter, m_icon, QRect(left, m_title->geometry().center().y() - side / 2, side, side), theme.muted);

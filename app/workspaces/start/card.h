@@ -5,8 +5,8 @@
 #include <QVBoxLayout>
 #include <QWidget>
 
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
-#include "app/ui/style/type.h"
 
 class QLabel;
 
@@ -24,13 +24,13 @@ public:
     /// The layout below the heading.
     QVBoxLayout& body() { return *m_column; }
     /// Text at the right end of the heading.
-    QLabel& aside() { return *m_aside; }
+    QLabel& trailingLabel() { return *m_trailingLabel; }
     /// Adds a widget at the right of the heading and of the line below it.
-    void addBeside(QWidget* widget);
+    void addHeaderWidget(QWidget* widget);
     /// Shows another line below the heading.
     void setDescription(const QString& description);
     /// `below`: padding at the lower edge.
-    void setPadding(int pixels, int below);
+    void setPadding(int pixels, int bottom);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -38,13 +38,13 @@ protected:
 private:
     const Icon m_icon;
     QVBoxLayout* m_column;
-    QHBoxLayout* m_head;  ///< heading and words, and at their right what was added
+    QHBoxLayout* m_header;  ///< heading and words, and at their right what was added
     QLabel* m_title;
-    QLabel* m_aside;
+    QLabel* m_trailingLabel;
     QLabel* m_description;
 };
 
 /// A label of one line in muted colour.
-QLabel* mutedLabel(const QString& text, Type size, QWidget* parent);
+QLabel* mutedLabel(const QString& text, FontSize size, QWidget* parent);
 
 }  // namespace qs::app

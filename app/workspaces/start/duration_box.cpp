@@ -18,13 +18,14 @@ VirtualTime roundStep(VirtualTime from, bool up) {
     }
 }
 
-DurationBox::DurationBox(const sim::Bounds<VirtualTime>& may, QWidget* parent) : QAbstractSpinBox(parent), m_may(may) {
+DurationBox::DurationBox(const sim::Bounds<VirtualTime>& range, QWidget* parent)
+    : QAbstractSpinBox(parent), m_range(range) {
     connect(lineEdit(), &QLineEdit::textChanged, this, &DurationBox::changed);
 }
 
 std::optional<VirtualTime> DurationBox::value() const {
     const auto read = parseDuration(text().trimmed().toStdString());
-    return read && m_may.contains(*read) ? read : std::nullopt;
+    return read && m_range.contains(*read) ? read : std::nullopt;
 }
 
 void DurationBox::setValue(VirtualTime value) {
@@ -35,7 +36,7 @@ void DurationBox::stepBy(int steps) {
     auto at = value();
     if (!at) return;
     for (int i = 0; i < std::abs(steps); ++i)
-        at = std::clamp(roundStep(*at, steps > 0), m_may.min, m_may.max);
+        at = std::clamp(roundStep(*at, steps > 0), m_range.min, m_range.max);
     setValue(*at);
     selectAll();
 }
@@ -43,8 +44,8 @@ void DurationBox::stepBy(int steps) {
 QAbstractSpinBox::StepEnabled DurationBox::stepEnabled() const {
     const auto at = value();
     StepEnabled out = StepNone;
-    if (at && *at < m_may.max) out |= StepUpEnabled;
-    if (at && *at > m_may.min) out |= StepDownEnabled;
+    if (at && *at < m_range.max) out |= StepUpEnabled;
+    if (at && *at > m_range.min) out |= StepDownEnabled;
     return out;
 }
 

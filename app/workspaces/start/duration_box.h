@@ -13,12 +13,12 @@ namespace qs::app {
 class DurationBox : public QAbstractSpinBox {
     Q_OBJECT
 public:
-    explicit DurationBox(const sim::Bounds<VirtualTime>& may, QWidget* parent = nullptr);
+    explicit DurationBox(const sim::Bounds<VirtualTime>& range, QWidget* parent = nullptr);
 
     /// The duration; nullopt if the text is no duration or is out of bounds.
     std::optional<VirtualTime> value() const;
     void setValue(VirtualTime value);
-    const sim::Bounds<VirtualTime>& bounds() const { return m_may; }
+    const sim::Bounds<VirtualTime>& bounds() const { return m_range; }
 
     void stepBy(int steps) override;
     QSize sizeHint() const override;
@@ -31,7 +31,7 @@ protected:
     StepEnabled stepEnabled() const override;
 
 private:
-    const sim::Bounds<VirtualTime> m_may;
+    const sim::Bounds<VirtualTime> m_range;
 };
 
 /// The next value above (`up`) or below `from` in the series 1, 2, 5, 10, 20 ... microseconds. Below 1 comes 0.

@@ -4,8 +4,8 @@
 #include <QtMath>
 #include <algorithm>
 
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/style/type.h"
 
 namespace qs::app {
 
@@ -19,20 +19,20 @@ void EnsembleButton::paintIllustration(QPainter& painter, const QRectF& bounds) 
     const qreal side = std::min({bounds.width() - 24, bounds.height() - 16, maxSide});
     if (side < MinSide) return;
     const Theme theme = themeOf(palette());
-    const QColor ink = underMouse() || hasFocus() ? theme.accent : theme.muted;
+    const QColor foreground = underMouse() || hasFocus() ? theme.accent : theme.muted;
     if (m_voters == 0) {
         const qreal half = std::min(side, iconSide) / 2;
         return paintIcon(painter, Icon::Settings, QRectF(bounds.center(), QSizeF()).adjusted(-half, -half, half, half),
-                         ink);
+                         foreground);
     }
     painter.setRenderHint(QPainter::Antialiasing);
     const qreal node = side / 9;
-    if (m_voters == ThreeRoles) return paintRoles(painter, bounds.center(), side, theme, ink);
+    if (m_voters == PaxosRoles) return paintRoles(painter, bounds.center(), side, theme, foreground);
     const qreal ring = side / 2 - node;
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(theme.border, 1.5));
     painter.drawEllipse(bounds.center(), ring, ring);
-    painter.setPen(QPen(ink, 1.8));
+    painter.setPen(QPen(foreground, 1.8));
     painter.setBrush(theme.surface);
     for (int i = 0; i < m_voters; ++i) {
         const qreal angle = 2 * M_PI * i / m_voters;
@@ -41,7 +41,8 @@ void EnsembleButton::paintIllustration(QPainter& painter, const QRectF& bounds) 
 }
 
 /// Paints two proposers, three acceptors and a learner, with the lines between them.
-void EnsembleButton::paintRoles(QPainter& painter, QPointF center, qreal side, const Theme& theme, const QColor& ink) {
+void EnsembleButton::paintRoles(QPainter& painter, QPointF center, qreal side, const Theme& theme,
+                                const QColor& foreground) {
     const qreal wide = side / 2 - side / 9;
     const QList<QPointF> proposers{{-wide, -wide / 2}, {-wide, wide / 2}};
     const QList<QPointF> acceptors{{0, -wide}, {0, 0}, {0, wide}};
@@ -52,7 +53,7 @@ void EnsembleButton::paintRoles(QPainter& painter, QPointF center, qreal side, c
             painter.drawLine(center + proposer, center + acceptor);
         painter.drawLine(center + acceptor, center + learner);
     }
-    painter.setPen(QPen(ink, 1.8));
+    painter.setPen(QPen(foreground, 1.8));
     painter.setBrush(theme.surface);
     const qreal node = side / 10;
     for (const QPointF& at : proposers + QList<QPointF>{learner})

@@ -10,16 +10,16 @@ struct Theme;
 class EnsembleButton : public PageButton {
     Q_OBJECT
 public:
-    static constexpr int ThreeRoles = -1;
+    static constexpr int PaxosRoles = -1;
 
-    /// `voters`: number of nodes in the picture. 0: the picture shows settings; ThreeRoles: three columns of nodes.
+    /// `voters`: number of nodes in the picture. 0: the picture shows settings; PaxosRoles: three columns of nodes.
     EnsembleButton(const QString& label, int voters, QWidget* parent = nullptr);
 
 protected:
     void paintIllustration(QPainter& painter, const QRectF& bounds) const override;
 
 private:
-    static void paintRoles(QPainter& painter, QPointF center, qreal side, const Theme& theme, const QColor& ink);
+    static void paintRoles(QPainter& painter, QPointF center, qreal side, const Theme& theme, const QColor& foreground);
 
     const int m_voters;
 };

@@ -19,13 +19,13 @@ namespace bounds = sim::bounds;
 namespace {
 
 template <class T>
-void readList(const QLineEdit& field, std::optional<T> (*parse)(std::string_view), T& to, FilledForm& out) {
+void readList(const QLineEdit& field, std::optional<T> (*parse)(std::string_view), T& to, FormResult& out) {
     const QString text = field.text().simplified().remove(u' ');
     if (text.isEmpty()) return;
     const auto value = parse(text.toStdString());
     to = value.value_or(T{});
     if (!value)
-        out.refuse(
+        out.setError(
             EnsembleForm::tr("%1: enter a value such as %2.").arg(field.accessibleName(), field.placeholderText()));
 }
 
@@ -33,93 +33,96 @@ void readList(const QLineEdit& field, std::optional<T> (*parse)(std::string_view
 
 EnsembleForm::EnsembleForm(QWidget* parent)
     : QTabWidget(parent),
-      m_usual(new FormPage(this)),
-      m_voters(
-          m_usual->addNumber(Left,
-                             {tr("&Voters"), u"newVoters"_s,
-                              tr("Nodes that vote in elections and acknowledge proposals. Scenario option: replicas=")},
-                             bounds::Voters)),
-      m_observers(m_usual->addNumber(Left,
-                                     {tr("&Observers"), u"newObservers"_s,
-                                      tr("Nodes that replicate the data but do not vote. Scenario option: observers=")},
-                                     bounds::Observers)),
-      m_port(m_usual->addSwitchedNumber(
+      m_basicPage(new FormPage(this)),
+      m_voters(m_basicPage->addNumber(
+          Left,
+          {tr("&Voters"), u"newVoters"_s,
+           tr("Nodes that vote in elections and acknowledge proposals. Scenario option: replicas=")},
+          bounds::Voters)),
+      m_observers(
+          m_basicPage->addNumber(Left,
+                                 {tr("&Observers"), u"newObservers"_s,
+                                  tr("Nodes that replicate the data but do not vote. Scenario option: observers=")},
+                                 bounds::Observers)),
+      m_port(m_basicPage->addOptionalNumber(
           Left,
           {tr("External &clients, first port"), u"newExternal"_s, tr("Each node listens on a separate loopback port")},
           {tr("First client port"), u"newPort"_s,
            tr("The port of node 1. The other nodes use consecutive ports. This value is shared with Settings.")},
-          {1, LastPort})),
-      m_readOnly(m_usual->addCheck(Left, {tr("&Read-only mode without a leader"), u"newReadOnly"_s,
-                                          tr("A node without a leader serves reads to clients that allow read-only "
-                                             "mode. Scenario option: readonly=")})),
-      m_simulator(*m_usual, u"new"_s),
-      m_tick(m_usual->addDuration(
+          {1, MaxPort})),
+      m_readOnly(m_basicPage->addCheckBox(Left, {tr("&Read-only mode without a leader"), u"newReadOnly"_s,
+                                                 tr("A node without a leader serves reads to clients that allow "
+                                                    "read-only mode. Scenario option: readonly=")})),
+      m_simulator(*m_basicPage, u"new"_s),
+      m_tick(m_basicPage->addDuration(
           Right,
           {tr("&tickTime"), u"newTick"_s,
            tr("The time unit for initLimit and syncLimit. The leader pings twice per tick. Scenario option: tick=")},
           bounds::Tick)),
-      m_initLimit(m_usual->addNumber(Right,
-                                     {tr("&initLimit"), u"newInitLimit"_s,
-                                      tr("Time allowed for a follower to connect and sync with the leader, and for the "
-                                         "leader to establish a quorum. Scenario option: initLimit=")},
-                                     bounds::Limit, tr(" ticks"))),
-      m_syncLimit(
-          m_usual->addNumber(Right,
-                             {tr("s&yncLimit"), u"newSyncLimit"_s,
-                              tr("Heartbeat timeout between the leader and a follower. Scenario option: syncLimit=")},
-                             bounds::Limit, tr(" ticks"))),
-      m_seldom(new FormPage(this)),
-      m_snapCount(m_seldom->addNumber(
+      m_initLimit(m_basicPage->addNumber(Right,
+                                         {tr("&initLimit"), u"newInitLimit"_s,
+                                          tr("Time allowed for a follower to connect and sync with the leader, and for "
+                                             "the leader to establish a quorum. Scenario option: initLimit=")},
+                                         bounds::Limit, tr(" ticks"))),
+      m_syncLimit(m_basicPage->addNumber(
+          Right,
+          {tr("s&yncLimit"), u"newSyncLimit"_s,
+           tr("Heartbeat timeout between the leader and a follower. Scenario option: syncLimit=")},
+          bounds::Limit, tr(" ticks"))),
+      m_advancedPage(new FormPage(this)),
+      m_snapCount(m_advancedPage->addNumber(
           Left,
           {tr("Snapshot every &n transactions"), u"newSnapCount"_s,
            tr("Number of transactions between snapshots on each node. Scenario option: snapCount=")},
           bounds::Transactions)),
-      m_window(m_seldom->addNumber(Left,
-                                   {tr("Proposals &kept for DIFF"), u"newWindow"_s,
-                                    tr("Number of committed proposals that the leader keeps in memory. A follower that "
-                                       "is further behind receives a SNAP. Scenario option: commitLogCount=")},
-                                   bounds::Transactions)),
-      m_startCounter(
-          m_seldom->addLine(Left, {tr("Initi&al zxid counter"), u"newStartCounter"_s,
-                                   tr("Each epoch's counter starts after this value. Use a value near 4294967295 to "
-                                      "test rollover, which forces a new epoch. Scenario option: startCounter=")})),
-      m_firstSequence(m_seldom->addNumber(Left,
-                                          {tr("First se&quence number under /"), u"newFirstSequence"_s,
-                                           tr("Use a value near 2147483647 to make sequence numbers overflow and "
-                                              "become negative. Scenario option: firstSequence=")},
-                                          bounds::FirstSequence)),
-      m_finalizeWait(m_seldom->addDuration(
+      m_commitLogCount(
+          m_advancedPage->addNumber(Left,
+                                    {tr("Proposals &kept for DIFF"), u"newWindow"_s,
+                                     tr("Number of committed proposals that the leader keeps in memory. A follower "
+                                        "that is further behind receives a SNAP. Scenario option: commitLogCount=")},
+                                    bounds::Transactions)),
+      m_startCounter(m_advancedPage->addLineEdit(
+          Left, {tr("Initi&al zxid counter"), u"newStartCounter"_s,
+                 tr("Each epoch's counter starts after this value. Use a value near 4294967295 to test rollover, which "
+                    "forces a new epoch. Scenario option: startCounter=")})),
+      m_firstSequence(m_advancedPage->addNumber(Left,
+                                                {tr("First se&quence number under /"), u"newFirstSequence"_s,
+                                                 tr("Use a value near 2147483647 to make sequence numbers overflow and "
+                                                    "become negative. Scenario option: firstSequence=")},
+                                                bounds::FirstSequence)),
+      m_finalizeWait(m_advancedPage->addDuration(
           Right,
           {tr("Finalize &wait"), u"newFinalizeWait"_s,
            tr("How long an election waits for a better vote after reaching a quorum. Scenario option: finalizeWait=")},
           bounds::FinalizeWait)),
-      m_weights(m_seldom->addLine(Right,
-                                  {tr("Voter wei&ghts"), u"newWeights"_s,
-                                   tr("For example, 1:2,3:0 gives node 1 two votes and node 3 none. Other voters have "
-                                      "one vote. Scenario option: weights=")},
-                                  u"1:2,3:0"_s)),
-      m_groups(m_seldom->addLine(Right,
-                                 {tr("Voter gro&ups"), u"newGroups"_s,
-                                  tr("A hierarchical quorum needs more than half of the weight in a majority of the "
-                                     "groups. Scenario option: groups=")},
-                                 u"1,2|3,4,5"_s)),
+      m_weights(m_advancedPage->addLineEdit(Right,
+                                            {tr("Voter wei&ghts"), u"newWeights"_s,
+                                             tr("For example, 1:2,3:0 gives node 1 two votes and node 3 none. Other "
+                                                "voters have one vote. Scenario option: weights=")},
+                                            u"1:2,3:0"_s)),
+      m_groups(m_advancedPage->addLineEdit(Right,
+                                           {tr("Voter gro&ups"), u"newGroups"_s,
+                                            tr("A hierarchical quorum needs more than half of the weight in a majority "
+                                               "of the groups. Scenario option: groups=")},
+                                           u"1,2|3,4,5"_s)),
       m_paxos(new PaxosForm(this)),
       m_store(new StoreForm(this)) {
     setDocumentMode(false);
-    addTab(m_usual, tr("ZAB"));
-    addTab(m_seldom, tr("ZAB: advanced"));
+    addTab(m_basicPage, tr("ZAB"));
+    addTab(m_advancedPage, tr("ZAB: advanced"));
     addTab(m_paxos, tr("Paxos"));
     setTabToolTip(indexOf(m_paxos), tr("Single-decree Paxos, which chooses one value"));
     addTab(m_store, tr("AP store"));
     setTabToolTip(indexOf(m_store), tr("An eventually consistent store whose nodes respond independently"));
-    for (const FormPage* page : {m_usual, m_seldom, static_cast<FormPage*>(m_paxos), static_cast<FormPage*>(m_store)})
+    for (const FormPage* page :
+         {m_basicPage, m_advancedPage, static_cast<FormPage*>(m_paxos), static_cast<FormPage*>(m_store)})
         connect(page, &FormPage::changed, this, &EnsembleForm::changed);
     connect(this, &QTabWidget::currentChanged, this, &EnsembleForm::changed);
     setValue({});
     setFocusProxy(m_voters);  // the dialog opens with the focus in the first field; Shift+Tab leads to the tabs
 }
 
-void EnsembleForm::setValue(const NewEnsemble& value) {
+void EnsembleForm::setValue(const EnsembleOptions& value) {
     if (value.simulator.protocol == Protocol::Paxos) {
         m_paxos->setValue(value);
         return setCurrentWidget(m_paxos);
@@ -141,7 +144,7 @@ void EnsembleForm::setValue(const NewEnsemble& value) {
     m_syncLimit->setValue(simulator.syncLimit);
     m_finalizeWait->setValue(simulator.finalizeWait);
     m_snapCount->setValue(static_cast<int>(simulator.snapCount));
-    m_window->setValue(static_cast<int>(simulator.committedWindow));
+    m_commitLogCount->setValue(static_cast<int>(simulator.committedWindow));
     m_startCounter->setText(QString::number(simulator.startCounter));
     m_firstSequence->setValue(simulator.firstSequence);
     m_weights->setText(QString::fromStdString(scenario::formatWeights(simulator.weights)));
@@ -152,14 +155,14 @@ quint16 EnsembleForm::clientPort() const {
     return m_port.isOn->isChecked() ? static_cast<quint16>(m_port.number->value()) : 0;
 }
 
-FilledForm EnsembleForm::read() const {
+FormResult EnsembleForm::read() const {
     if (currentWidget() == m_paxos) return m_paxos->read();
     if (currentWidget() == m_store) {
-        FilledForm out = m_store->read();
+        FormResult out = m_store->read();
         out.value.clientPort = clientPort();
         return out;
     }
-    FilledForm out;
+    FormResult out;
     sim::SimulatorConfig& simulator = out.value.simulator;
     simulator.voters = m_voters->value();
     simulator.observers = m_observers->value();
@@ -167,21 +170,21 @@ FilledForm EnsembleForm::read() const {
     simulator.readOnly = m_readOnly->isChecked();
     const int replicas = simulator.voters + simulator.observers;
     out.value.clientPort = clientPort();
-    if (m_port.isOn->isChecked() && m_port.number->value() + replicas - 1 > LastPort)
-        out.refuse(tr("%1: not enough ports below 65536 for %n node(s).", nullptr, replicas)
-                       .arg(m_port.number->accessibleName()));
+    if (m_port.isOn->isChecked() && m_port.number->value() + replicas - 1 > MaxPort)
+        out.setError(tr("%1: not enough ports below 65536 for %n node(s).", nullptr, replicas)
+                         .arg(m_port.number->accessibleName()));
     out.readDuration(*m_tick, simulator.tick);
     simulator.initLimit = m_initLimit->value();
     simulator.syncLimit = m_syncLimit->value();
     out.readDuration(*m_finalizeWait, simulator.finalizeWait);
     simulator.snapCount = static_cast<std::size_t>(m_snapCount->value());
-    simulator.committedWindow = static_cast<std::size_t>(m_window->value());
+    simulator.committedWindow = static_cast<std::size_t>(m_commitLogCount->value());
     out.readNumber(*m_startCounter, bounds::StartCounter, simulator.startCounter);
     simulator.firstSequence = m_firstSequence->value();
     readList(*m_weights, scenario::parseWeights, simulator.weights, out);
     readList(*m_groups, scenario::parseGroups, simulator.groups, out);
-    const Text unfit = simulator.membership().validate();
-    if (!unfit.empty()) out.refuse(tr("Weights and groups: %1.").arg(inWindowLanguage(unfit)));
+    const Text membershipError = simulator.membership().validate();
+    if (!membershipError.empty()) out.setError(tr("Weights and groups: %1.").arg(translated(membershipError)));
     return out;
 }
 

@@ -1,4 +1,4 @@
-// The form for a new simulated ensemble. It has a field for each setting in NewEnsemble except
+// The form for a new simulated ensemble. It has a field for each setting in EnsembleOptions except
 // SimulatorConfig::clockOriginMs. Values have the same limits as in scenario files. The open page decides on the
 // protocol: ZAB, whose seldom needed settings have a page of their own, Paxos, or an AP store.
 #pragma once
@@ -17,8 +17,8 @@ class EnsembleForm : public QTabWidget {
 public:
     explicit EnsembleForm(QWidget* parent = nullptr);
 
-    void setValue(const NewEnsemble& value);
-    FilledForm read() const;
+    void setValue(const EnsembleOptions& value);
+    FormResult read() const;
 
 signals:
     void changed();
@@ -28,18 +28,18 @@ private:
 
     quint16 clientPort() const;  ///< 0: no program from outside connects
 
-    FormPage* m_usual;
+    FormPage* m_basicPage;
     QSpinBox* m_voters;
     QSpinBox* m_observers;
-    FormPage::SwitchedNumber m_port;
+    FormPage::OptionalNumber m_port;
     QCheckBox* m_readOnly;
     SimulatorFields m_simulator;
     DurationBox* m_tick;
     QSpinBox* m_initLimit;
     QSpinBox* m_syncLimit;
-    FormPage* m_seldom;
+    FormPage* m_advancedPage;
     QSpinBox* m_snapCount;
-    QSpinBox* m_window;
+    QSpinBox* m_commitLogCount;
     QLineEdit* m_startCounter;
     QSpinBox* m_firstSequence;
     DurationBox* m_finalizeWait;

@@ -11,7 +11,7 @@ namespace {
 
 /// Whether a word of the text begins with `word`. Chinese has no blanks between words: there any place will do.
 bool hasWord(const QString& text, const QString& word) {
-    const auto isLatin = [](QChar sign) { return sign.isLetterOrNumber() && sign.unicode() < 0x2E80; };
+    const auto isLatin = [](QChar c) { return c.isLetterOrNumber() && c.unicode() < 0x2E80; };
     for (qsizetype at = 0; (at = text.indexOf(word, at, Qt::CaseInsensitive)) >= 0; ++at)
         if (at == 0 || !isLatin(text.at(at - 1)) || !isLatin(text.at(at))) return true;
     return false;
@@ -29,29 +29,29 @@ void EntryModel::setContent(const StartContent& content) {
     search({});
 }
 
-/// Whether each word of the search is in the text of the entry or, with `byNote`, in its note or its topics.
-bool EntryModel::fits(const Entry& entry, bool byNote) const {
+/// Whether each word of the search is in the text of the entry or, with `includeNote`, in its note or its topics.
+bool EntryModel::matches(const Entry& entry, bool includeNote) const {
     return std::all_of(m_searchTerms.begin(), m_searchTerms.end(), [&](const QString& word) {
         const auto isTopic = [&word](const QString& topic) { return topic.startsWith(word, Qt::CaseInsensitive); };
         return hasWord(entry.title, word) ||
-               (byNote && (hasWord(entry.note, word) || std::ranges::any_of(entry.topics, isTopic)));
+               (includeNote && (hasWord(entry.note, word) || std::ranges::any_of(entry.topics, isTopic)));
     });
 }
 
-void EntryModel::setShowsFilms(bool on) {
-    m_showsFilms = on;
+void EntryModel::setShowsDemos(bool on) {
+    m_showsDemos = on;
     search({});
 }
 
-int EntryModel::lessons() const {
+int EntryModel::lessonCount() const {
     return static_cast<int>(std::ranges::count_if(m_all, [](const Entry& entry) { return entry.steps > 0; }));
 }
 
-int EntryModel::lessonsDone() const {
+int EntryModel::completedLessonCount() const {
     return static_cast<int>(std::ranges::count_if(m_all, &Entry::isDone));
 }
 
-int EntryModel::films() const {
+int EntryModel::demoCount() const {
     return static_cast<int>(
         std::ranges::count_if(m_all, [](const Entry& entry) { return !entry.isFile && entry.steps == 0; }));
 }
@@ -61,18 +61,18 @@ void EntryModel::search(const QString& text) {
     m_searchTerms = text.split(u' ', Qt::SkipEmptyParts);
     m_shown.clear();
     const auto belongs = [this](const Entry& entry) {
-        if (m_searchTerms.isEmpty()) return !entry.isFile && (entry.steps == 0) == m_showsFilms;
-        return fits(entry, !entry.isFile);
+        if (m_searchTerms.isEmpty()) return !entry.isFile && (entry.steps == 0) == m_showsDemos;
+        return matches(entry, !entry.isFile);
     };
     std::ranges::copy_if(m_all, std::back_inserter(m_shown), belongs);
-    std::ranges::stable_partition(m_shown, [this](const Entry& entry) { return fits(entry, false); });
+    std::ranges::stable_partition(m_shown, [this](const Entry& entry) { return matches(entry, false); });
     endResetModel();
 }
 
 /// The name of the scenario, if the search found that and not the question. Else the length of a lesson and the
 /// progress in it; among the results of a search, a film is named as one.
 QString EntryModel::noteOf(const Entry& entry) const {
-    if (entry.isFile || !fits(entry, false)) return entry.note;
+    if (entry.isFile || !matches(entry, false)) return entry.note;
     if (entry.steps == 0) return m_searchTerms.isEmpty() ? QString() : tr("demo");
     return entry.progress.isEmpty() ? tr("%n step(s)", nullptr, entry.steps) : entry.progress;
 }
@@ -96,10 +96,10 @@ QVariant EntryModel::data(const QModelIndex& index, int role) const {
             return entry.path;
         case EntryList::IconRole:
             return static_cast<int>(entry.isFile               ? Icon::File
-                                    : entry.steps == 0         ? Icon::Continue
-                                    : entry.isDone             ? Icon::Tick
+                                    : entry.steps == 0         ? Icon::Resume
+                                    : entry.isDone             ? Icon::Checkmark
                                     : entry.progress.isEmpty() ? Icon::Question
-                                                               : Icon::Begun);
+                                                               : Icon::InProgress);
         case IsFileRole:
             return entry.isFile;
         default:

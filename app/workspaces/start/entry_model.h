@@ -23,12 +23,12 @@ public:
     void setContent(const StartContent& content);
 
     /// Chooses the kind of questions that are listed without a search.
-    void setShowsFilms(bool on);
-    bool showsFilms() const { return m_showsFilms; }
+    void setShowsDemos(bool on);
+    bool showsDemos() const { return m_showsDemos; }
     /// Number of the lessons, of those that were played to their end, and of the films.
-    int lessons() const;
-    int lessonsDone() const;
-    int films() const;
+    int lessonCount() const;
+    int completedLessonCount() const;
+    int demoCount() const;
 
     /// Keeps the entries that have each word of `text` in their question or name, or at the begin of one of their
     /// topics. Those that have them in what can be read come first. Case does not matter.
@@ -49,13 +49,13 @@ private:
         bool isDone = false;
     };
 
-    bool fits(const Entry& entry, bool byNote) const;
+    bool matches(const Entry& entry, bool includeNote) const;
     QString noteOf(const Entry& entry) const;
 
     QList<Entry> m_all;
     QStringList m_searchTerms;  ///< words of the search
     QList<Entry> m_shown;
-    bool m_showsFilms = false;
+    bool m_showsDemos = false;
 };
 
 }  // namespace qs::app

@@ -13,7 +13,7 @@ namespace qs::app {
 
 namespace {
 
-void name(QWidget& field, const FormPage::FieldSpec& spec) {
+void applySpec(QWidget& field, const FormPage::FieldSpec& spec) {
     field.setObjectName(spec.name);
     field.setToolTip(spec.tip);
     field.setAccessibleName(QString(spec.label).remove(u'&'));
@@ -30,37 +30,37 @@ FormPage::FormPage(QWidget* parent) : QWidget(parent), m_columns{new QFormLayout
 }
 
 void FormPage::addRow(Column column, const FieldSpec& spec, QWidget* field) {
-    name(*field, spec);
+    applySpec(*field, spec);
     m_columns[column]->addRow(spec.label, field);
 }
 
-QSpinBox* FormPage::makeNumber(const FieldSpec& spec, const sim::Bounds<int>& may) {
+QSpinBox* FormPage::makeNumber(const FieldSpec& spec, const sim::Bounds<int>& range) {
     auto* box = new QSpinBox(this);
-    box->setRange(may.min, may.max);
-    name(*box, spec);
+    box->setRange(range.min, range.max);
+    applySpec(*box, spec);
     connect(box, &QSpinBox::valueChanged, this, &FormPage::changed);
     return box;
 }
 
-QSpinBox* FormPage::addNumber(Column column, const FieldSpec& spec, const sim::Bounds<int>& may,
+QSpinBox* FormPage::addNumber(Column column, const FieldSpec& spec, const sim::Bounds<int>& range,
                               const QString& suffix) {
-    QSpinBox* box = makeNumber(spec, may);
+    QSpinBox* box = makeNumber(spec, range);
     box->setSuffix(suffix);
     addRow(column, spec, box);
     return box;
 }
 
-DurationBox* FormPage::addDuration(Column column, const FieldSpec& spec, const sim::Bounds<VirtualTime>& may) {
-    auto* box = new DurationBox(may, this);
+DurationBox* FormPage::addDuration(Column column, const FieldSpec& spec, const sim::Bounds<VirtualTime>& range) {
+    auto* box = new DurationBox(range, this);
     connect(box, &DurationBox::changed, this, &FormPage::changed);
     addRow(column, spec, box);
     return box;
 }
 
-QLineEdit* FormPage::addLine(Column column, const FieldSpec& spec, const QString& hint, QWidget* button) {
+QLineEdit* FormPage::addLineEdit(Column column, const FieldSpec& spec, const QString& hint, QWidget* button) {
     auto* line = new QLineEdit(this);
     line->setPlaceholderText(hint);
-    name(*line, spec);
+    applySpec(*line, spec);
     connect(line, &QLineEdit::textChanged, this, &FormPage::changed);
     auto* row = new QHBoxLayout;
     row->addWidget(line, 1);
@@ -73,19 +73,19 @@ QLineEdit* FormPage::addLine(Column column, const FieldSpec& spec, const QString
 
 QCheckBox* FormPage::makeCheck(const FieldSpec& spec) {
     auto* box = new QCheckBox(spec.label, this);
-    name(*box, spec);
+    applySpec(*box, spec);
     connect(box, &QCheckBox::toggled, this, &FormPage::changed);
     return box;
 }
 
-QCheckBox* FormPage::addCheck(Column column, const FieldSpec& spec) {
+QCheckBox* FormPage::addCheckBox(Column column, const FieldSpec& spec) {
     QCheckBox* box = makeCheck(spec);
     m_columns[column]->addRow(box);
     return box;
 }
 
-QComboBox* FormPage::addChoice(Column column, const FieldSpec& spec,
-                               std::initializer_list<std::pair<QString, int>> choices) {
+QComboBox* FormPage::addComboBox(Column column, const FieldSpec& spec,
+                                 std::initializer_list<std::pair<QString, int>> choices) {
     auto* box = new QComboBox(this);
     for (const auto& [text, value] : choices)
         box->addItem(text, value);
@@ -94,10 +94,10 @@ QComboBox* FormPage::addChoice(Column column, const FieldSpec& spec,
     return box;
 }
 
-FormPage::SwitchedNumber FormPage::addSwitchedNumber(Column column, const FieldSpec& isOn, const FieldSpec& number,
-                                                     const sim::Bounds<int>& may) {
+FormPage::OptionalNumber FormPage::addOptionalNumber(Column column, const FieldSpec& isOn, const FieldSpec& number,
+                                                     const sim::Bounds<int>& range) {
     QCheckBox* box = makeCheck(isOn);
-    QSpinBox* field = makeNumber(number, may);
+    QSpinBox* field = makeNumber(number, range);
     field->setEnabled(false);
     connect(box, &QCheckBox::toggled, field, &QWidget::setEnabled);
     box->setMinimumHeight(field->sizeHint().height());

@@ -27,7 +27,7 @@ public:
         QString tip = {};
     };
     /// A number that can be switched off. The switch stands in place of its label.
-    struct SwitchedNumber {
+    struct OptionalNumber {
         QCheckBox* isOn;
         QSpinBox* number;
     };
@@ -35,22 +35,24 @@ public:
     explicit FormPage(QWidget* parent = nullptr);
 
     // Each adds a row to the column, below those that it has.
-    QSpinBox* addNumber(Column column, const FieldSpec& spec, const sim::Bounds<int>& may, const QString& suffix = {});
-    DurationBox* addDuration(Column column, const FieldSpec& spec, const sim::Bounds<VirtualTime>& may);
+    QSpinBox* addNumber(Column column, const FieldSpec& spec, const sim::Bounds<int>& range,
+                        const QString& suffix = {});
+    DurationBox* addDuration(Column column, const FieldSpec& spec, const sim::Bounds<VirtualTime>& range);
     /// `hint`: stands in the empty field. `button`: stands beside the field; null: none.
-    QLineEdit* addLine(Column column, const FieldSpec& spec, const QString& hint = {}, QWidget* button = nullptr);
-    QCheckBox* addCheck(Column column, const FieldSpec& spec);
+    QLineEdit* addLineEdit(Column column, const FieldSpec& spec, const QString& hint = {}, QWidget* button = nullptr);
+    QCheckBox* addCheckBox(Column column, const FieldSpec& spec);
     /// `choices`: the words of each choice, and its data.
-    QComboBox* addChoice(Column column, const FieldSpec& spec, std::initializer_list<std::pair<QString, int>> choices);
+    QComboBox* addComboBox(Column column, const FieldSpec& spec,
+                           std::initializer_list<std::pair<QString, int>> choices);
     /// `isOn`: the words of the switch.
-    SwitchedNumber addSwitchedNumber(Column column, const FieldSpec& isOn, const FieldSpec& number,
-                                     const sim::Bounds<int>& may);
+    OptionalNumber addOptionalNumber(Column column, const FieldSpec& isOn, const FieldSpec& number,
+                                     const sim::Bounds<int>& range);
 
 signals:
     void changed();
 
 private:
-    QSpinBox* makeNumber(const FieldSpec& spec, const sim::Bounds<int>& may);
+    QSpinBox* makeNumber(const FieldSpec& spec, const sim::Bounds<int>& range);
     QCheckBox* makeCheck(const FieldSpec& spec);
     void addRow(Column column, const FieldSpec& spec, QWidget* field);
 

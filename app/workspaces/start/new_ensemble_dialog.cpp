@@ -21,15 +21,15 @@ constexpr int TextColumns = 56;
 
 }  // namespace
 
-NewEnsembleDialog::NewEnsembleDialog(const NewEnsemble& begin, QWidget* parent)
+NewEnsembleDialog::NewEnsembleDialog(const EnsembleOptions& initial, QWidget* parent)
     : QDialog(parent),
       m_form(new EnsembleForm(this)),
       m_problem(named(wrappingLabel(this), u"newProblem"_s)),
       m_warning(makeWarning()),
-      m_foot(new QStackedWidget(this)) {
+      m_footer(new QStackedWidget(this)) {
     setWindowTitle(tr("New ensemble"));
-    m_foot->addWidget(m_problem);
-    m_foot->addWidget(m_warning);
+    m_footer->addWidget(m_problem);
+    m_footer->addWidget(m_warning);
     QDialogButtonBox* buttons = dialogButtons(this);
     const QPushButton* restore = buttons->addButton(QDialogButtonBox::RestoreDefaults);
     m_start = buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole);
@@ -40,15 +40,15 @@ NewEnsembleDialog::NewEnsembleDialog(const NewEnsemble& begin, QWidget* parent)
     m_command = addText(*texts, tr("Command"), u"newCommandLine"_s);
     m_command->setPlaceholderText(tr("use a scenario file that starts with the line above"));
     // The gaps are narrow because the dialog must fit a small screen.
-    auto* column = vbox(this, {11, 6, 11, 6}, {{m_form, 1}, texts, m_foot, buttons});
+    auto* column = vbox(this, {11, 6, 11, 6}, {{m_form, 1}, texts, m_footer, buttons});
     column->setSpacing(4);
     connect(m_form, &EnsembleForm::changed, this, &NewEnsembleDialog::refresh);
     connect(restore, &QPushButton::clicked, this, [this] {
-        NewEnsemble usual;
-        usual.simulator.protocol = chosen().simulator.protocol;
-        m_form->setValue(usual);
+        EnsembleOptions defaults;
+        defaults.simulator.protocol = options().simulator.protocol;
+        m_form->setValue(defaults);
     });
-    m_form->setValue(begin);
+    m_form->setValue(initial);
     m_form->setFocus();
     refresh();
 }
@@ -77,7 +77,7 @@ void NewEnsembleDialog::setUnsaved(bool unsaved) {
     refresh();
 }
 
-NewEnsemble NewEnsembleDialog::chosen() const {
+EnsembleOptions NewEnsembleDialog::options() const {
     return m_form->read().value;
 }
 
@@ -86,9 +86,9 @@ void NewEnsembleDialog::refresh() {
     const bool good = problem.isEmpty();
     m_start->setEnabled(good);
     m_problem->setText(problem);
-    m_foot->setCurrentWidget(good && m_unsaved ? m_warning : m_problem);
+    m_footer->setCurrentWidget(good && m_unsaved ? m_warning : m_problem);
     m_scenario->setPlainText(good ? scenarioLine(value) : QString());
-    m_command->setPlainText(good ? commandLine(value).value_or(QString()) : QString());
+    m_command->setPlainText(good ? shellCommand(value).value_or(QString()) : QString());
 }
 
 }  // namespace qs::app

@@ -4,7 +4,7 @@
 
 #include <QDialog>
 
-#include "app/workspaces/start/new_ensemble.h"
+#include "app/workspaces/start/ensemble_options.h"
 
 class QFormLayout;
 class QLabel;
@@ -19,13 +19,13 @@ class EnsembleForm;
 class NewEnsembleDialog : public QDialog {
     Q_OBJECT
 public:
-    explicit NewEnsembleDialog(const NewEnsemble& begin, QWidget* parent = nullptr);
+    explicit NewEnsembleDialog(const EnsembleOptions& initial, QWidget* parent = nullptr);
 
     /// Sets whether the present run has unsaved changes. If so, the dialog warns that they will be lost, and offers to
     /// save the run.
     void setUnsaved(bool unsaved);
     /// Requires: the dialog was accepted.
-    NewEnsemble chosen() const;
+    EnsembleOptions options() const;
 
 signals:
     void saveRequested();
@@ -40,7 +40,7 @@ private:
     QPlainTextEdit* m_command;
     QLabel* m_problem;
     QWidget* m_warning;
-    QStackedWidget* m_foot;  ///< shows m_warning if the run is unsaved and the settings are valid, else m_problem
+    QStackedWidget* m_footer;  ///< shows m_warning if the run is unsaved and the settings are valid, else m_problem
     bool m_unsaved = false;
     QPushButton* m_start;
 };

@@ -24,17 +24,17 @@ PaxosForm::PaxosForm(QWidget* parent)
           Left,
           {tr("Lear&ners"), u"newLearners"_s, tr("Nodes that learn the chosen value. Scenario option: learners=")},
           bounds::Learners)),
-      m_together(
-          addCheck(Left, {tr("Each node plays all &roles"), u"newTogether"_s,
-                          tr("The number of nodes equals the number of acceptors. Scenario option: replicas=")})),
-      m_rules(addChoice(Right,
-                        {tr("R&ules"), u"newRules"_s,
-                         tr("A buggy variant can choose two different values. Scenario option: variant=")},
-                        {{tr("correct Paxos"), static_cast<int>(ProtocolVariant::None)},
-                         {tr("ignore accepted values"), static_cast<int>(ProtocolVariant::IgnoreAccepted)},
-                         {tr("lose promises in a crash"), static_cast<int>(ProtocolVariant::Forgetful)},
-                         {tr("half is a quorum"), static_cast<int>(ProtocolVariant::HalfQuorum)}})),
-      m_backoff(addChoice(
+      m_combinedRoles(
+          addCheckBox(Left, {tr("Each node plays all &roles"), u"newTogether"_s,
+                             tr("The number of nodes equals the number of acceptors. Scenario option: replicas=")})),
+      m_rules(addComboBox(Right,
+                          {tr("R&ules"), u"newRules"_s,
+                           tr("A buggy variant can choose two different values. Scenario option: variant=")},
+                          {{tr("correct Paxos"), static_cast<int>(ProtocolVariant::None)},
+                           {tr("ignore accepted values"), static_cast<int>(ProtocolVariant::IgnoreAccepted)},
+                           {tr("lose promises in a crash"), static_cast<int>(ProtocolVariant::Forgetful)},
+                           {tr("half is a quorum"), static_cast<int>(ProtocolVariant::HalfQuorum)}})),
+      m_backoff(addComboBox(
           Right,
           {tr("Bac&koff after rejection"), u"newBackoff"_s,
            tr("Without backoff, two proposers can preempt each other forever (livelock). Scenario option: backoff=")},
@@ -46,17 +46,17 @@ PaxosForm::PaxosForm(QWidget* parent)
                            tr("How long to wait for a reply before resending a message. Scenario option: retry=")},
                           bounds::Period)),
       m_simulator(*this, u"newPaxos"_s) {
-    connect(m_together, &QCheckBox::toggled, this, [this](bool on) {
+    connect(m_combinedRoles, &QCheckBox::toggled, this, [this](bool on) {
         m_proposers->setDisabled(on);
         m_learners->setDisabled(on);
     });
     setValue({});
 }
 
-void PaxosForm::setValue(const NewEnsemble& value) {
+void PaxosForm::setValue(const EnsembleOptions& value) {
     const sim::SimulatorConfig& simulator = value.simulator;
     const PaxosRules& rules = simulator.paxos.rules;
-    m_together->setChecked(rules.proposers == rules.acceptors);
+    m_combinedRoles->setChecked(rules.proposers == rules.acceptors);
     m_proposers->setValue(rules.proposers.size());
     m_acceptors->setValue(rules.acceptors.size());
     m_learners->setValue(rules.learners.size());
@@ -66,13 +66,13 @@ void PaxosForm::setValue(const NewEnsemble& value) {
     m_simulator.setValue(value);
 }
 
-FilledForm PaxosForm::read() const {
-    FilledForm out;
+FormResult PaxosForm::read() const {
+    FormResult out;
     sim::SimulatorConfig& simulator = out.value.simulator;
     simulator.protocol = Protocol::Paxos;
     simulator.variant = static_cast<ProtocolVariant>(m_rules->currentData().toInt());
     simulator.paxos.rules =
-        m_together->isChecked()
+        m_combinedRoles->isChecked()
             ? PaxosRules::withCombinedRoles(m_acceptors->value())
             : PaxosRules::withSeparateRoles(m_proposers->value(), m_acceptors->value(), m_learners->value());
     simulator.paxos.rules.variant = simulator.variant;
@@ -81,7 +81,7 @@ FilledForm PaxosForm::read() const {
     out.readDuration(*m_retry, simulator.paxos.retry);
     m_simulator.readInto(out);
     if (simulator.variant == ProtocolVariant::HalfQuorum && m_acceptors->value() % 2 != 0)
-        out.refuse(tr("The \"half is a quorum\" variant requires an even number of acceptors."));
+        out.setError(tr("The \"half is a quorum\" variant requires an even number of acceptors."));
     return out;
 }
 

@@ -10,14 +10,14 @@ class PaxosForm : public FormPage {
 public:
     explicit PaxosForm(QWidget* parent = nullptr);
 
-    void setValue(const NewEnsemble& value);
-    FilledForm read() const;
+    void setValue(const EnsembleOptions& value);
+    FormResult read() const;
 
 private:
     QSpinBox* m_proposers;
     QSpinBox* m_acceptors;
     QSpinBox* m_learners;
-    QCheckBox* m_together;  ///< each node plays all roles
+    QCheckBox* m_combinedRoles;  ///< each node plays all roles
     QComboBox* m_rules;
     QComboBox* m_backoff;
     DurationBox* m_retry;

@@ -6,13 +6,13 @@
 #include <QStringList>
 #include <variant>
 
-#include "app/backend/local/local_ensemble.h"
-#include "app/workspaces/start/new_ensemble.h"
+#include "app/backend/local/local_backend.h"
+#include "app/workspaces/start/ensemble_options.h"
 
 namespace qs::app {
 
 /// The options with which an ensemble was started: a simulated one (Lab), or server processes.
-using BegunWith = std::variant<NewEnsemble, LocalEnsembleOptions>;
+using LaunchOptions = std::variant<EnsembleOptions, LocalBackendOptions>;
 
 class Profiles {
 public:
@@ -20,17 +20,17 @@ public:
     QStringList names() const;
     /// Replaces a profile of the same name. Requires: !name.isEmpty().
     /// Returns an error message, or an empty string on success.
-    QString save(const QString& name, const BegunWith& ensemble);
+    QString save(const QString& name, const LaunchOptions& ensemble);
     void remove(const QString& name);
     /// Reads a profile. If this program did not write the zoo.cfg files of its servers, they are read again. Errors: no
     /// such profile, numbers of servers out of range, or zoo.cfg files that cannot be used.
-    Result<BegunWith> read(const QString& name) const;
+    Result<LaunchOptions> read(const QString& name) const;
 };
 
 /// Writes N/zoo.cfg and N/data/myid for each server N below `folder`, which is created if missing. ZooKeeper can start
 /// with these files, too. Settings that only a simulation has, such as link delays, are left out. Errors: the folder is
 /// not empty or cannot be written; the ports do not fit below 65536. Requires: `ensemble` holds no ServerSet, that is,
 /// no zoo.cfg files written by others.
-Result<ServerEntries> exportServers(const QString& folder, const BegunWith& ensemble);
+Result<ServerEntries> exportServers(const QString& folder, const LaunchOptions& ensemble);
 
 }  // namespace qs::app

@@ -6,9 +6,9 @@
 #include <QPainter>
 
 #include "app/ui/style/flat_style.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/style/type.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
@@ -25,20 +25,22 @@ constexpr int FieldGap = 12;
 
 SearchField::SearchField(const QString& placeholder, QWidget* parent)
     : QWidget(parent),
-      m_line(new QLineEdit(this)),
-      m_key(new Label(QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText), this)) {
+      m_lineEdit(new QLineEdit(this)),
+      m_shortcutLabel(new Label(QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText), this)) {
     setFixedHeight(scaled(FieldHeight));
-    setFocusProxy(m_line);
-    m_line->setFrame(false);
-    m_line->setFont(typeFont(Type::Button));
-    m_line->setPlaceholderText(placeholder);
-    m_line->setAccessibleName(placeholder);
-    m_line->setClearButtonEnabled(true);
-    m_line->installEventFilter(this);
-    m_key->setFont(typeFont(Type::Small));
-    m_key->setForegroundRole(QPalette::PlaceholderText);
-    hbox(this, {scaled(FieldPadding + FieldIconSide + FieldGap - 2), 2, scaled(FieldPadding), 2}, {{m_line, 1}, m_key});
-    connect(m_line, &QLineEdit::textChanged, m_key, [this](const QString& text) { m_key->setVisible(text.isEmpty()); });
+    setFocusProxy(m_lineEdit);
+    m_lineEdit->setFrame(false);
+    m_lineEdit->setFont(uiFont(FontSize::Button));
+    m_lineEdit->setPlaceholderText(placeholder);
+    m_lineEdit->setAccessibleName(placeholder);
+    m_lineEdit->setClearButtonEnabled(true);
+    m_lineEdit->installEventFilter(this);
+    m_shortcutLabel->setFont(uiFont(FontSize::Small));
+    m_shortcutLabel->setForegroundRole(QPalette::PlaceholderText);
+    hbox(this, {scaled(FieldPadding + FieldIconSide + FieldGap - 2), 2, scaled(FieldPadding), 2},
+         {{m_lineEdit, 1}, m_shortcutLabel});
+    connect(m_lineEdit, &QLineEdit::textChanged, m_shortcutLabel,
+            [this](const QString& text) { m_shortcutLabel->setVisible(text.isEmpty()); });
 }
 
 /// The frame of this widget shows whether the line has the keyboard.
@@ -49,9 +51,9 @@ bool SearchField::eventFilter(QObject* watched, QEvent* event) {
 
 void SearchField::paintEvent(QPaintEvent*) {
     const Theme theme = themeOf(palette());
-    const bool focused = m_line->hasFocus();
+    const bool focused = m_lineEdit->hasFocus();
     QPainter painter(this);
-    paintPlate(painter, rect(), theme.surface, focused ? theme.accent : theme.edge, focused ? 2 : 1);
+    paintRoundedBox(painter, rect(), theme.surface, focused ? theme.accent : theme.edge, focused ? 2 : 1);
     const int side = scaled(FieldIconSide);
     paintIcon(painter, Icon::Search, QRect(scaled(FieldPadding), (height() - side) / 2, side, side), theme.muted);
 }

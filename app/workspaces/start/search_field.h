@@ -14,15 +14,15 @@ public:
     /// `placeholder`: shown while the field is empty.
     explicit SearchField(const QString& placeholder, QWidget* parent = nullptr);
 
-    QLineEdit& line() { return *m_line; }
+    QLineEdit& lineEdit() { return *m_lineEdit; }
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    QLineEdit* m_line;
-    QLabel* m_key;
+    QLineEdit* m_lineEdit;
+    QLabel* m_shortcutLabel;
 };
 
 }  // namespace qs::app

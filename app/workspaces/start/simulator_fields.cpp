@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr quint32 DiceSides = 1'000'000;  ///< limit of random seeds; they stay short enough to say aloud
+constexpr quint32 MaxRandomSeed = 1'000'000;  ///< limit of random seeds; they stay short enough to say aloud
 
 }  // namespace
 
@@ -24,15 +24,15 @@ SimulatorFields::SimulatorFields(FormPage& page, const QString& prefix) {
     dice->setToolTip(tr("Generate a random seed"));
     dice->setAccessibleName(dice->toolTip());
     dice->setFocusPolicy(Qt::StrongFocus);
-    m_seed = page.addLine(
+    m_seed = page.addLineEdit(
         Left,
         {tr("S&eed"), prefix + u"Seed"_s,
          tr("Controls all randomness. The same seed and commands reproduce the same run. Scenario option: seed=")},
         {}, dice);
     QObject::connect(dice, &QToolButton::clicked, m_seed, [seed = m_seed] {
-        seed->setText(QString::number(QRandomGenerator::global()->bounded(1U, DiceSides)));
+        seed->setText(QString::number(QRandomGenerator::global()->bounded(1U, MaxRandomSeed)));
     });
-    m_paused = page.addCheck(Left, {tr("Start &paused"), prefix + u"Paused"_s});
+    m_paused = page.addCheckBox(Left, {tr("Start &paused"), prefix + u"Paused"_s});
     m_latency = page.addDuration(
         Right,
         {tr("&Link delay"), prefix + u"Latency"_s,
@@ -45,14 +45,14 @@ SimulatorFields::SimulatorFields(FormPage& page, const QString& prefix) {
         sim::bounds::Duration);
 }
 
-void SimulatorFields::setValue(const NewEnsemble& value) {
+void SimulatorFields::setValue(const EnsembleOptions& value) {
     m_seed->setText(QString::number(value.simulator.seed));
     m_paused->setChecked(value.paused);
     m_latency->setValue(value.simulator.latency);
     m_fsync->setValue(value.simulator.fsync);
 }
 
-void SimulatorFields::readInto(FilledForm& out) const {
+void SimulatorFields::readInto(FormResult& out) const {
     out.readNumber(*m_seed, {0, std::numeric_limits<std::uint64_t>::max()}, out.value.simulator.seed);
     out.value.paused = m_paused->isChecked();
     out.readDuration(*m_latency, out.value.simulator.latency);

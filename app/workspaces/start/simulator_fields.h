@@ -1,8 +1,8 @@
 // The settings that a simulated ensemble has whatever its protocol: seed, delays, and whether it begins in a pause.
 #pragma once
 
-#include "app/workspaces/start/filled_form.h"
 #include "app/workspaces/start/form_page.h"
+#include "app/workspaces/start/form_result.h"
 
 namespace qs::app {
 
@@ -12,8 +12,8 @@ public:
     /// Adds the fields to the page, below the rows that it has. Their object names begin with `prefix`.
     SimulatorFields(FormPage& page, const QString& prefix);
 
-    void setValue(const NewEnsemble& value);
-    void readInto(FilledForm& out) const;
+    void setValue(const EnsembleOptions& value);
+    void readInto(FormResult& out) const;
 
 private:
     QLineEdit* m_seed;

@@ -5,7 +5,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/entry_list.h"
 #include "app/ui/widgets/label.h"
@@ -27,7 +27,7 @@ constexpr int MaxCardsHeight = 720;  ///< greatest height of the row of cards
 constexpr int CompactStartHeight = 784;  ///< height of the page below which gaps are smaller
 constexpr int MinHeightForNote = 652;    ///< height of the page below which a line of the card Play goes
 constexpr int MaxTileHeight = 240;       ///< greatest height of a button with a picture
-constexpr int BesideButtons = 12;
+constexpr int ButtonSpacing = 12;
 constexpr int FilesShown = 3;
 /// Widths of the two columns of cards, as a proportion.
 constexpr int LeftShare = 616;
@@ -35,7 +35,7 @@ constexpr int RightShare = 536;
 
 QHBoxLayout* rowOf(const QList<PageButton*>& buttons, int margin = Card::Inset) {
     auto* row = new QHBoxLayout;
-    row->setSpacing(scaled(BesideButtons));
+    row->setSpacing(scaled(ButtonSpacing));
     row->setContentsMargins(margin, 0, margin, 0);
     for (PageButton* button : buttons)
         row->addWidget(button);
@@ -49,7 +49,7 @@ StartPage::StartPage(const StartContent& content, QWidget* parent)
       m_entries(new EntryModel(this)),
       m_search(new SearchField(tr("Search questions, examples and files"))),
       m_list(named(new EntryList, u"startQuestions"_s)),
-      m_nothing(named(new Label, u"startNothing"_s)),
+      m_emptyLabel(named(new Label, u"startNothing"_s)),
       m_files(new QWidget),
       m_column(new QVBoxLayout),
       m_right(new QVBoxLayout) {
@@ -61,11 +61,11 @@ StartPage::StartPage(const StartContent& content, QWidget* parent)
 
     auto* cards = new QWidget;
     cards->setMaximumHeight(scaled(MaxCardsHeight));
-    auto* row = hbox(cards, NoMargins, {{makeQuestions(), LeftShare}, {m_right, RightShare}});
+    auto* row = hbox(cards, NoMargins, {{createLearnCard(), LeftShare}, {m_right, RightShare}});
     row->setSpacing(24);
-    m_right->addWidget(makePlay(), 1);
-    m_right->addWidget(makeCompare());
-    m_right->addWidget(makeServers());
+    m_right->addWidget(createSimulateCard(), 1);
+    m_right->addWidget(createCompareCard());
+    m_right->addWidget(createServersCard());
 
     auto* inner = new QWidget;
     inner->setMaximumWidth(scaled(MaxWidth));
@@ -79,61 +79,61 @@ StartPage::StartPage(const StartContent& content, QWidget* parent)
     hbox(page, {16, 0, 16, 0}, {Spacer{1}, {inner, MaxWidth}, Spacer{1}});
     setWidget(page);
     setFocusProxy(m_list);
-    setTabOrder(m_kinds.first(), m_kinds.last());
-    setTabOrder(m_kinds.last(), m_list);
-    m_search->line().installEventFilter(this);
-    connect(&m_search->line(), &QLineEdit::textChanged, this, &StartPage::search);
+    setTabOrder(m_categoryButtons.first(), m_categoryButtons.last());
+    setTabOrder(m_categoryButtons.last(), m_list);
+    m_search->lineEdit().installEventFilter(this);
+    connect(&m_search->lineEdit(), &QLineEdit::textChanged, this, &StartPage::search);
     setContent(content);
-    fit();
+    updateSpacing();
 }
 
 void StartPage::setContent(const StartContent& content) {
     m_entries->setContent(content);
-    m_search->line().clear();
+    m_search->lineEdit().clear();
     search({});
-    QWidget* files = makeFiles(content.files);
+    QWidget* files = createRecentFilesRow(content.files);
     delete m_column->replaceWidget(m_files, files);
     m_files->hide();
     m_files->deleteLater();  // not deleted at once, as one of its buttons may be the one that is being clicked
     m_files = files;
 }
 
-Card* StartPage::makeQuestions() {
+Card* StartPage::createLearnCard() {
     auto* card = new Card(Icon::Watch, tr("Learn"), {});
     m_cards << card;
-    for (const bool films : {false, true}) {
-        m_kinds << makeKind(films);
-        card->addBeside(m_kinds.last());
+    for (const bool demos : {false, true}) {
+        m_categoryButtons << createCategoryButton(demos);
+        card->addHeaderWidget(m_categoryButtons.last());
     }
     m_list->setAccessibleName(tr("Questions"));
     m_list->setModel(m_entries);
-    m_nothing->setFont(typeFont(Type::Text));
-    m_nothing->setAlignment(Qt::AlignCenter);
+    m_emptyLabel->setFont(uiFont(FontSize::Body));
+    m_emptyLabel->setAlignment(Qt::AlignCenter);
     card->body().addSpacing(scaled(12));
     card->body().addWidget(m_list, 1);
-    card->body().addWidget(m_nothing, 1);
+    card->body().addWidget(m_emptyLabel, 1);
     connect(m_list, &EntryList::opened, this, [this](const QModelIndex& entry) {
         const QString path = entry.data(EntryModel::PathRole).toString();
-        emit entry.data(EntryModel::IsFileRole).toBool() ? fileChosen(path) : questionChosen(path);
+        emit entry.data(EntryModel::IsFileRole).toBool() ? fileSelected(path) : questionSelected(path);
     });
     return card;
 }
 
-QPushButton* StartPage::makeKind(bool films) {
+QPushButton* StartPage::createCategoryButton(bool demos) {
     auto* button = new QPushButton;
-    button->setObjectName(films ? u"startDemos"_s : u"startLessons"_s);
+    button->setObjectName(demos ? u"startDemos"_s : u"startLessons"_s);
     button->setCheckable(true);
     button->setAutoExclusive(true);
-    button->setChecked(films == m_entries->showsFilms());
+    button->setChecked(demos == m_entries->showsDemos());
     button->setFocusPolicy(Qt::TabFocus);
-    connect(button, &QPushButton::clicked, this, [this, films] {
-        m_entries->setShowsFilms(films);
-        showKind();
+    connect(button, &QPushButton::clicked, this, [this, demos] {
+        m_entries->setShowsDemos(demos);
+        updateLearnCard();
     });
     return button;
 }
 
-Card* StartPage::makePlay() {
+Card* StartPage::createSimulateCard() {
     auto* card = new Card(Icon::Simulator, tr("Simulate"), tr("Write to a simulated ensemble and inject faults."));
     m_cards << card;
     QList<PageButton*> buttons;
@@ -142,7 +142,7 @@ Card* StartPage::makePlay() {
         buttons.last()->setObjectName(u"startEnsemble%1"_s.arg(voters));
         connect(buttons.last(), &QPushButton::clicked, this, [this, voters] { emit ensembleRequested(voters); });
     }
-    buttons << new EnsembleButton(tr("Paxos"), EnsembleButton::ThreeRoles);
+    buttons << new EnsembleButton(tr("Paxos"), EnsembleButton::PaxosRoles);
     buttons.last()->setObjectName(u"startPaxos"_s);
     buttons.last()->setToolTip(tr("Proposers, acceptors and learners choose one value"));
     connect(buttons.last(), &QPushButton::clicked, this, &StartPage::paxosRequested);
@@ -156,23 +156,24 @@ Card* StartPage::makePlay() {
     }
     card->body().addSpacing(scaled(16));
     card->body().addLayout(rowOf(buttons), 1000);
-    m_survival = mutedLabel(tr("3 nodes tolerate 1 crash, 5 tolerate 2, 7 tolerate 3."), Type::Table, card);
-    m_survival->setContentsMargins(Card::Inset, scaled(12), Card::Inset, 0);
-    card->body().addWidget(m_survival);
+    m_faultToleranceLabel =
+        mutedLabel(tr("3 nodes tolerate 1 crash, 5 tolerate 2, 7 tolerate 3."), FontSize::Table, card);
+    m_faultToleranceLabel->setContentsMargins(Card::Inset, scaled(12), Card::Inset, 0);
+    card->body().addWidget(m_faultToleranceLabel);
     card->body().addStretch(1);
     return card;
 }
 
-Card* StartPage::makeCompare() {
+Card* StartPage::createCompareCard() {
     auto* card = new Card(Icon::Compare, tr("Compare"), tr("CAP side by side."));
     m_cards << card;
     auto* button = named(new PageButton(tr("ZAB vs. AP store")), u"startCompare"_s);
     connect(button, &QPushButton::clicked, this, &StartPage::comparisonRequested);
-    card->addBeside(button);
+    card->addHeaderWidget(button);
     return card;
 }
 
-Card* StartPage::makeServers() {
+Card* StartPage::createServersCard() {
     auto* card = new Card(Icon::Servers, tr("Run servers"), tr("Run a local cluster to test your own program."));
     m_cards << card;
     auto* three = named(new PageButton(tr("Start 3 servers")), u"startServers"_s);
@@ -191,7 +192,7 @@ Card* StartPage::makeServers() {
     return card;
 }
 
-QWidget* StartPage::makeFiles(const QList<StartFile>& files) {
+QWidget* StartPage::createRecentFilesRow(const QList<StartFile>& files) {
     auto* open = named(new PageButton(tr("Open...")), u"startOpen"_s);
     open->setLineIcon(Icon::Folder);
     connect(open, &QPushButton::clicked, this, &StartPage::openRequested);
@@ -203,9 +204,9 @@ QWidget* StartPage::makeFiles(const QList<StartFile>& files) {
         return whole;
     }
     auto* recent = new Label(tr("Recent"));
-    recent->setFont(typeFont(Type::Text));
+    recent->setFont(uiFont(FontSize::Body));
     recent->setForegroundRole(QPalette::PlaceholderText);
-    row->addSpacing(scaled(BesideButtons));
+    row->addSpacing(scaled(ButtonSpacing));
     row->addWidget(recent);
     for (int i = 0; i < FilesShown; ++i) {
         if (i >= files.size()) {
@@ -219,49 +220,49 @@ QWidget* StartPage::makeFiles(const QList<StartFile>& files) {
         button->setAccessibleDescription(file.note);
         button->setToolTip(QDir::toNativeSeparators(file.path));
         button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-        connect(button, &QPushButton::clicked, this, [this, path = file.path] { emit fileChosen(path); });
+        connect(button, &QPushButton::clicked, this, [this, path = file.path] { emit fileSelected(path); });
         row->addWidget(button, 1);
     }
     return whole;
 }
 
 void StartPage::find() {
-    m_search->line().selectAll();
+    m_search->lineEdit().selectAll();
     m_search->setFocus(Qt::ShortcutFocusReason);
 }
 
-void StartPage::openFound() {
-    if (!m_search->line().text().trimmed().isEmpty()) m_list->openChoice();
+void StartPage::openSearchResult() {
+    if (!m_search->lineEdit().text().trimmed().isEmpty()) m_list->openCurrent();
 }
 
 /// Shows what fits `text`, of both kinds. The first entry found is chosen, so that Enter opens it.
 void StartPage::search(const QString& text) {
     m_entries->search(text);
-    showKind();
+    updateLearnCard();
 }
 
 /// Writes into the card what its list holds.
-void StartPage::showKind() {
+void StartPage::updateLearnCard() {
     const int count = m_entries->rowCount();
-    const bool searching = !m_search->line().text().trimmed().isEmpty();
+    const bool searching = !m_search->lineEdit().text().trimmed().isEmpty();
     Card& card = *m_cards.first();
-    card.aside().setText(searching ? tr("%1 found").arg(count) : QString());
+    card.trailingLabel().setText(searching ? tr("%1 found").arg(count) : QString());
     card.setDescription(searching                 ? tr("A question mark is a lesson; a triangle is a demo.")
-                        : m_entries->showsFilms() ? tr("Watch a simulation of the answer.")
+                        : m_entries->showsDemos() ? tr("Watch a simulation of the answer.")
                                                   : tr("Predict, try it, and learn why."));
-    const int lessons = m_entries->lessons();
-    const int done = m_entries->lessonsDone();
-    m_kinds.first()->setText(done > 0 ? tr("%1 of %n lesson(s) done", nullptr, lessons).arg(done)
-                                      : tr("%n lesson(s)", nullptr, lessons));
-    m_kinds.last()->setText(tr("%n demo(s)", nullptr, m_entries->films()));
-    for (QPushButton* kind : m_kinds) {
-        kind->setMinimumWidth(kind->fontMetrics().horizontalAdvance(kind->text()) + 2 * scaled(BesideButtons));
+    const int lessons = m_entries->lessonCount();
+    const int done = m_entries->completedLessonCount();
+    m_categoryButtons.first()->setText(done > 0 ? tr("%1 of %n lesson(s) done", nullptr, lessons).arg(done)
+                                                : tr("%n lesson(s)", nullptr, lessons));
+    m_categoryButtons.last()->setText(tr("%n demo(s)", nullptr, m_entries->demoCount()));
+    for (QPushButton* kind : m_categoryButtons) {
+        kind->setMinimumWidth(kind->fontMetrics().horizontalAdvance(kind->text()) + 2 * scaled(ButtonSpacing));
         kind->setVisible(!searching);
     }
     m_list->setVisible(count > 0);
-    m_nothing->setText(searching ? tr("No results.") : tr("The lesson files are not installed."));
-    m_nothing->setVisible(count == 0);
-    if (count > 0) m_list->moveChoice(0);
+    m_emptyLabel->setText(searching ? tr("No results.") : tr("The lesson files are not installed."));
+    m_emptyLabel->setVisible(count == 0);
+    if (count > 0) m_list->moveSelection(0);
 }
 
 /// Lets the keys of the search field move the choice in the list and open it.
@@ -269,17 +270,17 @@ bool StartPage::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::KeyPress) return QScrollArea::eventFilter(watched, event);
     switch (static_cast<QKeyEvent*>(event)->key()) {
         case Qt::Key_Down:
-            m_list->moveChoice(1);
+            m_list->moveSelection(1);
             return true;
         case Qt::Key_Up:
-            m_list->moveChoice(-1);
+            m_list->moveSelection(-1);
             return true;
         case Qt::Key_Return:
         case Qt::Key_Enter:
-            m_list->openChoice();
+            m_list->openCurrent();
             return true;
         case Qt::Key_Escape:
-            m_search->line().clear();
+            m_search->lineEdit().clear();
             return true;
         default:
             return QScrollArea::eventFilter(watched, event);
@@ -288,16 +289,16 @@ bool StartPage::eventFilter(QObject* watched, QEvent* event) {
 
 void StartPage::resizeEvent(QResizeEvent* event) {
     QScrollArea::resizeEvent(event);
-    fit();
+    updateSpacing();
 }
 
 /// On a low page the gaps give way, not the type.
-void StartPage::fit() {
+void StartPage::updateSpacing() {
     const bool low = height() < scaled(CompactStartHeight);
     m_column->setContentsMargins(0, low ? 16 : 40, 0, low ? 16 : 24);
     m_column->setSpacing(low ? 16 : 24);
     m_right->setSpacing(16);
-    m_survival->setVisible(height() >= scaled(MinHeightForNote));
+    m_faultToleranceLabel->setVisible(height() >= scaled(MinHeightForNote));
     const int padding = low ? 16 : 24;
     for (Card* card : m_cards)
         card->setPadding(padding, card == m_cards.first() ? padding - Card::Inset : padding);  // the list comes first

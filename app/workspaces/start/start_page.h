@@ -4,7 +4,7 @@
 
 #include <QScrollArea>
 
-#include "app/ui/widgets/find_here.h"
+#include "app/ui/widgets/searchable.h"
 #include "app/workspaces/start/start_content.h"
 
 class QBoxLayout;
@@ -18,7 +18,7 @@ class EntryList;
 class EntryModel;
 class SearchField;
 
-class StartPage : public QScrollArea, public FindHere {
+class StartPage : public QScrollArea, public Searchable {
     Q_OBJECT
 public:
     explicit StartPage(const StartContent& content, QWidget* parent = nullptr);
@@ -28,11 +28,11 @@ public:
     /// Moves the keyboard to the search field.
     void find() override;
     /// Opens the entry that is chosen among those that a search has found. Does nothing without a search.
-    void openFound();
+    void openSearchResult();
 
 signals:
-    void questionChosen(const QString& file);
-    void fileChosen(const QString& path);
+    void questionSelected(const QString& file);
+    void fileSelected(const QString& path);
     /// An ensemble of the Lab with so many voters and the usual settings.
     void ensembleRequested(int voters);
     /// An ensemble of Paxos with its three roles apart.
@@ -52,27 +52,27 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    Card* makeQuestions();
+    Card* createLearnCard();
     /// A button that lists questions of one kind.
-    QPushButton* makeKind(bool films);
-    Card* makePlay();
-    Card* makeCompare();
-    Card* makeServers();
-    QWidget* makeFiles(const QList<StartFile>& files);
+    QPushButton* createCategoryButton(bool demos);
+    Card* createSimulateCard();
+    Card* createCompareCard();
+    Card* createServersCard();
+    QWidget* createRecentFilesRow(const QList<StartFile>& files);
     void search(const QString& text);
-    void showKind();
-    void fit();
+    void updateLearnCard();
+    void updateSpacing();
 
     EntryModel* m_entries;
     SearchField* m_search;
     EntryList* m_list;
-    QLabel* m_nothing;  ///< shown in place of the list if a search finds nothing
-    QWidget* m_files;   ///< the row with the recent files
+    QLabel* m_emptyLabel;  ///< shown in place of the list if a search finds nothing
+    QWidget* m_files;      ///< the row with the recent files
     QList<Card*> m_cards;
-    QLabel* m_survival;           ///< how many crashes an ensemble survives; hidden on a very low page
-    QList<QPushButton*> m_kinds;  ///< lessons, films
-    QBoxLayout* m_column;         ///< search field, cards and files
-    QBoxLayout* m_right;          ///< the cards at the right
+    QLabel* m_faultToleranceLabel;          ///< how many crashes an ensemble survives; hidden on a very low page
+    QList<QPushButton*> m_categoryButtons;  ///< lessons, films
+    QBoxLayout* m_column;                   ///< search field, cards and files
+    QBoxLayout* m_right;                    ///< the cards at the right
 };
 
 }  // namespace qs::app

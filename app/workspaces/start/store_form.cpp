@@ -26,14 +26,14 @@ StoreForm::StoreForm(QWidget* parent)
                           tr("A write is acknowledged once this many nodes have it on disk. If both quorums are 1, "
                              "each node responds independently. Scenario option: w=")},
                          bounds::Voters)),
-      m_handoff(addCheck(Left, {tr("&Hinted handoff"), u"newHandoff"_s,
-                                tr("Stores writes for unreachable nodes and replays them when those nodes return. "
-                                   "Scenario option: handoff=")})),
-      m_conflicts(addChoice(Right,
-                            {tr("C&oncurrent writes"), u"newConflicts"_s,
-                             tr("How conflicts between concurrent writes are resolved. Scenario option: conflicts=")},
-                            {{tr("last writer wins"), 0}, {tr("keep siblings"), 1}})),
-      m_entropy(
+      m_handoff(addCheckBox(Left, {tr("&Hinted handoff"), u"newHandoff"_s,
+                                   tr("Stores writes for unreachable nodes and replays them when those nodes return. "
+                                      "Scenario option: handoff=")})),
+      m_conflicts(addComboBox(Right,
+                              {tr("C&oncurrent writes"), u"newConflicts"_s,
+                               tr("How conflicts between concurrent writes are resolved. Scenario option: conflicts=")},
+                              {{tr("last writer wins"), 0}, {tr("keep siblings"), 1}})),
+      m_antiEntropy(
           addDuration(Right,
                       {tr("&Anti-entropy interval"), u"newEntropy"_s,
                        tr("How often nodes compare their data to repair missed writes. Scenario option: antiEntropy=")},
@@ -48,30 +48,30 @@ StoreForm::StoreForm(QWidget* parent)
     setValue({});
 }
 
-void StoreForm::setValue(const NewEnsemble& value) {
+void StoreForm::setValue(const EnsembleOptions& value) {
     const sim::SimulatorConfig& simulator = value.simulator;
     m_servers->setValue(simulator.voters);
     m_reads->setValue(simulator.eventual.rules.readQuorum);
     m_writes->setValue(simulator.eventual.rules.writeQuorum);
     m_handoff->setChecked(simulator.eventual.handoff);
     m_conflicts->setCurrentIndex(simulator.eventual.rules.keepsSiblings ? 1 : 0);
-    m_entropy->setValue(simulator.eventual.antiEntropy);
+    m_antiEntropy->setValue(simulator.eventual.antiEntropy);
     m_grace->setValue(simulator.eventual.grace);
     m_simulator.setValue(value);
 }
 
-FilledForm StoreForm::read() const {
-    FilledForm out;
+FormResult StoreForm::read() const {
+    FormResult out;
     sim::SimulatorConfig& simulator = out.value.simulator;
     simulator.protocol = Protocol::Eventual;
     simulator.voters = m_servers->value();
     simulator.eventual.rules = {m_reads->value(), m_writes->value(), m_conflicts->currentIndex() == 1};
     simulator.eventual.handoff = m_handoff->isChecked();
-    out.readDuration(*m_entropy, simulator.eventual.antiEntropy);
+    out.readDuration(*m_antiEntropy, simulator.eventual.antiEntropy);
     out.readDuration(*m_grace, simulator.eventual.grace);
     m_simulator.readInto(out);
     if (std::max(m_reads->value(), m_writes->value()) > simulator.voters)
-        out.refuse(tr("The read and write quorums cannot exceed the number of nodes."));
+        out.setError(tr("The read and write quorums cannot exceed the number of nodes."));
     return out;
 }
 

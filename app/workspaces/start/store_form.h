@@ -10,8 +10,8 @@ class StoreForm : public FormPage {
 public:
     explicit StoreForm(QWidget* parent = nullptr);
 
-    void setValue(const NewEnsemble& value);
-    FilledForm read() const;
+    void setValue(const EnsembleOptions& value);
+    FormResult read() const;
 
 private:
     QSpinBox* m_servers;
@@ -19,7 +19,7 @@ private:
     QSpinBox* m_writes;
     QCheckBox* m_handoff;
     QComboBox* m_conflicts;
-    DurationBox* m_entropy;
+    DurationBox* m_antiEntropy;
     DurationBox* m_grace;
     SimulatorFields m_simulator;
 };

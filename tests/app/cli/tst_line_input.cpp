@@ -37,7 +37,7 @@ private slots:
 
     void linesInOnePiece() {
         LineInput input(m_ends[0]);
-        QSignalSpy lines(&input, &LineInput::line);
+        QSignalSpy lines(&input, &LineInput::lineRead);
         write("kill 1\r\n\nstatus\n");
         QTRY_COMPARE(lines.size(), 3);
         QCOMPARE(lines[0][0].toByteArray(), QByteArray("kill 1"));
@@ -47,7 +47,7 @@ private slots:
 
     void oneLineInPieces() {
         LineInput input(m_ends[0]);
-        QSignalSpy lines(&input, &LineInput::line);
+        QSignalSpy lines(&input, &LineInput::lineRead);
         write("sta");
         QTRY_VERIFY(isDrained());
         QVERIFY(lines.isEmpty());
@@ -58,7 +58,7 @@ private slots:
 
     void lastLineWithoutAnEndCounts() {
         LineInput input(m_ends[0]);
-        QSignalSpy lines(&input, &LineInput::line);
+        QSignalSpy lines(&input, &LineInput::lineRead);
         QSignalSpy ended(&input, &LineInput::ended);
         write("quit");
         closeWriter();
@@ -72,8 +72,8 @@ private slots:
 
     void overlongLineIsSkippedAndNamed() {
         LineInput input(m_ends[0]);
-        QSignalSpy lines(&input, &LineInput::line);
-        QSignalSpy overlong(&input, &LineInput::overlong);
+        QSignalSpy lines(&input, &LineInput::lineRead);
+        QSignalSpy overlong(&input, &LineInput::lineTooLong);
         const QByteArray piece(LineInput::MaxLine / 2, 'x');
         for (int i = 0; i < 6; ++i) {
             write(piece);
@@ -87,7 +87,7 @@ private slots:
 
     void disabledInputWaits() {
         LineInput input(m_ends[0]);
-        QSignalSpy lines(&input, &LineInput::line);
+        QSignalSpy lines(&input, &LineInput::lineRead);
         input.setEnabled(false);
         write("status\n");
         QTest::qWait(50);

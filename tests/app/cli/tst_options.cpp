@@ -105,7 +105,7 @@ private slots:
     void repeatedOptionKeepsTheLastValueExceptForSet() {
         const auto result = parsed(u"--backend local --data-dir d --replicas 0 --replicas 09 --set a=1 --set [b,c]"_s);
         QCOMPARE(std::get<Options>(result).replicas, 9);
-        QCOMPARE(std::get<Options>(result).ownLines, (QStringList{u"a=1"_s, u"[b,c]"_s}));
+        QCOMPARE(std::get<Options>(result).extraConfig, (QStringList{u"a=1"_s, u"[b,c]"_s}));
     }
 
     void refused_data() {

@@ -14,9 +14,9 @@ private slots:
         CanvasClock clock;
         clock.setSpeed(0.01, 0);
         clock.batchArrived(VirtualTime::ofMs(100), 1000);
-        QVERIFY(clock.glides());
-        QCOMPARE(clock.shownAt(11'000).us, std::int64_t{100'100});
-        QCOMPARE(clock.shownAt(9'000'000).us, std::int64_t{100'500});  // not beyond MaxAheadUs
+        QVERIFY(clock.isExtrapolating());
+        QCOMPARE(clock.displayTimeAt(11'000).us, std::int64_t{100'100});
+        QCOMPARE(clock.displayTimeAt(9'000'000).us, std::int64_t{100'500});  // not beyond MaxAheadUs
     }
 
     /// A message that leaves at the end of a real-time stretch begins its way on the canvas at its sender.
@@ -24,11 +24,11 @@ private slots:
         CanvasClock clock;
         clock.setSpeed(1, 0);
         clock.batchArrived(VirtualTime::ofMs(1000), 0);
-        QCOMPARE(clock.shownAt(16'000).ms(), 1000);
+        QCOMPARE(clock.displayTimeAt(16'000).ms(), 1000);
         clock.setSpeed(1.0 / 80, 16'000);
         clock.batchArrived(VirtualTime{1'000'200}, 16'000);
-        QCOMPARE(clock.shownAt(16'000).us, std::int64_t{1'000'200});
-        QCOMPARE(clock.shownAt(32'000).us, std::int64_t{1'000'400});
+        QCOMPARE(clock.displayTimeAt(16'000).us, std::int64_t{1'000'200});
+        QCOMPARE(clock.displayTimeAt(32'000).us, std::int64_t{1'000'400});
     }
 };
 

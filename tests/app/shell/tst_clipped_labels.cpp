@@ -14,8 +14,8 @@
 #include <QTreeView>
 
 #include "app/shell/presenter_mode.h"
-#include "app/ui/frame/sentence_bar.h"
-#include "app/ui/style/type.h"
+#include "app/ui/frame/caption_bar.h"
+#include "app/ui/style/fonts.h"
 #include "app/views/history/events/event_list.h"
 #include "app/workspaces/compare/compare_page.h"
 #include "app/workspaces/compare/compare_topology_view.h"
@@ -36,9 +36,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-std::unique_ptr<StillWindow> at4s(const QString& language, const QString& scenario, QSize size = {}) {
+std::unique_ptr<SnapshotWindow> at4s(const QString& language, const QString& scenario, QSize size = {}) {
     const QString file = QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/%1.scenario").arg(scenario);
-    auto opened = StillWindow::open({file, VirtualTime::ofMs(4000), {}, language, size});
+    auto opened = SnapshotWindow::open({file, VirtualTime::ofMs(4000), {}, language, size});
     if (!opened) qFatal("%s", opened.error().message().c_str());
     return std::move(opened).value();
 }
@@ -91,7 +91,7 @@ private slots:
     void lessonsFit_data() {
         QTest::addColumn<QString>("file");
         QTest::addColumn<int>("pages");
-        for (const SuppliedScenario& each : listSuppliedScenarios())
+        for (const BuiltInScenario& each : listBuiltInScenarios())
             if (each.pages > 0)
                 QTest::newRow(qPrintable(QFileInfo(each.file).baseName())) << each.file << static_cast<int>(each.pages);
     }
@@ -101,7 +101,7 @@ private slots:
         for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
             for (int page = 1; page <= pages; ++page) {
                 const LessonPosition place{static_cast<std::size_t>(page), LessonPosition::Stage::Explanation};
-                auto opened = StillWindow::open({file, {}, {}, language, {1280, 720}, {}, place});
+                auto opened = SnapshotWindow::open({file, {}, {}, language, {1280, 720}, {}, place});
                 QVERIFY(opened.ok());
                 const QStringList wrong =
                     test::clippedTexts((*opened)->window()) + test::misplacedWidgets((*opened)->window());
@@ -128,12 +128,13 @@ private slots:
         QStringList wrong;
         const auto look = [&](const char* button, VirtualTime span) {
             if (button) page->findChild<QAbstractButton*>(QLatin1String(button))->click();
-            const VirtualTime until = page->shown() ? page->shown()->now + span : VirtualTime();
-            QVERIFY(QTest::qWaitFor([&] { return page->shown() && page->shown()->now >= until; }, 60'000));
+            const VirtualTime until = page->displayedState() ? page->displayedState()->now + span : VirtualTime();
+            QVERIFY(QTest::qWaitFor([&] { return page->displayedState() && page->displayedState()->now >= until; },
+                                    60'000));
             scene->settle();
             wrong << test::clippedTexts(*page) << test::misplacedWidgets(*page);
             for (const MetricTable* metrics : page->findChildren<MetricTable*>())
-                wrong << metrics->shortened();
+                wrong << metrics->elidedTexts();
             if (language != u"en"_s) wrong << test::englishIn(*page);
         };
         look(nullptr, {});
@@ -155,27 +156,27 @@ private slots:
         window.frame().open(u"compare"_s);
         auto* page = static_cast<ComparePage*>(window.frame().currentView());
         page->comparison().setSpeed(20);
-        QVERIFY(QTest::qWaitFor([&] { return page->shown() != nullptr; }, 60'000));
+        QVERIFY(QTest::qWaitFor([&] { return page->displayedState() != nullptr; }, 60'000));
         for (const auto& [key, sides] : {std::pair(Qt::Key_S, 0), {Qt::Key_C, 2}, {Qt::Key_H, 0}, {Qt::Key_M, 3}}) {
             QTest::keyClick(&window, key);
             const auto hasSides = [&, wanted = sides] {
-                return std::ssize(page->shown()->systems[0].scene.sides) == wanted;
+                return std::ssize(page->displayedState()->systems[0].scene.sides) == wanted;
             };
             QVERIFY(QTest::qWaitFor(hasSides, 60'000));
-            const VirtualTime until = page->shown()->now + VirtualTime::ofMs(6000);
-            QVERIFY(QTest::qWaitFor([&] { return page->shown()->now >= until; }, 60'000));
+            const VirtualTime until = page->displayedState()->now + VirtualTime::ofMs(6000);
+            QVERIFY(QTest::qWaitFor([&] { return page->displayedState()->now >= until; }, 60'000));
             scene->settle();
             QStringList wrong = test::clippedTexts(*page) + test::misplacedWidgets(*page);
             for (const MetricTable* metrics : page->findChildren<MetricTable*>())
-                wrong << metrics->shortened();
+                wrong << metrics->elidedTexts();
             for (const QLabel* label : page->findChildren<QLabel*>())
                 if (const auto* line = dynamic_cast<const ElidedLabel*>(label); line && line->isElided())
                     wrong << line->text();
             constexpr int TitleRoom = 108;  // beside the sign of one of three sides
-            for (const ComparedSystem& system : page->shown()->systems)
+            for (const SystemState& system : page->displayedState()->systems)
                 for (const SideItem& side : system.scene.sides)
                     if (sides == 3 &&
-                        QFontMetrics(typeFont(Type::Text, true)).size(0, side.narrowTitle).width() > TitleRoom)
+                        QFontMetrics(uiFont(FontSize::Body, true)).size(0, side.narrowTitle).width() > TitleRoom)
                         wrong << side.narrowTitle;
             QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
             for (const CompareTopologyView* view : page->findChildren<CompareTopologyView*>())
@@ -220,8 +221,8 @@ private slots:
                 scene->settle();
                 for (int row = table->rowAt(0); row >= 0 && row <= table->rowAt(table->viewport()->height() - 1);
                      ++row) {
-                    const QString text = table->model()->index(row, EventLogModel::What).data().toString();
-                    const QRect room(0, 0, table->columnWidth(EventLogModel::What) - 12, 1000);
+                    const QString text = table->model()->index(row, EventLogModel::Description).data().toString();
+                    const QRect room(0, 0, table->columnWidth(EventLogModel::Description) - 12, 1000);
                     const int textHeight = table->fontMetrics().boundingRect(room, Qt::TextWordWrap, text).height();
                     QVERIFY2(table->rowHeight(row) >= textHeight, qPrintable(text));
                     wrapped += table->rowHeight(row) > table->verticalHeader()->defaultSectionSize();
@@ -251,14 +252,14 @@ private slots:
         const auto disconnectClient = [&](std::uint32_t connection) {
             batches.add({}, 1, trace::ClientDisconnected{ConnectionId{connection}, {}, {}});
             records.append(batches.take());
-            model.follow();
+            model.readNewRecords();
             test::finishSlicedWork();
         };
         disconnectClient(1);
         auto* table = list.findChild<QTableView*>(u"eventTable"_s);
-        const QString text = model.index(0, EventLogModel::What).data().toString();
+        const QString text = model.index(0, EventLogModel::Description).data().toString();
         table->horizontalHeader()->setStretchLastSection(false);
-        table->setColumnWidth(EventLogModel::What, table->fontMetrics().horizontalAdvance(text) + 20);
+        table->setColumnWidth(EventLogModel::Description, table->fontMetrics().horizontalAdvance(text) + 20);
         test::finishSlicedWork();
         const int oneLine = table->rowHeight(0);
         disconnectClient(2);
@@ -290,7 +291,7 @@ private slots:
     void aScenarioSpeaksTheLanguageOfTheWindow() {
         const auto scene = at4s(u"zh_CN"_s, u"sessions_and_ephemerals"_s);
         QCOMPARE(scene->window().windowTitle(), u"会话与临时节点 - Quorumscope"_s);
-        const QString said = scene->window().findChild<SentenceBar*>()->sentence().what;
+        const QString said = scene->window().findChild<CaptionBar*>()->caption().what;
         QVERIFY2(said.contains(u"“节点 2 也崩溃。"_s), qPrintable(said));
     }
 

@@ -11,13 +11,13 @@
 #include <QTest>
 #include <functional>
 
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "app/shell/guide_window.h"
-#include "app/shell/key_sheet.h"
-#include "app/shell/language_choice.h"
+#include "app/shell/language_manager.h"
 #include "app/shell/preferences.h"
 #include "app/shell/settings_dialog.h"
-#include "app/shell/theme_choice.h"
+#include "app/shell/shortcuts_dialog.h"
+#include "app/shell/theme_manager.h"
 #include "app/views/playback/run_until_dialog.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/create_znode_dialog.h"
@@ -25,7 +25,7 @@
 #include "app/views/znodes/actions/import_dialog.h"
 #include "app/views/znodes/actions/target_dialog.h"
 #include "app/views/znodes/editor/merge_dialog.h"
-#include "app/workspaces/start/local_ensemble_dialog.h"
+#include "app/workspaces/start/local_cluster_dialog.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
 #include "tests/support/clipped_text.h"
 #include "tests/support/own_settings.h"
@@ -43,9 +43,9 @@ private:
     using Make = std::function<QDialog*()>;
 
     /// Waits until the dialog has read the chosen folder, and so shows the ensemble that it would start.
-    static QDialog* looked(LocalEnsembleDialog* dialog) {
-        const auto* look = dialog->findChild<FolderLook*>();
-        if (!QTest::qWaitFor([look] { return !look->looking(); })) qFatal("the folder scan timed out");
+    static QDialog* looked(LocalClusterDialog* dialog) {
+        const auto* look = dialog->findChild<FolderScanner*>();
+        if (!QTest::qWaitFor([look] { return !look->isScanning(); })) qFatal("the folder scan timed out");
         return dialog;
     }
 
@@ -54,11 +54,11 @@ private:
             {"new ensemble", [] { return new NewEnsembleDialog({}); }},
             {"local cluster",
              [] {
-                 return looked(new LocalEnsembleDialog({3, 0, 2181, u"/nowhere/e"_s, {}}, false));
+                 return looked(new LocalClusterDialog({3, 0, 2181, u"/nowhere/e"_s, {}}, false));
              }},
             {"local cluster with ports out of range",
              [] {
-                 return looked(new LocalEnsembleDialog({3, 0, 65535, u"/nowhere/e"_s, u"dataDir=/d"_s}, false));
+                 return looked(new LocalClusterDialog({3, 0, 65535, u"/nowhere/e"_s, u"dataDir=/d"_s}, false));
              }},
             {"new ensemble with an unsaved run",
              [] {
@@ -72,9 +72,9 @@ private:
             {"run until", [] { return new RunUntilDialog(NodeSet(0b1110), VirtualTime::ofMs(1500)); }},
             {"keyboard shortcuts",
              [] {
-                 auto* sheet = new KeySheet(nullptr);
-                 sheet->addKeys(KeySheet::tr("Keyboard shortcuts"),
-                                {{u"Ctrl+K"_s, KeySheet::tr("Keyboard shortcuts")}});
+                 auto* sheet = new ShortcutsDialog(nullptr);
+                 sheet->addKeys(ShortcutsDialog::tr("Keyboard shortcuts"),
+                                {{u"Ctrl+K"_s, ShortcutsDialog::tr("Keyboard shortcuts")}});
                  return sheet;
              }},
             {"acl", [this] { return new AclDialog("/", *m_tree.find("/"), {}); }},
@@ -128,15 +128,15 @@ private:
 
     test::OwnSettings m_settings;
     Preferences m_preferences;
-    ThemeChoice m_theme;
-    std::unique_ptr<LanguageChoice> m_language;
+    ThemeManager m_theme;
+    std::unique_ptr<LanguageManager> m_language;
     tree::Tree m_tree;
 
 private slots:
     void allTextFits_data() {
         QTest::addColumn<QString>("language");
         QTest::addColumn<int>("dialog");
-        m_theme.choose(u"light"_s);
+        m_theme.setTheme(u"light"_s);
         for (const QString& language : {u"en"_s, u"zh_CN"_s}) {
             const auto all = dialogs();
             for (int i = 0; i < all.size(); ++i)
@@ -146,7 +146,7 @@ private slots:
     void allTextFits() {
         QFETCH(QString, language);
         QFETCH(int, dialog);
-        m_language = std::make_unique<LanguageChoice>(language);
+        m_language = std::make_unique<LanguageManager>(language);
         const std::unique_ptr<QDialog> shown(dialogs().at(dialog).second());
         shown->show();
         QVERIFY(QTest::qWaitForWindowExposed(shown.get()));
@@ -162,13 +162,13 @@ private slots:
 
     /// Pages of text are as high as many lines, but never higher than the screen.
     void pagesOfTextFitTheScreen() {
-        m_language = std::make_unique<LanguageChoice>(u"en"_s);
+        m_language = std::make_unique<LanguageManager>(u"en"_s);
         const QFont usual = QApplication::font();
         QFont large = usual;
         large.setPointSize(3 * usual.pointSize());
         QApplication::setFont(large);
         const GuideWindow guide(nullptr);
-        const KeySheet keys(nullptr);
+        const ShortcutsDialog keys(nullptr);
         QApplication::setFont(usual);
         for (const QDialog* dialog : {static_cast<const QDialog*>(&guide), static_cast<const QDialog*>(&keys)})
             QVERIFY(dialog->height() < dialog->screen()->availableSize().height());
@@ -181,7 +181,7 @@ private slots:
     }
     void whatBeginsARunFitsASmallScreen() {
         QFETCH(QString, language);
-        m_language = std::make_unique<LanguageChoice>(language);
+        m_language = std::make_unique<LanguageManager>(language);
         NewEnsembleDialog dialog({});
         dialog.setUnsaved(true);
         dialog.show();

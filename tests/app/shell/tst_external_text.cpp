@@ -15,7 +15,7 @@
 #include "app/shell/run_files.h"
 #include "app/ui/style/theme.h"
 #include "app/workspaces/remote/connect_dialog.h"
-#include "app/workspaces/start/local_ensemble_dialog.h"
+#include "app/workspaces/start/local_cluster_dialog.h"
 #include "app/workspaces/start/profiles.h"
 #include "engine/trace/command/tokens.h"
 #include "tests/support/attach_driver.h"
@@ -230,8 +230,8 @@ wait 1s
                 action);
         const QString text = QString::fromStdString(m_text);
         scene->live().reportResult(text, false, text);
-        scene->live().tell(text);
-        emit scene->live().noticed(text);
+        scene->live().appendLine(text);
+        emit scene->live().noticePosted(text);
         inspectMainWindow(*scene);
         QVERIFY2(m_inspector->faults().isEmpty(), qPrintable(m_inspector->faults()));
     }
@@ -261,7 +261,7 @@ wait 1s
     void filesAndSettings() {
         const QString name = QString::fromStdString(m_name);
         const QString file = m_directory.filePath(name.left(240) + u".scenario"_s);
-        QCOMPARE(Profiles().save(name, NewEnsemble{}), QString());
+        QCOMPARE(Profiles().save(name, EnsembleOptions{}), QString());
         saveConnection({u"127.0.0.1:1"_s, name});
         const auto scene = openScenario("wait 1s\n", {{}, {}, {}, {}, WindowSize});
         QVERIFY(scene);
@@ -271,13 +271,13 @@ wait 1s
             QCOMPARE(saveFile(file, content), QString());
             QCOMPARE(m_inspector->inspectPopups([&] { files.open(file, false); }), 1);
         }
-        files.remember(file, false);
+        files.addRecent(file, false);
         for (const char* menu : {"recentFiles", "profiles"})
             QCOMPARE(
                 m_inspector->inspectPopups([&] { scene->window().findChild<QMenu*>(QLatin1String(menu))->popup({}); }),
                 1);
         QCOMPARE(m_inspector->inspectPopups([&] { showConnectDialog(&scene->window()); }), 1);
-        LocalEnsembleDialog dialog({3, 0, 2181, m_directory.filePath(u"cluster"_s), u"tickTime="_s + name}, false, {});
+        LocalClusterDialog dialog({3, 0, 2181, m_directory.filePath(u"cluster"_s), u"tickTime="_s + name}, false, {});
         QCOMPARE(m_inspector->inspectPopups([&] { dialog.show(); }), 1);
         scene->window().frame().open(u"start"_s);
         scene->settle();
@@ -338,16 +338,16 @@ private:
         return out.toStdString();
     }
 
-    std::unique_ptr<StillWindow> openScenario(const char* steps, StillWindow::Setting setting) const {
+    std::unique_ptr<SnapshotWindow> openScenario(const char* steps, SnapshotWindow::Setting setting) const {
         setting.scenario = m_directory.filePath(u"hostile.scenario"_s);
         if (!saveFile(setting.scenario, scenarioText(steps)).isEmpty()) return nullptr;
-        auto opened = StillWindow::open(setting);
+        auto opened = SnapshotWindow::open(setting);
         if (opened) return std::move(opened).value();
         qWarning("%.300s", opened.error().message().c_str());
         return nullptr;
     }
 
-    void inspectMainWindow(StillWindow& scene) {
+    void inspectMainWindow(SnapshotWindow& scene) {
         MainWindow& window = scene.window();
         m_inspector->inspectPage(window);
         m_inspector->inspectMenus(window);

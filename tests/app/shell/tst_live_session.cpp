@@ -9,12 +9,12 @@
 #include <utility>
 
 #include "app/backend/simulator/scenario_file.h"
-#include "app/shell/language_choice.h"
+#include "app/shell/host_window.h"
+#include "app/shell/language_manager.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
 #include "app/shell/presenter_mode.h"
-#include "app/shell/program_window.h"
-#include "app/shell/theme_choice.h"
+#include "app/shell/theme_manager.h"
 #include "app/ui/frame/window_frame.h"
 #include "tests/support/own_settings.h"
 
@@ -28,7 +28,7 @@ class TestLiveSession : public QObject {
     Q_OBJECT
 private slots:
     void anotherLanguageKeepsTheSizeAndTheZnode() {
-        LanguageChoice language(u"en"_s);
+        LanguageManager language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
         options.speed = app::Speed{false, false, 1};  // at the calm pace the election takes ten seconds
@@ -42,7 +42,7 @@ private slots:
         tree()->setCurrentIndex(tree()->model()->index(0, 0, root));
         for (const QString& name : {u"zh_CN"_s, u"en"_s}) {
             const QPointer<MainWindow> before = &session.window();
-            language.choose(name);
+            language.setLanguage(name);
             QTRY_VERIFY(!before);
             QTest::qWait(SettleMs);
             QTRY_COMPARE(session.window().height(), Height);
@@ -50,27 +50,28 @@ private slots:
         }
         session.window().frame().open(u"start"_s);
         const QPointer<MainWindow> before = &session.window();
-        language.choose(u"zh_CN"_s);
+        language.setLanguage(u"zh_CN"_s);
         QTRY_VERIFY(!before);
         session.window().frame().open(u"explore"_s);
         QCOMPARE(session.window().frame().panels().openPanels(), QStringList{u"znodes"_s});
-        language.choose(u"en"_s);
+        language.setLanguage(u"en"_s);
     }
 
     /// One key shows the highlighted lesson to a class: the window that plays it goes on in presenter mode.
     void aLessonBeginsOnStage() {
-        LanguageChoice language(u"en"_s);
+        LanguageManager language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
-        std::optional<Opening> requested;
+        std::optional<OpenRequest> requested;
         std::optional<LiveSession> session;
-        session.emplace(options, m_screen, m_theme, language, [&requested](const Opening& what) { requested = what; });
+        session.emplace(options, m_screen, m_theme, language,
+                        [&requested](const OpenRequest& what) { requested = what; });
         session->window().frame().open(u"learn"_s);
         QVERIFY(QTest::qWaitForWindowActive(&m_screen));
         QTest::keyClick(&session->window(), Qt::Key_F5);
         QTRY_VERIFY(requested);
         QVERIFY(session->window().presenter().isOn());
-        options.scenario = std::get<PlayedFile>(*requested).scenario;
+        options.scenario = std::get<ScenarioFile>(*requested).scenario;
         options.page = 1;
         session->saveLayout();
         session.emplace(options, m_screen, m_theme, language, LiveSession::Reopen());
@@ -81,8 +82,8 @@ private slots:
     }
 
     void everyLessonOpens() {
-        LanguageChoice language(u"en"_s);
-        for (const SuppliedScenario& each : listSuppliedScenarios()) {
+        LanguageManager language(u"en"_s);
+        for (const BuiltInScenario& each : listBuiltInScenarios()) {
             if (each.pages == 0) continue;
             SimulatorBackendOptions options;
             options.clientPort = 0;
@@ -102,11 +103,11 @@ private slots:
     }
     void nothingRunsBeforeItIsNeeded() {
         QFETCH(QString, workspace);
-        LanguageChoice language(u"en"_s);
+        LanguageManager language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
         options.speed = app::Speed{false, false, 1};
-        LiveSession session(options, m_screen, m_theme, language, {}, LiveSession::Begin::WhenNeeded);
+        LiveSession session(options, m_screen, m_theme, language, {}, LiveSession::StartMode::OnDemand);
         QTest::qWait(3 * SettleMs);
         QCOMPARE(session.run().index.records().size(), std::size_t{0});
         session.window().frame().open(workspace);
@@ -115,7 +116,7 @@ private slots:
 
     /// Debug shows the panel of znodes itself.
     void thePresenterLeavesDebugItsZnodes() {
-        LanguageChoice language(u"en"_s);
+        LanguageManager language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
         LiveSession session(options, m_screen, m_theme, language, {});
@@ -134,15 +135,15 @@ private slots:
 
     /// A try goes on before its last move, as often as wanted, and messages still wait for the user.
     void aMoveIsTakenBack() {
-        LanguageChoice language(u"en"_s);
+        LanguageManager language(u"en"_s);
         SimulatorBackendOptions game;
         game.simulator.protocol = Protocol::Paxos;
         game.simulator.paxos.backoff = Backoff::None;
         game.clientPort = 0;
-        game.speed.paused = game.speed.byHand = true;
+        game.speed.paused = game.speed.manualDelivery = true;
         game.challenge.kind = Challenge::Kind::BreakIt;
-        std::optional<Opening> requested;
-        const auto reopen = [&requested](const Opening& what) { requested = what; };
+        std::optional<OpenRequest> requested;
+        const auto reopen = [&requested](const OpenRequest& what) { requested = what; };
         std::optional<LiveSession> session;
         session.emplace(game, m_screen, m_theme, language, reopen);
         const auto press = [&session](const QString& name) {
@@ -150,10 +151,10 @@ private slots:
             QTRY_VERIFY(button->isEnabled());
             button->click();
         };
-        const auto flights = [&session] { return session->run().index.flights().size(); };
+        const auto flights = [&session] { return session->run().index.inFlightMessages().size(); };
         const auto kinds = [&session] {
             std::multiset<MessageKind> out;
-            for (const auto& [sent, flight] : session->run().index.flights())
+            for (const auto& [sent, flight] : session->run().index.inFlightMessages())
                 out.insert(flight.message.kind);
             return out;
         };
@@ -171,7 +172,7 @@ private slots:
             back->trigger();
             QTRY_VERIFY(requested);
             game.scenario = std::get<ReplayedTry>(*requested).scenario;
-            game.repeat = true;
+            game.replay = true;
             requested.reset();
             session.emplace(game, m_screen, m_theme, language, reopen);
             QTRY_VERIFY(kinds() == before);
@@ -183,7 +184,7 @@ private slots:
         const auto goOn = [&] {
             QTRY_VERIFY(requested);
             SimulatorBackendOptions last;
-            const World next = worldOf(*std::exchange(requested, {}), last);
+            const BackendKind next = backendOptionsFor(*std::exchange(requested, {}), last);
             session.emplace(next, m_screen, m_theme, language, reopen);
         };
         press(u"challengeAgain"_s);
@@ -202,8 +203,8 @@ private:
     static constexpr int SettleMs = 100;  ///< time for the layouts of a new window
 
     test::OwnSettings m_settings;
-    ThemeChoice m_theme;
-    ProgramWindow m_screen;
+    ThemeManager m_theme;
+    HostWindow m_screen;
 };
 
 QTEST_MAIN(TestLiveSession)

@@ -23,7 +23,7 @@
 #include <QToolButton>
 
 #include "app/backend/simulator/scenario_file.h"
-#include "app/common/supplied_scenarios.h"
+#include "app/common/built_in_scenarios.h"
 #include "app/model/store/command_sink.h"
 #include "app/shell/main_window.h"
 #include "app/shell/presenter_mode.h"
@@ -35,7 +35,7 @@
 #include "app/views/faults/network_shapes.h"
 #include "app/views/history/timeline/time_band.h"
 #include "app/views/history/timeline/timeline_view.h"
-#include "app/views/playback/transport.h"
+#include "app/views/playback/playback_controller.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "tests/support/own_settings.h"
 #include "tests/support/sliced_work.h"
@@ -78,13 +78,13 @@ private slots:
                                          VirtualTime::ofMs(1500));
         QVERIFY(played.ok());
         m_run = std::make_unique<Run>(played->setting);
-        m_language = std::make_unique<LanguageChoice>(u"en"_s);
-        m_theme = std::make_unique<ThemeChoice>();
-        m_theme->choose(u"light"_s);
+        m_language = std::make_unique<LanguageManager>(u"en"_s);
+        m_theme = std::make_unique<ThemeManager>();
+        m_theme->setTheme(u"light"_s);
         m_live = std::make_unique<LiveStatus>();
         m_sink = {};
         build();
-        m_window->feed(played->batch);
+        m_window->appendBatch(played->batch);
     }
     void cleanup() {
         m_window.reset();
@@ -136,9 +136,9 @@ private slots:
             auto* box = qobject_cast<QComboBox*>(each);
             if (box && box->isEditable()) continue;
             each->setFocus();
-            const bool paused = m_window->transport().pace().paused;
+            const bool paused = m_window->playback().pace().paused;
             QTest::keyClick(each, Qt::Key_Space);
-            QVERIFY2(m_window->transport().pace().paused != paused, qPrintable(each->objectName()));
+            QVERIFY2(m_window->playback().pace().paused != paused, qPrintable(each->objectName()));
             QVERIFY2(m_sink.taken.empty(), qPrintable(each->objectName()));
             ++turns;
         }
@@ -146,10 +146,10 @@ private slots:
         openPanel(u"events"_s);
         auto* line = m_window->findChild<QLineEdit*>(u"console"_s);
         line->setFocus();
-        const bool paused = m_window->transport().pace().paused;
+        const bool paused = m_window->playback().pace().paused;
         QTest::keyClick(line, Qt::Key_Space);
         QCOMPARE(line->text(), u" "_s);
-        QCOMPARE(m_window->transport().pace().paused, paused);
+        QCOMPARE(m_window->playback().pace().paused, paused);
         line->clear();
         openPanel(u"faults"_s);
         auto* apply = m_window->findChild<QPushButton*>(u"faultApply"_s);
@@ -198,7 +198,7 @@ private slots:
         const auto same = [this] {
             emit m_live->refreshRequested();
             const auto shapes = m_window->findChildren<QToolButton*>(u"networkShape"_s);
-            const auto* small = shapes.at(static_cast<int>(NetworkShape::Split));
+            const auto* small = shapes.at(static_cast<int>(NetworkShape::Partition));
             return std::pair(small->isEnabled(), m_window->findChild<LargeButton*>(u"largeSplit"_s)->isEnabled());
         };
         QCOMPARE(same(), std::pair(true, true));
@@ -218,19 +218,19 @@ private slots:
         };
         QApplication::processEvents();
         const auto before = geometries();
-        const Sentence said = m_window->findChild<SentenceBar*>()->sentence();
-        emit m_live->noticed(u"port 2181 is in use, so clients connect from port 2191 on"_s);
+        const CaptionContent said = m_window->findChild<CaptionBar*>()->caption();
+        emit m_live->noticePosted(u"port 2181 is in use, so clients connect from port 2191 on"_s);
         QApplication::processEvents();
         auto* bar = m_window->findChild<NoticeBar*>();
         QVERIFY(bar->notice().startsWith(u"Port 2181"_s));
-        QVERIFY(m_window->findChild<SentenceBar*>()->sentence() == said);
+        QVERIFY(m_window->findChild<CaptionBar*>()->caption() == said);
         QCOMPARE(geometries(), before);
         QTest::mouseClick(bar->findChild<QToolButton*>(u"noticeClose"_s), Qt::LeftButton);
         QVERIFY(bar->notice().isEmpty());
     }
 
     void aNoticeStaysInItsWorkspace() {
-        emit m_live->noticed(u"there is no leader"_s);
+        emit m_live->noticePosted(u"there is no leader"_s);
         QTest::qWait(600);  // opening a workspace is now a deed of its own, not that which the notice is about
         m_window->frame().open(u"learn"_s);
         QCOMPARE(m_window->findChild<NoticeBar*>()->notice(), QString());
@@ -253,7 +253,7 @@ private slots:
         lab.scenario->name = {"A run of seed 1"};
         lab.scenario->file = "/runs/Friday workshop.scenario";
         QCOMPARE(windowInfoFor(lab).title.text, std::string("A run of seed 1"));
-        lab.repeat = true;
+        lab.replay = true;
         QCOMPARE(windowInfoFor(lab).title.text, std::string("Friday workshop"));
     }
 
@@ -266,9 +266,9 @@ private slots:
             answerFileDialog(file);
             trigger(keys);
             QCOMPARE(chosen.count(), 1);
-            const auto what = std::get<PlayedFile>(chosen.takeFirst().at(0).value<Opening>());
+            const auto what = std::get<ScenarioFile>(chosen.takeFirst().at(0).value<OpenRequest>());
             QCOMPARE(QFileInfo(QString::fromStdString(what.scenario.file)), QFileInfo(file));
-            QCOMPARE(what.repeat, repeat);
+            QCOMPARE(what.replay, repeat);
         }
     }
 
@@ -277,8 +277,8 @@ private slots:
     void everyFileDialogBeginsWhereTheLastOneEnded() {
         const QTemporaryDir folder;
         rememberFolderOf(folder.filePath(u"some.csv"_s));
-        rememberFolderOf(suppliedScenarios() + u"/first_light.scenario"_s);
-        m_window->files().setBegunWith(NewEnsemble{});
+        rememberFolderOf(builtInScenarioDirectory() + u"/first_light.scenario"_s);
+        m_window->files().setInitialOptions(EnsembleOptions{});
         const auto beginsAt = [](const std::function<void()>& openDialog) {
             QString begun;
             QTimer look;
@@ -341,7 +341,7 @@ private slots:
         const auto played = playScenario(file, VirtualTime::ofMs(2500));
         m_run = std::make_unique<Run>(played->setting);
         build();
-        m_window->feed(played->batch);
+        m_window->appendBatch(played->batch);
         QSignalSpy leftAgain(m_window.get(), &MainWindow::closed);
         entryNamed(u"&Quit"_s)->trigger();
         auto* question = QApplication::activeModalWidget();
@@ -378,11 +378,11 @@ private slots:
         reducedMotion->trigger();
         auto* language = m_window->findChild<QComboBox*>(u"settingsLanguage"_s);
         QCOMPARE(language->currentData().toString(), u"en"_s);
-        QSignalSpy changed(m_language.get(), &LanguageChoice::languageChanged);
+        QSignalSpy changed(m_language.get(), &LanguageManager::languageChanged);
         QTest::keyClick(language, Qt::Key_End);
         QCOMPARE(changed.count(), 1);
         QCOMPARE(m_language->name(), u"zh_CN"_s);
-        m_theme->choose(u"system"_s);
+        m_theme->setTheme(u"system"_s);
     }
 
     /// The window fits a screen of 1280x720 pixels. The picture has 456 of them there, or what the lanes of three
@@ -394,7 +394,7 @@ private slots:
     }
     void aSmallScreenIsLargeEnough() {
         QFETCH(QString, language);
-        m_language->choose(language);
+        m_language->setLanguage(language);
         build();
         const QSize minimum = m_window->centralWidget()->minimumSizeHint();
         QVERIFY2(minimum.width() <= 1024 && minimum.height() <= 612,
@@ -434,7 +434,7 @@ private slots:
                 QVERIFY(lab.execute(*command, trace::CommandSource::User).ok());
             }
             lab.runUntil(lab.now() + VirtualTime::ofMs(3000));
-            m_window->feed(lab.takeBatch());
+            m_window->appendBatch(lab.takeBatch());
             emit m_live->refreshRequested();
             for (int i = 0; i < 5; ++i)
                 QApplication::processEvents();
@@ -489,7 +489,7 @@ private slots:
             auto* button = m_window->findChild<QAbstractButton*>(u"rail_"_s + name);
             // A synthetic click does not set QApplication::keyboardModifiers(), so the rail is told of Shift directly.
             if (keys == Qt::NoModifier) return QTest::mouseClick(button, Qt::LeftButton);
-            emit m_window->frame().rail().chosen(name, true);
+            emit m_window->frame().rail().panelClicked(name, true);
         };
         m_window->resize(1280, 720);
         QApplication::processEvents();
@@ -570,7 +570,7 @@ private slots:
     void twoPanelsShareTheHeightByNeed() {
         PanelColumn& panels = m_window->frame().panels();
         m_window->resize(1280, 900);
-        panels.openOnly({u"inbox"_s, u"logs"_s});
+        panels.setOpenPanels({u"inbox"_s, u"logs"_s});
         QApplication::processEvents();
         const QWidget* logs = panels.panel(u"logs"_s);
         QVERIFY(logs->parentWidget()->height() >= logs->minimumSizeHint().height());
@@ -579,7 +579,7 @@ private slots:
     /// The picture changes its size only while it is shown, and not while text is typed.
     void onlyWhatHasTheKeyboardIsZoomed() {
         const auto screenshot = [this] { return m_window->frame().view(u"explore"_s)->grab().toImage(); };
-        m_live->setLooks({m_theme->theme(), true});
+        m_live->setAppearance({m_theme->theme(), true});
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         openPanel(u"events"_s);
@@ -646,7 +646,7 @@ private slots:
         own->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(own));
         QTest::keyClick(own, Qt::Key_Space);
-        QVERIFY(m_window->transport().pace().paused);
+        QVERIFY(m_window->playback().pace().paused);
         QVERIFY(own->screen()->availableGeometry().contains(own->frameGeometry()));
         QTest::keyClick(own, Qt::Key_Escape);  // leads back to the picture
         QVERIFY(panels.panel(u"logs"_s)->isVisible());
@@ -658,7 +658,7 @@ private slots:
     }
 
     void recordingBeginsAndEndsFromTheKeyboard() {
-        QSignalSpy asked(&m_window->transport(), &Transport::recordingRequested);
+        QSignalSpy asked(&m_window->playback(), &PlaybackController::recordingRequested);
         trigger(u"F9"_s);
         trigger(u"F9"_s);
         QCOMPARE(asked.count(), 2);
@@ -666,7 +666,7 @@ private slots:
         QCOMPARE(asked.at(1).at(0).toBool(), false);
         m_live->setRecording(true);
         build();  // as after a change of language
-        QVERIFY(m_window->transport().recordAction()->isChecked());
+        QVERIFY(m_window->playback().recordAction()->isChecked());
     }
 
     void whatTheUserBrokeIsUndoneAndRedone() {
@@ -680,7 +680,7 @@ private slots:
         m_window.reset();
         m_run = std::make_unique<Run>(played->setting);
         build();
-        m_window->feed(played->batch);
+        m_window->appendBatch(played->batch);
         undo = entryOf(u"Ctrl+Z"_s);
         QVERIFY(undo->isEnabled());
         QVERIFY2(undo->text().contains(u"kill leader"_s), qPrintable(undo->text()));
@@ -700,9 +700,9 @@ private slots:
         m_run = std::make_unique<Run>(played->setting);
         WindowInfo servers;
         servers.folder = folder.path();
-        servers.capabilities = capabilitiesOf(LocalEnsembleOptions{});
+        servers.capabilities = capabilitiesOf(LocalBackendOptions{});
         build(servers);
-        m_window->feed(played->batch);
+        m_window->appendBatch(played->batch);
         entryOf(u"Ctrl+Z"_s)->trigger();
         QVERIFY(m_sink.taken.empty());
         const auto* question = m_window->findChild<QMessageBox*>(u"crashAgain"_s);
@@ -739,9 +739,9 @@ private slots:
         QCOMPARE(m_sink.taken, (std::vector<std::string>{"kill leader", "heal all"}));
         QTest::keyClick(m_window.get(), Qt::Key_W);
         QCOMPARE(m_sink.taken.back(), std::string("client you: create /hello \"a\""));
-        QSignalSpy stepped(&m_window->transport(), &Transport::stepMessageRequested);
+        QSignalSpy stepped(&m_window->playback(), &PlaybackController::stepMessageRequested);
         QTest::keyClick(m_window.get(), Qt::Key_Right);
-        QVERIFY(m_window->transport().pace().paused);
+        QVERIFY(m_window->playback().pace().paused);
         QCOMPARE(stepped.count(), 0);
         QTest::keyClick(m_window.get(), Qt::Key_Right);
         QCOMPARE(stepped.count(), 1);
@@ -750,7 +750,7 @@ private slots:
         const auto* status = m_window->findChild<QLabel*>(u"rowWords"_s);
         QVERIFY2(status->isVisible() && status->text().startsWith(u"Armed: "_s), qPrintable(status->text()));
         QTest::keyClick(m_window.get(), Qt::Key_D);
-        QVERIFY(m_live->trap().isEmpty());
+        QVERIFY(m_live->armedTrigger().isEmpty());
         QTest::keyClick(m_window.get(), Qt::Key_Escape);
         QVERIFY(!m_window->presenter().isOn());
         QVERIFY(m_window->menuBar()->isVisible());
@@ -838,7 +838,7 @@ private slots:
                                                            0,
                                                            u"/ensembles/one"_s,
                                                            {{NodeId{1}, u"/ensembles/one/1/log"_s}},
-                                                           capabilitiesOf(LocalEnsembleOptions{})},
+                                                           capabilitiesOf(LocalBackendOptions{})},
                                                 Context{*m_run, m_sink, *m_live}, *m_theme, *m_language);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
@@ -847,12 +847,12 @@ private slots:
         QVERIFY(!entryOf(u"Ctrl+Shift+S"_s)->isEnabled());
         QVERIFY(entryOf(u"Ctrl+Shift+L"_s)->isEnabled());
         QVERIFY(entryOf(u"Ctrl+Alt+N"_s)->isEnabled());
-        QVERIFY(m_window->frame().panels().offers(u"serverLogs"_s));
+        QVERIFY(m_window->frame().panels().isAvailable(u"serverLogs"_s));
         QCOMPARE(m_window->findChild<QToolButton*>(u"backendButton"_s)->text(), u"Local cluster: ZAB, 3 nodes"_s);
         m_live = std::make_unique<LiveStatus>();
         build();
         QCOMPARE(m_window->findChild<QToolButton*>(u"backendButton"_s)->text(), u"Simulator: ZAB, 3 nodes"_s);
-        QVERIFY(!m_window->frame().panels().offers(u"serverLogs"_s));
+        QVERIFY(!m_window->frame().panels().isAvailable(u"serverLogs"_s));
         QVERIFY(entryOf(u"Space"_s)->isEnabled() && entryOf(u"Ctrl+Shift+S"_s)->isEnabled());
     }
 
@@ -860,7 +860,7 @@ private slots:
     void unknownLocaleHasEnglishPlurals() {
         m_window.reset();
         m_language.reset();
-        const LanguageChoice system{QString()};  // the locale of the tests is C, which has no translation
+        const LanguageManager system{QString()};  // the locale of the tests is C, which has no translation
         QCOMPARE(QCoreApplication::translate("qs::app::TreePage", "%1 of %n child(ren)", nullptr, 1).arg(1),
                  u"1 of 1 child"_s);
     }
@@ -870,7 +870,7 @@ private slots:
         const QString english = m_window->menuBar()->actions().first()->text();
         const auto records = m_run->index.records().size();
         QVERIFY(records > 100);
-        m_language->choose(u"zh_CN"_s);
+        m_language->setLanguage(u"zh_CN"_s);
         build();
         QCOMPARE(m_run->index.records().size(), records);
         QVERIFY(m_window->menuBar()->actions().first()->text() != english);
@@ -932,8 +932,8 @@ private:
     Recorder m_sink;
     std::unique_ptr<Run> m_run;
     std::unique_ptr<LiveStatus> m_live;
-    std::unique_ptr<LanguageChoice> m_language;
-    std::unique_ptr<ThemeChoice> m_theme;
+    std::unique_ptr<LanguageManager> m_language;
+    std::unique_ptr<ThemeManager> m_theme;
     std::unique_ptr<MainWindow> m_window;
 };
 

@@ -17,7 +17,7 @@
 #include "app/backend/simulator/simulator_run.h"
 #include "app/model/text/caption_text.h"
 #include "app/shell/main_window.h"
-#include "app/shell/still_window.h"
+#include "app/shell/snapshot_window.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/views/history/timeline/time_band.h"
 #include "app/views/topology/scene_text.h"
@@ -69,7 +69,7 @@ void addDebug(MainWindow& window, TextsByLocation& out) {
         out[name] << window.findChild<QLabel*>(name)->text();
     out[u"fault button"_s] << window.findChild<QAbstractButton*>(u"faultCutAll"_s)->toolTip();
     const auto* band = window.findChild<TimeBand*>();
-    for (const BandStop& stop : band->band().stops())
+    for (const BandEvent& stop : band->band().events())
         out[u"marks"_s] << band->labelOf(stop);
 }
 
@@ -87,7 +87,7 @@ TextsByLocation collectTexts(MainWindow& window, const Run& run, LiveStatus& liv
     settle();
     const RecipeScene& lock = window.findChild<RecipeCanvas*>()->scene();
     for (const RecipeCard& card : lock.cards)
-        out[u"lock"_s] << lock.rule << card.who << card.state << card.data << card.tip;
+        out[u"lock"_s] << lock.subtitle << card.title << card.state << card.data << card.tip;
     for (const HolderBar& bar : window.findChild<TimeBand*>()->holders())
         out[u"bars"_s] << bar.label;
     window.frame().open(u"explore"_s);
@@ -97,7 +97,7 @@ TextsByLocation collectTexts(MainWindow& window, const Run& run, LiveStatus& liv
         settle();
         out[name] = textsIn(*panels.panel(name));
     }
-    out[u"topology"_s] << SceneText::all(run.index, run.clients.requests);
+    out[u"topology"_s] << SceneText::describeAll(run.index, run.clients.requests);
     for (const Caption& caption : run.index.captions().captions())
         out[u"captions"_s] << captionText(caption, run.index, run.clients.requests).title;
     return out;
@@ -118,8 +118,8 @@ void checkNames(const TextsByLocation& locations, const QString& name, const QSt
 /// A window over a Lab, with programs that speak to it as kazoo does.
 struct Bench : CommandSink {
     test::OwnSettings settings;
-    ThemeChoice theme;
-    LanguageChoice language{u"en"_s};
+    ThemeManager theme;
+    LanguageManager language{u"en"_s};
     SimulatorRun lab{sim::SimulatorConfig{}};
     Run run{lab.simulator().setting()};
     LiveStatus live;
@@ -138,7 +138,7 @@ struct Bench : CommandSink {
     }
     void pass(int millis) {
         lab.runUntil(lab.simulator().now() + VirtualTime::ofMs(millis));
-        window.feed(lab.takeBatch());
+        window.appendBatch(lab.takeBatch());
     }
     void execute(const std::string& text) {
         QVERIFY2(lab.execute(command::parse(text).value(), trace::CommandSource::User, false), text.c_str());
@@ -219,9 +219,9 @@ private slots:
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"saved.scenario"_s);
         QVERIFY(!writeScenario(file, QString::fromStdString(b.lab.log().text({}, b.lab.end()))));
-        const auto saved = StillWindow::open({file, b.lab.simulator().now(), {}, u"en"_s});
+        const auto saved = SnapshotWindow::open({file, b.lab.simulator().now(), {}, u"en"_s});
         QVERIFY(saved.ok());
-        StillWindow& again = **saved;
+        SnapshotWindow& again = **saved;
         again.run().state.selectClient("billing");
         checkNames(collectTexts(again.window(), again.run(), again.live()), u"billing"_s, u"worker-|python3"_s);
     }
@@ -254,8 +254,8 @@ private slots:
         b.start(1, "worker-a");
         b.execute("expire client worker");
         const auto* band = b.window.findChild<TimeBand*>();
-        const auto& stops = band->band().stops();
-        const auto lost = std::ranges::find(stops, BandStop::Kind::Expired, &BandStop::kind);
+        const auto& stops = band->band().events();
+        const auto lost = std::ranges::find(stops, BandEvent::Kind::Expired, &BandEvent::kind);
         QVERIFY(lost != stops.end());
         QCOMPARE(band->labelOf(*lost, true), u"worker"_s);
     }

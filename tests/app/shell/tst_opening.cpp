@@ -1,7 +1,7 @@
 // Tests what an ensemble takes over from the one before it.
 #include <QTest>
 
-#include "app/shell/opening.h"
+#include "app/shell/open_request.h"
 
 namespace tst_opening {
 
@@ -15,15 +15,15 @@ private slots:
     void a_scenario_after_paxos_lets_programs_in() {
         SimulatorBackendOptions last;
         last.clientPort = 4181;
-        NewEnsemble paxos;
+        EnsembleOptions paxos;
         paxos.simulator.protocol = Protocol::Paxos;
         paxos.clientPort = 0;
-        QCOMPARE(std::get<SimulatorBackendOptions>(worldOf(paxos, last)).clientPort, quint16(0));
-        QCOMPARE(std::get<SimulatorBackendOptions>(worldOf(PlayedFile{}, last)).clientPort, quint16(4181));
-        NewEnsemble closed;
+        QCOMPARE(std::get<SimulatorBackendOptions>(backendOptionsFor(paxos, last)).clientPort, quint16(0));
+        QCOMPARE(std::get<SimulatorBackendOptions>(backendOptionsFor(ScenarioFile{}, last)).clientPort, quint16(4181));
+        EnsembleOptions closed;
         closed.clientPort = 0;
-        worldOf(closed, last);
-        QCOMPARE(std::get<SimulatorBackendOptions>(worldOf(PlayedFile{}, last)).clientPort, quint16(0));
+        backendOptionsFor(closed, last);
+        QCOMPARE(std::get<SimulatorBackendOptions>(backendOptionsFor(ScenarioFile{}, last)).clientPort, quint16(0));
     }
 };
 

@@ -4,11 +4,11 @@
 #include <QScreen>
 #include <QTest>
 
-#include "app/shell/language_choice.h"
+#include "app/shell/host_window.h"
+#include "app/shell/language_manager.h"
 #include "app/shell/live_session.h"
 #include "app/shell/main_window.h"
-#include "app/shell/program_window.h"
-#include "app/shell/theme_choice.h"
+#include "app/shell/theme_manager.h"
 #include "app/ui/frame/window_frame.h"
 #include "tests/support/own_settings.h"
 
@@ -23,9 +23,9 @@ class TestProgramWindow : public QObject {
 private slots:
     void anotherEnsembleOpensInTheSameWindow() {
         const test::OwnSettings settings;
-        ThemeChoice theme;
-        LanguageChoice language(u"en"_s);
-        ProgramWindow screen;
+        ThemeManager theme;
+        LanguageManager language(u"en"_s);
+        HostWindow screen;
         SimulatorBackendOptions options;
         options.clientPort = 0;
         auto session = std::make_unique<LiveSession>(options, screen, theme, language, LiveSession::Reopen());
@@ -35,7 +35,7 @@ private slots:
         QTRY_COMPARE(session->window().size(), QSize(1100, 690));
         const WId onScreen = screen.winId();
         session->saveLayout();
-        session->end();
+        session->stopEnsemble();
         options.simulator.voters = 5;
         session = std::make_unique<LiveSession>(options, screen, theme, language, LiveSession::Reopen());
         QApplication::processEvents();
@@ -52,14 +52,14 @@ private slots:
     void aWindowOfALargerScreenIsMadeToFit() {
         const test::OwnSettings settings;
         const QRect screen = QApplication::primaryScreen()->availableGeometry();
-        ProgramWindow large;
+        HostWindow large;
         QWidget first;
-        large.hold(first);
+        large.setContent(first);
         large.resize(screen.size() + QSize(160, 180));
         large.storeGeometry();
-        ProgramWindow small;
+        HostWindow small;
         QWidget second;
-        small.hold(second);
+        small.setContent(second);
         // The border of a window as large as the screen is outside.
         QVERIFY(screen.adjusted(-5, -5, 5, 5).contains(small.frameGeometry()));
     }
@@ -71,9 +71,9 @@ private slots:
             bool saved = false;
             void closeEvent(QCloseEvent* event) override { event->setAccepted(saved); }
         };
-        ProgramWindow screen;
+        HostWindow screen;
         Unsaved inside;
-        screen.hold(inside);
+        screen.setContent(inside);
         QVERIFY(!screen.close() && screen.isVisible());
         inside.saved = true;
         QVERIFY(screen.close() && !screen.isVisible());

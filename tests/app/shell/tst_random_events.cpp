@@ -26,7 +26,7 @@
 #include "app/shell/presenter_mode.h"
 #include "app/ui/frame/window_frame.h"
 #include "app/ui/widgets/file_dialog.h"
-#include "app/views/playback/transport.h"
+#include "app/views/playback/playback_controller.h"
 #include "engine/base/rng.h"
 #include "engine/invariants/checker.h"
 #include "engine/simulation/simulator/simulator.h"
@@ -322,11 +322,11 @@ private:
     }
     /// The test controls the time: a step button handles one event of the Lab, and every goal counts as met at once.
     static void connectTransport(MainWindow& window, SteppedSimulator& simulator) {
-        Transport& bar = window.transport();
-        QObject::connect(&bar, &Transport::stepEventRequested, [&simulator] { simulator.handleOne(); });
-        QObject::connect(&bar, &Transport::stepMessageRequested, [&simulator] { simulator.handleOne(); });
+        PlaybackController& bar = window.playback();
+        QObject::connect(&bar, &PlaybackController::stepEventRequested, [&simulator] { simulator.handleOne(); });
+        QObject::connect(&bar, &PlaybackController::stepMessageRequested, [&simulator] { simulator.handleOne(); });
         QObject::connect(
-            &bar, &Transport::goalChosen, &bar, [&bar] { bar.showStopped(); }, Qt::QueuedConnection);
+            &bar, &PlaybackController::goalRequested, &bar, [&bar] { bar.handleGoalReached(); }, Qt::QueuedConnection);
     }
 
 private slots:
@@ -345,9 +345,9 @@ private slots:
             qEnvironmentVariableIsSet("QS_UI_SEED") ? qEnvironmentVariableIntValue("QS_UI_SEED") : 1);
         SteppedSimulator simulator;
         Run run(simulator.setting());
-        LanguageChoice language(QStringLiteral("en"));
-        ThemeChoice theme;
-        theme.choose(QStringLiteral("light"));
+        LanguageManager language(QStringLiteral("en"));
+        ThemeManager theme;
+        theme.setTheme(QStringLiteral("light"));
         LiveStatus live;
         WindowInfo info;
         if (workspace == QStringLiteral("learn")) info.lesson = lessonThatGoesOn();
@@ -355,7 +355,7 @@ private slots:
         window.show();
         QVERIFY(QTest::qWaitForWindowExposed(&window));
         simulator.begin();
-        window.feed(simulator.step(VirtualTime::ofMs(1500)));
+        window.appendBatch(simulator.step(VirtualTime::ofMs(1500)));
         connectTransport(window, simulator);
         const QuietPlatform quiet;
         std::set_terminate(&sayWhatWasPlayed);
@@ -370,7 +370,7 @@ private slots:
             monkey.play(number);
             QApplication::processEvents();
             simulator.live(number);
-            window.feed(simulator.step(VirtualTime::ofMs(20)));
+            window.appendBatch(simulator.step(VirtualTime::ofMs(20)));
             live.setDisplayTime(run.index.live().now());
             if (!window.isVisible()) window.show();
             const double took = test::cpuMs() - begun;

@@ -56,8 +56,8 @@ private slots:
             QSignalSpy opened(m_files, &RunFiles::openRequested);
             QTest::keyClick(dialog, Qt::Key_Return);
             QCOMPARE(opened.count(), 1);
-            const auto what = opened.takeFirst().at(0).value<Opening>();
-            QCOMPARE(std::get<NewEnsemble>(what).simulator.voters, voters);
+            const auto what = opened.takeFirst().at(0).value<OpenRequest>();
+            QCOMPARE(std::get<EnsembleOptions>(what).simulator.voters, voters);
             build();
             dialog = newEnsemble();
             QVERIFY(dialog->findChild<QPlainTextEdit*>(u"newScenarioLine"_s)
@@ -80,8 +80,8 @@ private slots:
         QCOMPARE(offered[1]->plainText(), u"frozen"_s);
         offered[1]->click();
         QCOMPARE(opened.count(), 1);
-        const auto what = opened.takeFirst().at(0).value<Opening>();
-        const scenario::Scenario& played = std::get<PlayedFile>(what).scenario;
+        const auto what = opened.takeFirst().at(0).value<OpenRequest>();
+        const scenario::Scenario& played = std::get<ScenarioFile>(what).scenario;
         QCOMPARE(scenario::format(played.steps.front().action), std::string("freeze 1"));
         QVERIFY(played.branches.empty());
     }
@@ -89,11 +89,11 @@ private slots:
     /// What was chosen last counts, but for the protocol: that is the one on the screen.
     void aNewEnsembleIsOfferedForTheOpenProtocol() {
         for (const Protocol protocol : {Protocol::Paxos, Protocol::Eventual, Protocol::Zab}) {
-            NewEnsemble open;
+            EnsembleOptions open;
             open.simulator.protocol = protocol;
-            m_files->setBegunWith(open);
+            m_files->setInitialOptions(open);
             auto* dialog = newEnsemble();
-            QVERIFY(dialog->chosen().simulator.protocol == protocol);
+            QVERIFY(dialog->options().simulator.protocol == protocol);
             dialog->close();
         }
     }
@@ -102,7 +102,7 @@ private slots:
     void thePortIsTheOneOfTheSettings() {
         m_preferences->setClientPort(4100);
         auto* dialog = newEnsemble();
-        QCOMPARE(dialog->chosen().clientPort, quint16(4100));
+        QCOMPARE(dialog->options().clientPort, quint16(4100));
         auto* port = dialog->findChild<QWidget*>(u"newPort"_s);
         QTest::keyClick(port, Qt::Key_Up);
         QTest::keyClick(dialog, Qt::Key_Return);
@@ -115,7 +115,7 @@ private slots:
         m_preferences->setClientPort(4100);
         m_files->setPort(4200);
         auto* dialog = newEnsemble();
-        QCOMPARE(dialog->chosen().clientPort, quint16(4200));
+        QCOMPARE(dialog->options().clientPort, quint16(4200));
         QTest::keyClick(dialog, Qt::Key_Return);
         QCOMPARE(m_preferences->clientPort(), quint16(4100));
         build();
@@ -138,34 +138,34 @@ private slots:
         m_files->setEndpoints({{NodeId{1}, busy}});
         QCOMPARE(offeredPort(), int{busy});
         m_files->setEndpoints({{NodeId{1}, 0}});  // the run holds the port of a server that is down
-        LocalEnsembleOptions servers{OwnServers{3, 0, busy, {}, {}}};
-        m_files->setBegunWith(servers);
+        LocalBackendOptions servers{ManagedServers{3, 0, busy, {}, {}}};
+        m_files->setInitialOptions(servers);
         QCOMPARE(offeredPort(), int{busy});
-        servers.keepRunning = true;
-        m_files->setBegunWith(servers);
+        servers.detach = true;
+        m_files->setInitialOptions(servers);
         QVERIFY(offeredPort() != busy);
     }
 
     void onlyServersThatServedAreOfferedAgain() {
         entry(u"Ctrl+Alt+N"_s)->trigger();
-        auto* dialog = m_window->findChild<LocalEnsembleDialog*>();
+        auto* dialog = m_window->findChild<LocalClusterDialog*>();
         dialog->findChild<QLineEdit*>(u"localFolder"_s)->setText(path(u"servers"_s));
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         QTest::mouseClick(dialog->findChild<QPushButton*>(u"localStart"_s), Qt::LeftButton);
         QTRY_COMPARE(opened.count(), 1);
         QVERIFY(!QSettings().contains(u"local/folder"_s));
-        m_files->setBegunWith(std::get<LocalEnsembleOptions>(opened.first().first().value<Opening>()));
-        m_files->rememberServers();
+        m_files->setInitialOptions(std::get<LocalBackendOptions>(opened.first().first().value<OpenRequest>()));
+        m_files->saveClusterDefaults();
         QCOMPARE(QSettings().value(u"local/folder"_s).toString(), path(u"servers"_s));
     }
 
     void aProfileWhosePortsAreInUseLeavesTheRunAlone() {
         QTcpServer other;
         QVERIFY(other.listen(QHostAddress::LocalHost));
-        OwnServers own;
+        ManagedServers own;
         own.clientPort = other.serverPort();
-        own.folder = path(u"servers"_s);
-        m_files->setBegunWith(LocalEnsembleOptions{own});
+        own.directory = path(u"servers"_s);
+        m_files->setInitialOptions(LocalBackendOptions{own});
         saveProfile(u"busy"_s);
         QString said;
         whenModal([&](QWidget* box) {
@@ -185,8 +185,8 @@ private slots:
         QVERIFY(QFile::exists(supplied + u"/first_light.scenario"_s));
         for (const bool repeat : {false, true}) {
             QVERIFY(QDir(m_folder->path()).mkpath(QString::number(repeat)));
-            m_files->remember(path(u"%1/a.scenario"_s.arg(repeat)), repeat);
-            m_files->remember(supplied + u"/first_light.scenario"_s, false);
+            m_files->addRecent(path(u"%1/a.scenario"_s.arg(repeat)), repeat);
+            m_files->addRecent(supplied + u"/first_light.scenario"_s, false);
             for (const QString& keys : {u"Ctrl+O"_s, u"Ctrl+Shift+O"_s})
                 QCOMPARE(QDir(folderOf(keys)), QDir(path(QString::number(repeat))));
         }
@@ -196,8 +196,8 @@ private slots:
     }
 
     void remembersDurationOfSavedRun() {
-        m_files->remember(path(u"a.scenario"_s), true, 90);
-        m_files->remember(path(u"a.scenario"_s), true);
+        m_files->addRecent(path(u"a.scenario"_s), true, 90);
+        m_files->addRecent(path(u"a.scenario"_s), true);
         QCOMPARE(RecentFiles().files(), (QList<RecentFile>{{path(u"a.scenario"_s), true, 90}}));
     }
 
@@ -212,13 +212,13 @@ private slots:
         answerFileDialog(path(u"mine.scenario"_s));
         m_files->save(u"kill leader\n"_s);
         QVERIFY(!warning->isVisible());
-        QVERIFY(!m_run->hasUnsaved());
+        QVERIFY(!m_run->hasUnsavedChanges());
     }
 
     void whatCannotBePlayedIsRefusedBeforeAnythingEnds() {
         doSomething();
         const QString bad = write(u"bad.scenario"_s, "ensemble zab replicas=99\n");
-        m_files->remember(bad, false);
+        m_files->addRecent(bad, false);
         QString said;
         whenModal([&](QWidget* box) {
             said = qobject_cast<QMessageBox*>(box)->text();
@@ -228,7 +228,7 @@ private slots:
         recent().first()->trigger();
         QTRY_VERIFY(said.contains(u"bad.scenario:1:14: replicas must be a number from 1 to 9"_s));
         QCOMPARE(opened.count(), 0);
-        QVERIFY(m_run->hasUnsaved());
+        QVERIFY(m_run->hasUnsavedChanges());
     }
 
     /// A run of server processes cannot be saved, but programs may need the servers.
@@ -243,11 +243,11 @@ private slots:
             add(trace::SessionOpened{ConnectionId{connection}, SessionId{connection}, 4000, false});
             m_run->append(batch);
         };
-        m_files->setOver(true);
-        LocalEnsembleOptions local;
-        m_files->setBegunWith(local);
+        m_files->setSavingDisabled(true);
+        LocalBackendOptions local;
+        m_files->setInitialOptions(local);
         int ended = 0;
-        const auto end = [&] { m_files->end([&] { ++ended; }); };
+        const auto end = [&] { m_files->confirmEnd([&] { ++ended; }); };
         end();
         QCOMPARE(ended, 1);
         connect(0x51);
@@ -263,8 +263,8 @@ private slots:
         for (QAbstractButton* each : box->buttons())
             if (box->buttonRole(each) == QMessageBox::DestructiveRole) each->click();
         QCOMPARE(ended, 2);
-        local.keepRunning = true;  // these servers go on
-        m_files->setBegunWith(local);
+        local.detach = true;  // these servers go on
+        m_files->setInitialOptions(local);
         end();
         QCOMPARE(ended, 3);
     }
@@ -272,12 +272,12 @@ private slots:
     void confirmsOnceAndRunsLatestRequest() {
         doSomething();
         QStringList done;
-        m_files->end([&] { done << u"first"_s; });
-        m_files->end([&] { done << u"second"_s; });
+        m_files->confirmEnd([&] { done << u"first"_s; });
+        m_files->confirmEnd([&] { done << u"second"_s; });
         QCOMPARE(m_window->findChildren<QMessageBox*>(u"endRun"_s).size(), 1);
         QTest::mouseClick(buttonOf(u"End without saving"_s), Qt::LeftButton);
         QCOMPARE(done, QStringList{u"second"_s});
-        m_files->end([&] { done << u"third"_s; });
+        m_files->confirmEnd([&] { done << u"third"_s; });
         QTRY_COMPARE(m_window->findChildren<QMessageBox*>(u"endRun"_s).size(), 1);
         QTest::mouseClick(buttonOf(u"Cancel"_s), Qt::LeftButton);
         QCOMPARE(done, QStringList{u"second"_s});
@@ -286,7 +286,7 @@ private slots:
     /// Who looks at the tab Compare does not see the run that would be lost.
     void theQuestionNamesTheRun() {
         doSomething();
-        m_files->goOnWith({});
+        m_files->continueRun({});
         QVERIFY(question() && question()->text().startsWith(u"The run on the Explore tab will be lost"_s));
         QTest::mouseClick(buttonOf(u"Cancel"_s), Qt::LeftButton);
     }
@@ -296,7 +296,7 @@ private slots:
     void savingBesideTheQuestionChangesNothingOfIt() {
         doSomething();
         bool done = false;
-        m_files->end([&] { done = true; });
+        m_files->confirmEnd([&] { done = true; });
         entry(u"Ctrl+Shift+S"_s)->trigger();
         QTest::mouseClick(buttonOf(u"End without saving"_s), Qt::LeftButton);
         QVERIFY(done);
@@ -304,8 +304,8 @@ private slots:
 
     void recentFilesAreNewestFirstAndOnceEach() {
         for (int i = 0; i < 12; ++i)
-            m_files->remember(path(u"%1.scenario"_s.arg(i)), false);
-        m_files->remember(path(u"5.scenario"_s), true);
+            m_files->addRecent(path(u"%1.scenario"_s.arg(i)), false);
+        m_files->addRecent(path(u"5.scenario"_s), true);
         QCOMPARE(recent().size(), RecentFiles::MaxFiles);
         QCOMPARE(recent().at(0)->text(), u"&1  5.scenario (run)"_s);
         QCOMPARE(recent().at(0)->toolTip(), QDir::toNativeSeparators(path(u"5.scenario"_s)));
@@ -318,14 +318,14 @@ private slots:
     void oneOfThemIsOpenedAsItWas() {
         const QString file = write(u"some.scenario"_s, "scenario \"Some\"\nkill 1\n");
         for (const bool repeat : {false, true}) {
-            m_files->remember(file, repeat);
+            m_files->addRecent(file, repeat);
             QSignalSpy opened(m_files, &RunFiles::openRequested);
             recent().first()->trigger();
             QTRY_COMPARE(opened.count(), 1);
-            const auto what = std::get<PlayedFile>(opened.first().at(0).value<Opening>());
+            const auto what = std::get<ScenarioFile>(opened.first().at(0).value<OpenRequest>());
             QCOMPARE(what.scenario.name.text, std::string("Some"));
             QCOMPARE(what.scenario.file, file.toStdString());
-            QCOMPARE(what.repeat, repeat);
+            QCOMPARE(what.replay, repeat);
         }
     }
 
@@ -337,7 +337,7 @@ private slots:
         m_files->open(file, true);
         QCOMPARE(opened.count(), 0);
         QTRY_COMPARE(opened.count(), 1);
-        QCOMPARE(std::get<PlayedFile>(opened.takeFirst().at(0).value<Opening>()).scenario.name.text,
+        QCOMPARE(std::get<ScenarioFile>(opened.takeFirst().at(0).value<OpenRequest>()).scenario.name.text,
                  std::string("Long"));
 
         m_files->open(file, true);
@@ -356,8 +356,8 @@ private slots:
     }
 
     void aFileThatIsGoneIsSaidAndForgotten() {
-        m_files->remember(path(u"kept.scenario"_s), false);
-        m_files->remember(path(u"gone.scenario"_s), false);
+        m_files->addRecent(path(u"kept.scenario"_s), false);
+        m_files->addRecent(path(u"gone.scenario"_s), false);
         recent().first()->trigger();
         QTRY_VERIFY(QApplication::activeModalWidget());
         auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
@@ -370,7 +370,7 @@ private slots:
     void theListIsCleared() {
         auto* menu = m_menu->findChild<QMenu*>(u"recentFiles"_s);
         QVERIFY(!menu->isEnabled());
-        m_files->remember(path(u"a.scenario"_s), false);
+        m_files->addRecent(path(u"a.scenario"_s), false);
         QVERIFY(menu->isEnabled());
         menu->actions().last()->trigger();
         QTRY_VERIFY(!menu->isEnabled());
@@ -378,23 +378,23 @@ private slots:
     }
 
     void equalNamesAreToldApartByTheirFolders() {
-        QCOMPARE(namesApart({u"/a/x/run.scenario"_s, u"/b/x/run.scenario"_s, u"/b/other.scenario"_s}),
+        QCOMPARE(uniqueDisplayNames({u"/a/x/run.scenario"_s, u"/b/x/run.scenario"_s, u"/b/other.scenario"_s}),
                  QStringList({u"a/x/run.scenario"_s, u"b/x/run.scenario"_s, u"other.scenario"_s}));
-        QCOMPARE(namesApart({u"/run.scenario"_s, u"/x/run.scenario"_s}),
+        QCOMPARE(uniqueDisplayNames({u"/run.scenario"_s, u"/x/run.scenario"_s}),
                  QStringList({u"/run.scenario"_s, u"x/run.scenario"_s}));
-        QCOMPARE(namesApart({}), QStringList());
+        QCOMPARE(uniqueDisplayNames({}), QStringList());
     }
 
     void aRunInWhichNothingWasDoneEndsUnasked() {
         bool ended = false;
-        m_files->end([&] { ended = true; });
+        m_files->confirmEnd([&] { ended = true; });
         QVERIFY(ended);
     }
 
     void modifiedRunRequiresConfirmation() {
         doSomething();
         int ended = 0;
-        const auto end = [&] { m_files->end([&] { ++ended; }); };
+        const auto end = [&] { m_files->confirmEnd([&] { ++ended; }); };
         end();
         auto* box = question();
         QTest::keyClick(box, Qt::Key_Escape);
@@ -404,7 +404,7 @@ private slots:
         answerFileDialog(path(u"first.scenario"_s));
         m_files->save(u"kill 1\n"_s);
         QCOMPARE(ended, 0);
-        QVERIFY(!m_run->hasUnsaved());
+        QVERIFY(!m_run->hasUnsavedChanges());
 
         doSomething();
         end();
@@ -416,7 +416,7 @@ private slots:
         doSomething();
         bool ended = false;
         QSignalSpy asked(m_files, &RunFiles::scenarioTextRequested);
-        m_files->end([&] { ended = true; });
+        m_files->confirmEnd([&] { ended = true; });
         QTest::keyClick(question(), Qt::Key_Return);
         QCOMPARE(asked.count(), 1);
         QVERIFY(!ended);
@@ -429,9 +429,9 @@ private slots:
 
     void profilesAreSavedOpenedAndRemoved() {
         QVERIFY(!profiles()->findChild<QAction*>(u"saveProfile"_s)->isEnabled());
-        NewEnsemble lab;
+        EnsembleOptions lab;
         lab.simulator.voters = 7;
-        m_files->setBegunWith(lab);
+        m_files->setInitialOptions(lab);
         saveProfile(u"  seven  of them "_s);
         saveProfile(u"   "_s);
         QCOMPARE(Profiles().names(), QStringList{u"seven of them"_s});
@@ -439,7 +439,7 @@ private slots:
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         profile(u"seven of them"_s)->trigger();
         QTRY_COMPARE(opened.count(), 1);
-        QCOMPARE(std::get<NewEnsemble>(opened.at(0).at(0).value<Opening>()).simulator.voters, 7);
+        QCOMPARE(std::get<EnsembleOptions>(opened.at(0).at(0).value<OpenRequest>()).simulator.voters, 7);
         QAction* remove = profiles()->findChild<QMenu*>(u"removeProfile"_s)->actions().first();
         remove->trigger();
         QTRY_VERIFY(Profiles().names().isEmpty());
@@ -449,7 +449,7 @@ private slots:
     /// Opening a profile asks first if the present run has unsaved commands.
     void aProfileEndsTheRunLikeAnyOther() {
         doSomething();
-        m_files->setBegunWith(NewEnsemble{});
+        m_files->setInitialOptions(EnsembleOptions{});
         saveProfile(u"a"_s);
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         profile(u"a"_s)->trigger();
@@ -480,42 +480,42 @@ private slots:
         QVERIFY(!exports->isEnabled());
         const QString folder = path(u"out"_s);
         QVERIFY(QDir().mkpath(folder));
-        NewEnsemble paxos;
+        EnsembleOptions paxos;
         paxos.simulator.protocol = Protocol::Paxos;
-        m_files->setBegunWith(paxos);
+        m_files->setInitialOptions(paxos);
         QVERIFY(!exports->isEnabled());
-        m_files->setBegunWith(NewEnsemble{});
+        m_files->setInitialOptions(EnsembleOptions{});
         QVERIFY(exports->isEnabled());
-        QSignalSpy said(m_files, &RunFiles::said);
+        QSignalSpy said(m_files, &RunFiles::noticePosted);
         answerFileDialog(folder);
         exports->trigger();
         QCOMPARE(said.count(), 1);
         const auto set = findServerSet(folder);
         QVERIFY(set.ok() && set->has_value());
         QCOMPARE((*set)->servers.size(), std::size_t{3});
-        m_files->setBegunWith(LocalEnsembleOptions{**set});
+        m_files->setInitialOptions(LocalBackendOptions{**set});
         QVERIFY(!exports->isEnabled());
     }
 
     void confirmationCanBeDisabled() {
         doSomething();
         int ended = 0;
-        m_files->end([&] { ++ended; });
+        m_files->confirmEnd([&] { ++ended; });
         QTest::mouseClick(question()->checkBox(), Qt::LeftButton, {}, QPoint(8, question()->checkBox()->height() / 2));
         QVERIFY(question()->checkBox()->isChecked());
         QTest::mouseClick(buttonOf(u"End without saving"_s), Qt::LeftButton);
         QCOMPARE(ended, 1);
         QVERIFY(!m_preferences->askBeforeEnding());
         QVERIFY(!Preferences().askBeforeEnding());
-        m_files->end([&] { ++ended; });
+        m_files->confirmEnd([&] { ++ended; });
         QCOMPARE(ended, 2);
     }
 
     void finishedRunEndsWithoutConfirmation() {
         doSomething();
-        m_files->setOver(true);
+        m_files->setSavingDisabled(true);
         bool ended = false;
-        m_files->end([&] { ended = true; });
+        m_files->confirmEnd([&] { ended = true; });
         QVERIFY(ended);
     }
 
@@ -526,8 +526,8 @@ private:
         m_window = std::make_unique<QWidget>();
         m_menu = new QMenu(m_window.get());
         m_files = new RunFiles(*m_run, *m_preferences, *m_window);
-        m_files->addOpeningsTo(*m_menu);
-        m_files->addSaveTo(*m_menu);
+        m_files->addOpenActionsTo(*m_menu);
+        m_files->addSaveActionsTo(*m_menu);
         m_window->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
     }
@@ -610,7 +610,7 @@ private:
         build();
         QVERIFY(lab.execute(command::Kill{{command::NodeSelector::of(NodeId{1})}}, trace::CommandSource::User).ok());
         m_run->append(lab.takeBatch());
-        QVERIFY(m_run->hasUnsaved());
+        QVERIFY(m_run->hasUnsavedChanges());
     }
 
     template <class Act>

@@ -7,8 +7,8 @@
 
 #include "app/model/run/run.h"
 #include "app/model/text/caption_text.h"
-#include "app/ui/frame/sentence_bar.h"
-#include "app/ui/style/type.h"
+#include "app/ui/frame/caption_bar.h"
+#include "app/ui/style/fonts.h"
 #include "engine/simulation/scenario/runner.h"
 #include "engine/simulation/simulator/simulator.h"
 
@@ -34,9 +34,10 @@ struct Room {
 
     /// The line that does not fit; empty: both do.
     QString tooLong(const CaptionText& text) const {
-        const int title = widthOf(text.title + u'.', typeFont(Type::Sentence, true)) + scaled(8);
-        if (title + widthOf(text.what, typeFont(Type::Sentence)) > width) return text.title + u". "_s + text.what;
-        return widthOf(text.why, typeFont(Type::Text)) > width ? text.why : QString();
+        const int title = widthOf(text.title + u'.', uiFont(FontSize::Caption, true)) + scaled(8);
+        if (title + widthOf(text.summary, uiFont(FontSize::Caption)) > width)
+            return text.title + u". "_s + text.summary;
+        return widthOf(text.explanation, uiFont(FontSize::Body)) > width ? text.explanation : QString();
     }
 };
 
@@ -50,7 +51,7 @@ private:
 
     void measure(Run& run, const Room& room) {
         for (const Caption& caption : run.index.captions().captions()) {
-            run.index.showRecord(caption.record.seq);
+            run.index.seekToRecord(caption.record.seq);
             const QString line = room.tooLong(captionText(caption, run.index, run.clients.requests));
             if (!line.isEmpty()) m_long << line;
         }
@@ -71,8 +72,8 @@ private slots:
         QAction forward;
         QAction why(QCoreApplication::translate("qs::app::Narrator", "Why?"));
         QAction present(QCoreApplication::translate("qs::app::Narrator", "Go to live"));
-        SentenceBar bar({&back, &forward, &why, &present});
-        bar.resize(Width, SentenceBar::Height);
+        CaptionBar bar({&back, &forward, &why, &present});
+        bar.resize(Width, CaptionBar::Height);
         bar.show();
         Room room;
         room.width = bar.textBox().width();

@@ -51,12 +51,12 @@ private slots:
     }
 
     void fullDiskKeepsTheFileAndIsReported() {
-        QCOMPARE(Profiles().save(u"first"_s, NewEnsemble{}), QString());
+        QCOMPARE(Profiles().save(u"first"_s, EnsembleOptions{}), QString());
         QFile file(QSettings().fileName());
         const qint64 size = file.size();
         // The lock file still fits.
-        const QString error =
-            test::onFullDisk([] { return Profiles().save(u"second"_s, NewEnsemble{}); }, static_cast<rlim_t>(size) - 1);
+        const QString error = test::onFullDisk([] { return Profiles().save(u"second"_s, EnsembleOptions{}); },
+                                               static_cast<rlim_t>(size) - 1);
         QVERIFY2(error.contains(file.fileName()), qPrintable(error));
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(file.readAll().size(), size);

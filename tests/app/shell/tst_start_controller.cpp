@@ -7,8 +7,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "app/common/supplied_scenarios.h"
-#include "app/shell/language_choice.h"
+#include "app/common/built_in_scenarios.h"
+#include "app/shell/language_manager.h"
 #include "app/shell/run_files.h"
 #include "app/shell/start_controller.h"
 #include "app/ui/widgets/page_button.h"
@@ -34,7 +34,7 @@ private slots:
         m_window = std::make_unique<QWidget>();
         m_files = new RunFiles(*m_run, *m_preferences, *m_window);
         m_menu = std::make_unique<QMenu>();
-        m_files->addOpeningsTo(*m_menu);
+        m_files->addOpenActionsTo(*m_menu);
     }
     void cleanup() {
         m_page.reset();
@@ -52,8 +52,8 @@ private slots:
     void allTextFits() {
         QFETCH(QString, language);
         QFETCH(QSize, size);
-        const LanguageChoice choice(language);
-        m_files->remember(u"/runs/lock.scenario"_s, true, 90);
+        const LanguageManager choice(language);
+        m_files->addRecent(u"/runs/lock.scenario"_s, true, 90);
         make();
         m_page->resize(size);
         m_page->show();
@@ -71,22 +71,22 @@ private slots:
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         QTest::keyClick(m_page->findChild<QWidget*>(u"startQuestions"_s), Qt::Key_Return);
         QCOMPARE(opened.count(), 1);
-        const auto file = std::get<PlayedFile>(opened.first().first().value<Opening>());
+        const auto file = std::get<ScenarioFile>(opened.first().first().value<OpenRequest>());
         QCOMPARE(file.scenario.name.text, std::string("Quorums"));
-        QVERIFY(!file.repeat);
+        QVERIFY(!file.replay);
     }
 
     void aLessonGoesOnWhereItWasLeft() {
-        const LanguageChoice language(u"en"_s);
-        keepPagesDone(suppliedScenarios() + u"/two_of_three.scenario"_s, 1);
+        const LanguageManager language(u"en"_s);
+        savePagesDone(builtInScenarioDirectory() + u"/two_of_three.scenario"_s, 1);
         make();
         QSignalSpy opened(m_files, &RunFiles::openRequested);
-        m_page->openFound();
+        m_page->openSearchResult();
         QCOMPARE(opened.count(), 0);
         m_page->findChild<QLineEdit*>()->setText(u"three servers agree"_s);
-        m_page->openFound();
+        m_page->openSearchResult();
         QCOMPARE(opened.count(), 1);
-        QCOMPARE(std::get<PlayedFile>(opened.first().first().value<Opening>()).page, std::size_t{2});
+        QCOMPARE(std::get<ScenarioFile>(opened.first().first().value<OpenRequest>()).page, std::size_t{2});
     }
 
     /// People look for their own words, in their own language.
@@ -104,7 +104,7 @@ private slots:
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         button(u"startEnsemble5"_s)->click();
         QCOMPARE(opened.count(), 1);
-        QCOMPARE(std::get<NewEnsemble>(opened.first().first().value<Opening>()).simulator.voters, 5);
+        QCOMPARE(std::get<EnsembleOptions>(opened.first().first().value<OpenRequest>()).simulator.voters, 5);
     }
 
     /// Servers start at once, unless the folder holds an ensemble of another size: then the dialog shows what is there.
@@ -115,11 +115,11 @@ private slots:
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         button(u"startServers"_s)->click();
         QTRY_COMPARE(opened.count(), 1);
-        const auto options = std::get<LocalEnsembleOptions>(opened.first().first().value<Opening>());
-        QCOMPARE(std::get<OwnServers>(options.servers).voters, 3);
-        QCOMPARE(folderOf(options), folder.path());
+        const auto options = std::get<LocalBackendOptions>(opened.first().first().value<OpenRequest>());
+        QCOMPARE(std::get<ManagedServers>(options.servers).voters, 3);
+        QCOMPARE(directoryOf(options), folder.path());
 
-        NewEnsemble five;
+        EnsembleOptions five;
         five.simulator.voters = 5;
         QVERIFY(exportServers(folder.path(), five).ok());
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);  // deletes the previous dialog
@@ -129,10 +129,10 @@ private slots:
     }
 
     void recentFilesSayWhatTheyAre() {
-        m_files->remember(u"/runs/long.scenario"_s, true, 100);
-        m_files->remember(u"/runs/short.scenario"_s, true, 40);
-        m_files->remember(u"/runs/mine.scenario"_s, false);
-        m_files->remember(suppliedScenarios() + u"/first_light.scenario"_s, false);
+        m_files->addRecent(u"/runs/long.scenario"_s, true, 100);
+        m_files->addRecent(u"/runs/short.scenario"_s, true, 40);
+        m_files->addRecent(u"/runs/mine.scenario"_s, false);
+        m_files->addRecent(builtInScenarioDirectory() + u"/first_light.scenario"_s, false);
         make();
         QStringList said;
         for (int i = 1; i <= 3; ++i) {
@@ -146,7 +146,7 @@ private slots:
     void theRecentFilesAreAlwaysTheLatest() {
         make();
         QVERIFY(!button(u"startFile1"_s));
-        m_files->remember(u"/runs/mine.scenario"_s, false);
+        m_files->addRecent(u"/runs/mine.scenario"_s, false);
         QCOMPARE(button(u"startFile1"_s)->plainText(), u"mine"_s);
     }
 

@@ -40,10 +40,10 @@ private slots:
         m_run = std::make_unique<Run>(lab.setting());
         WindowInfo info;
         info.folder = u"/servers"_s;
-        info.capabilities = capabilitiesOf(LocalEnsembleOptions{});
+        info.capabilities = capabilitiesOf(LocalBackendOptions{});
         m_window = std::make_unique<MainWindow>(info, Context{*m_run, m_sink, m_live}, m_theme, m_language);
         m_window->show();
-        m_window->feed(lab.takeBatch());
+        m_window->appendBatch(lab.takeBatch());
         m_window->frame().panels().open(u"znodes"_s);
         choose(u"/a"_s);
         text()->setFocus();
@@ -100,7 +100,7 @@ private slots:
         znode.data = tree::Data("x");
         auto* editor = other->findChild<ZnodeEditor*>();
         editor->setZnode("/a", &znode);
-        editor->putBytes("typed");
+        editor->editBytes("typed");
         const auto closeAndAnswer = [this](QMessageBox::ButtonRole role) {
             QTimer::singleShot(0, this, [role] {
                 auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
@@ -195,8 +195,8 @@ private:
     test::OwnSettings m_settings;
     Sink m_sink;
     LiveStatus m_live;
-    ThemeChoice m_theme;
-    LanguageChoice m_language{u"en"_s};
+    ThemeManager m_theme;
+    LanguageManager m_language{u"en"_s};
     std::unique_ptr<Run> m_run;
     std::unique_ptr<MainWindow> m_window;
 };

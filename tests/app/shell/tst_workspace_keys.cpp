@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <functional>
 
-#include "app/shell/still_window.h"
+#include "app/shell/snapshot_window.h"
 #include "app/ui/frame/window_frame.h"
 #include "tests/support/own_settings.h"
 
@@ -45,8 +45,8 @@ QStringList keysOf(const QWidget& window) {
 class Fixture : public CommandSink {
 public:
     explicit Fixture(const PlayedScenario& played) : m_run(played.setting) {
-        m_theme.choose(u"light"_s);
-        window.feed(played.batch);
+        m_theme.setTheme(u"light"_s);
+        window.appendBatch(played.batch);
         window.show();
         emit m_live.refreshRequested();
     }
@@ -55,15 +55,15 @@ public:
     /// What the keys of the menus can change.
     auto state() {
         const Speed& speed = m_live.speedSetting();
-        return std::tuple(m_commands, speed.paused, speed.speed, speed.automatic, m_live.isRecording(),
-                          m_run.index.isLive(), window.frame().lanesHeight(), window.frame().panels().openPanels());
+        return std::tuple(m_commands, speed.paused, speed.factor, speed.automatic, m_live.isRecording(),
+                          m_run.index.isLive(), window.frame().diagramHeight(), window.frame().panels().openPanels());
     }
 
 private:
     int m_commands = 0;
     Run m_run;
-    LanguageChoice m_language{u"en"_s};
-    ThemeChoice m_theme;
+    LanguageManager m_language{u"en"_s};
+    ThemeManager m_theme;
     LiveStatus m_live;
 
 public:
@@ -74,8 +74,8 @@ QString pathOf(const QString& scenario) {
     return QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/%1.scenario").arg(scenario);
 }
 
-Result<std::unique_ptr<StillWindow>> openAt(const QString& scenario, const LessonPosition& lesson = {}) {
-    return StillWindow::open({pathOf(scenario), VirtualTime::ofMs(1500), u"light"_s, u"en"_s, {}, {}, lesson});
+Result<std::unique_ptr<SnapshotWindow>> openAt(const QString& scenario, const LessonPosition& lesson = {}) {
+    return SnapshotWindow::open({pathOf(scenario), VirtualTime::ofMs(1500), u"light"_s, u"en"_s, {}, {}, lesson});
 }
 
 }  // namespace

@@ -14,7 +14,8 @@ namespace {
 /// Least width of a bucket for a rate. A single commit in a bucket of 250 ms would show as 4 per second.
 constexpr VirtualTime RateWidth = VirtualTime::ofMs(1000);
 
-std::vector<Bucket> finished(const Activity& activity, const TimeSpan& span, VirtualTime now, VirtualTime narrowest) {
+std::vector<Bucket> completedBuckets(const Activity& activity, const TimeSpan& span, VirtualTime now,
+                                     VirtualTime narrowest) {
     std::vector<Bucket> out = activity.between(span.from, std::min(span.to, now), narrowest, MaxPoints - 2);
     std::erase_if(out, [&](const Bucket& bucket) { return bucket.end() > now; });
     return out;
@@ -33,17 +34,17 @@ bool allZero(const QList<QPointF>& points) {
 }
 
 ChartContent throughput(const Activity& activity, const TimeSpan& span, VirtualTime now) {
-    const auto points = pointsOf(finished(activity, span, now, RateWidth), [](const Bucket& bucket) {
+    const auto points = pointsOf(completedBuckets(activity, span, now, RateWidth), [](const Bucket& bucket) {
         return static_cast<double>(bucket.committed) / inSeconds(bucket.width);
     });
     ChartContent out;
     out.empty = allZero(points);
-    out.curves = {{{}, {}, {CurveLook::Of::Commit, 0}, points}};
+    out.curves = {{{}, {}, {CurveStyle::Kind::Commit, 0}, points}};
     return out;
 }
 
 ChartContent latency(const Activity& activity, const TimeSpan& span, VirtualTime now) {
-    std::vector<Bucket> buckets = finished(activity, span, now, BucketWidth);
+    std::vector<Bucket> buckets = completedBuckets(activity, span, now, BucketWidth);
     std::erase_if(buckets, [](const Bucket& bucket) { return bucket.writes.count() == 0; });
     ChartContent out;
     out.empty = buckets.empty();
@@ -51,7 +52,7 @@ ChartContent latency(const Activity& activity, const TimeSpan& span, VirtualTime
     for (const int percent : {50, 90, 99}) {
         const QString name = u"p%1"_s.arg(percent);
         out.curves.append(
-            {name, name, {CurveLook::Of::Request, variant++}, pointsOf(buckets, [percent](const Bucket& bucket) {
+            {name, name, {CurveStyle::Kind::Request, variant++}, pointsOf(buckets, [percent](const Bucket& bucket) {
                  return static_cast<double>(bucket.writes.quantileUs(percent)) / 1000;
              })});
     }
@@ -66,7 +67,7 @@ QList<Curve> curvesOfNodes(const Activity& activity, const std::vector<Bucket>& 
         const NodeId node = activity.nodes()[i];
         out.append({ChartText::nodeName(node),
                     QString::number(node.value),
-                    {CurveLook::Of::Node, node.value},
+                    {CurveStyle::Kind::Node, node.value},
                     pointsOf(buckets, [&](const Bucket& bucket) { return double(bucket.nodes[i].*value); })});
     }
     return out;
@@ -78,19 +79,19 @@ bool allZero(const QList<Curve>& curves) {
 
 ChartContent lag(const Activity& activity, const TimeSpan& span, VirtualTime now) {
     ChartContent out;
-    out.curves = curvesOfNodes(activity, finished(activity, span, now, BucketWidth), &NodeActivity::lag);
+    out.curves = curvesOfNodes(activity, completedBuckets(activity, span, now, BucketWidth), &NodeActivity::lag);
     out.empty = allZero(out.curves);
     return out;
 }
 
 ChartContent queues(const Activity& activity, const TimeSpan& span, VirtualTime now) {
-    const std::vector<Bucket> buckets = finished(activity, span, now, BucketWidth);
+    const std::vector<Bucket> buckets = completedBuckets(activity, span, now, BucketWidth);
     ChartContent out;
     out.curves = curvesOfNodes(activity, buckets, &NodeActivity::inFlight);
     out.curves.append({ChartText::openProposals(),
                        ChartText::openProposals(),
-                       {CurveLook::Of::Open, 0},
-                       pointsOf(buckets, [](const Bucket& bucket) { return double(bucket.open); })});
+                       {CurveStyle::Kind::Outstanding, 0},
+                       pointsOf(buckets, [](const Bucket& bucket) { return double(bucket.outstanding); })});
     out.empty = allZero(out.curves);
     return out;
 }
@@ -98,7 +99,7 @@ ChartContent queues(const Activity& activity, const TimeSpan& span, VirtualTime 
 ChartContent elections(const Activity& activity, const TimeSpan& span, VirtualTime now) {
     ChartContent out;
     QList<QPointF> points;
-    const auto buckets = finished(activity, span, now, BucketWidth);
+    const auto buckets = completedBuckets(activity, span, now, BucketWidth);
     double count = buckets.empty() ? 0 : double(activity.electionsBefore(buckets.front().begin));
     if (!buckets.empty()) points.append({inSeconds(buckets.front().begin), count});
     for (const Bucket& bucket : buckets) {
@@ -112,7 +113,7 @@ ChartContent elections(const Activity& activity, const TimeSpan& span, VirtualTi
     }
     if (!buckets.empty()) points.append({inSeconds(buckets.back().end()), count});
     out.empty = allZero(points);
-    out.curves = {{{}, {}, {CurveLook::Of::Election, 0}, points}};
+    out.curves = {{{}, {}, {CurveStyle::Kind::Election, 0}, points}};
     return out;
 }
 
@@ -126,7 +127,7 @@ ChartContent availability(const Activity& activity, const TimeSpan& span, Virtua
         VirtualTime reached = span.from;
         const auto add = [&](VirtualTime end, Service service) {
             end = std::min(end, to);
-            if (end > reached) lane.stretches.append({inSeconds(reached), inSeconds(end), service});
+            if (end > reached) lane.intervals.append({inSeconds(reached), inSeconds(end), service});
             reached = std::max(reached, end);
         };
         for (const auto& outage : outages) {

@@ -17,29 +17,29 @@ inline constexpr std::array ChartKinds{ChartKind::Throughput, ChartKind::Latency
                                        ChartKind::Elections,  ChartKind::Queues,  ChartKind::Availability};
 
 /// Selects the colour and the dashes of a curve. The curve of a node looks the same in every chart.
-struct CurveLook {
-    enum class Of { Commit, Request, Election, Open, Node };
-    Of of = Of::Commit;
+struct CurveStyle {
+    enum class Kind { Commit, Request, Election, Outstanding, Node };
+    Kind kind = Kind::Commit;
     int variant = 0;  ///< Request: 0 is the lowest quantile; Node: the id of the node
 };
 
 struct Curve {
-    QString name;   ///< name of the curve; empty for Throughput and Elections, which have only one
-    QString brief;  ///< short form of the name, for a heading that would otherwise be too high
-    CurveLook look;
-    QList<QPointF> points;  ///< points of the curve; x is in virtual seconds, ascending
-    bool goesOn = false;    ///< the next curve is the same one after a gap, and stands for both in the legend
+    QString name;       ///< name of the curve; empty for Throughput and Elections, which have only one
+    QString shortName;  ///< short form of the name, for a heading that would otherwise be too high
+    CurveStyle style;
+    QList<QPointF> points;     ///< points of the curve; x is in virtual seconds, ascending
+    bool isContinued = false;  ///< the next curve is the same one after a gap, and stands for both in the legend
 };
 
 /// A replica's row in the chart of availability.
 struct ServiceLane {
     NodeId node;
-    struct Stretch {
+    struct Interval {
         double from = 0;
         double to = 0;
         Service service = Service::Serving;
     };
-    QList<Stretch> stretches;  ///< periods in virtual seconds, in order, without gaps, over the shown part of the run
+    QList<Interval> intervals;  ///< periods in virtual seconds, in order, without gaps, over the shown part of the run
 };
 
 struct ChartContent {
@@ -59,14 +59,14 @@ struct FaultBand {
 };
 
 /// The words of one chart, and how it shows numbers.
-struct ChartTopic {
+struct ChartDescriptor {
     QString id;  ///< as idOf()
     QString title;
     QString unit;
-    QString meaning;        ///< explains what the chart shows
-    QString empty;          ///< stands in the chart while ChartContent::empty
-    bool isWhole = false;   ///< the values are whole numbers
-    bool hasLanes = false;  ///< rows of replicas in place of curves
+    QString description;     ///< explains what the chart shows
+    QString placeholder;     ///< stands in the chart while ChartContent::empty
+    bool isInteger = false;  ///< the values are whole numbers
+    bool hasLanes = false;   ///< rows of replicas in place of curves
 
     QString text(double value) const;
 };
@@ -74,12 +74,12 @@ struct ChartTopic {
 class ChartText {
     Q_DECLARE_TR_FUNCTIONS(ChartText)
 public:
-    static ChartTopic topic(ChartKind kind);
+    static ChartDescriptor descriptor(ChartKind kind);
     static QString title(ChartKind kind);
     static QString unit(ChartKind kind);
     /// Explains what the chart shows.
-    static QString meaning(ChartKind kind);
-    static QString empty(ChartKind kind);
+    static QString description(ChartKind kind);
+    static QString placeholder(ChartKind kind);
     static QString service(Service service);
     static QString fault(const FaultBand& band);
     /// The node in words: "node 2".

@@ -54,7 +54,7 @@ QByteArray faultsCell(const Activity& activity, const Bucket& bucket) {
     return out.join("; ");
 }
 
-double servedPart(const std::vector<Outage>& outages, NodeId node, const Bucket& bucket) {
+double servingFraction(const std::vector<Outage>& outages, NodeId node, const Bucket& bucket) {
     std::int64_t lost = 0;
     for (const Outage& outage : outages) {
         if (outage.key.from != node) continue;
@@ -90,11 +90,11 @@ QByteArray csvOf(const Activity& activity, VirtualTime now) {
         if (bucket.end() > now) continue;
         QByteArrayList cells{secondsCell(bucket.begin), secondsCell(bucket.width), QByteArray::number(bucket.committed),
                              QByteArray::number(bucket.elections), QByteArray::number(bucket.writes.count())};
-        cells << latencies(bucket.writes) << QByteArray::number(bucket.open);
+        cells << latencies(bucket.writes) << QByteArray::number(bucket.outstanding);
         const auto outages = activity.outages().between(bucket.begin, bucket.end());
         for (std::size_t i = 0; i < activity.nodes().size(); ++i) {
             cells << QByteArray::number(bucket.nodes[i].lag) << QByteArray::number(bucket.nodes[i].inFlight)
-                  << number(servedPart(outages, activity.nodes()[i], bucket));
+                  << number(servingFraction(outages, activity.nodes()[i], bucket));
         }
         // The names of faults contain no comma and no quote, so the cell needs no escaping.
         cells << faultsCell(activity, bucket);

@@ -60,7 +60,7 @@ QString ChartText::unit(ChartKind kind) {
     return tr("by node");
 }
 
-QString ChartText::meaning(ChartKind kind) {
+QString ChartText::description(ChartKind kind) {
     switch (kind) {
         case ChartKind::Throughput:
             return tr("Transactions committed by leaders per virtual second.");
@@ -87,7 +87,7 @@ QString ChartText::meaning(ChartKind kind) {
         "guarantee that a write commits, because a commit requires a quorum.");
 }
 
-QString ChartText::empty(ChartKind kind) {
+QString ChartText::placeholder(ChartKind kind) {
     switch (kind) {
         case ChartKind::Throughput:
             return tr("No commits in this time range. Write to a znode to see one.");
@@ -153,13 +153,19 @@ QString ChartText::openProposals() {
     return tr("pending proposals");
 }
 
-ChartTopic ChartText::topic(ChartKind kind) {
-    const bool isWhole = kind == ChartKind::Lag || kind == ChartKind::Elections || kind == ChartKind::Queues;
-    return {idOf(kind), title(kind), unit(kind), meaning(kind), empty(kind), isWhole, kind == ChartKind::Availability};
+ChartDescriptor ChartText::descriptor(ChartKind kind) {
+    const bool isInteger = kind == ChartKind::Lag || kind == ChartKind::Elections || kind == ChartKind::Queues;
+    return {idOf(kind),
+            title(kind),
+            unit(kind),
+            description(kind),
+            placeholder(kind),
+            isInteger,
+            kind == ChartKind::Availability};
 }
 
-QString ChartTopic::text(double value) const {
-    return QLocale::c().toString(value, 'f', isWhole || value >= 100 ? 0 : 1);
+QString ChartDescriptor::text(double value) const {
+    return QLocale::c().toString(value, 'f', isInteger || value >= 100 ? 0 : 1);
 }
 
 }  // namespace qs::app

@@ -18,7 +18,7 @@ ChartsBar::ChartsBar(QWidget* parent)
       m_chooser(makeMenuButton(u"chartsChooser"_s, tr("Charts"))),
       m_mode(new QComboBox(this)),
       m_pause(new QToolButton(this)) {
-    for (const auto& [kind, action] : m_choices)
+    for (const auto& [kind, action] : m_chartActions)
         m_chooser->menu()->addAction(action);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
@@ -40,10 +40,10 @@ ChartsBar::ChartsBar(QWidget* parent)
     m_pause->setToolTip(tr("Stop updating the charts while the run continues"));
     row->addWidget(m_mode);
     row->addWidget(m_pause);
-    row->addWidget(makeMore());
+    row->addWidget(makeMoreButton());
     m_chooser->hide();
     connect(m_mode, &QComboBox::activated, this,
-            [this](int index) { emit modeChosen(TimeWindow::Mode(m_mode->itemData(index).toInt())); });
+            [this](int index) { emit modeSelected(TimeWindow::Mode(m_mode->itemData(index).toInt())); });
     connect(m_pause, &QToolButton::toggled, this, &ChartsBar::pauseToggled);
 }
 
@@ -55,9 +55,9 @@ QWidget* ChartsBar::makeChips() {
     for (const ChartKind kind : ChartKinds) {
         auto* action = new QAction(ChartText::title(kind), this);
         action->setCheckable(true);
-        action->setToolTip(ChartText::meaning(kind));
+        action->setToolTip(ChartText::description(kind));
         connect(action, &QAction::triggered, this, [this, kind](bool on) { emit toggled(kind, on); });
-        m_choices.emplace(kind, action);
+        m_chartActions.emplace(kind, action);
         auto* chip = new QToolButton(chips);
         chip->setObjectName(u"chip_%1"_s.arg(idOf(kind)));
         chip->setDefaultAction(action);
@@ -76,7 +76,7 @@ QToolButton* ChartsBar::makeMenuButton(const QString& name, const QString& title
     return button;
 }
 
-QToolButton* ChartsBar::makeMore() {
+QToolButton* ChartsBar::makeMoreButton() {
     QToolButton* button = makeMenuButton(u"chartsMore"_s, tr("More"));
     QMenu* menu = button->menu();
     menu->addAction(tr("Zoom &in"), this, [this] { emit zoomRequested(PlotView::ZoomStep); });
@@ -88,8 +88,8 @@ QToolButton* ChartsBar::makeMore() {
     return button;
 }
 
-void ChartsBar::setChosen(const QList<ChartKind>& kinds) {
-    for (const auto& [kind, action] : m_choices)
+void ChartsBar::setSelected(const QList<ChartKind>& kinds) {
+    for (const auto& [kind, action] : m_chartActions)
         action->setChecked(kinds.contains(kind));
 }
 

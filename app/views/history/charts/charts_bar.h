@@ -18,14 +18,14 @@ class ChartsBar : public QWidget {
 public:
     explicit ChartsBar(QWidget* parent = nullptr);
 
-    void setChosen(const QList<ChartKind>& kinds);
+    void setSelected(const QList<ChartKind>& kinds);
     void setMode(TimeWindow::Mode mode);
 
     QSize minimumSizeHint() const override;
 
 signals:
     void toggled(ChartKind kind, bool on);
-    void modeChosen(TimeWindow::Mode mode);
+    void modeSelected(TimeWindow::Mode mode);
     void pauseToggled(bool paused);
     void zoomRequested(double factor);
     void resetRequested();
@@ -38,9 +38,9 @@ protected:
 private:
     QWidget* makeChips();
     QToolButton* makeMenuButton(const QString& name, const QString& title);
-    QToolButton* makeMore();
+    QToolButton* makeMoreButton();
 
-    std::map<ChartKind, QAction*> m_choices;
+    std::map<ChartKind, QAction*> m_chartActions;
     QWidget* m_chips;        ///< a button for each chart
     QToolButton* m_chooser;  ///< menu that replaces m_chips in a narrow bar
     QComboBox* m_mode;

@@ -22,18 +22,18 @@ namespace {
 constexpr int RefreshMs = 250;
 /// In heights of a line.
 constexpr int ChartWidth = 12;
-const QString ChosenKey = u"charts/chosen"_s;
-const QString WholeKey = u"charts/wholeRun"_s;
+const QString SelectedChartsKey = u"charts/chosen"_s;
+const QString WholeRunKey = u"charts/wholeRun"_s;
 
 VirtualTime fromSeconds(double seconds) {
     return VirtualTime{std::llround(seconds * 1e6)};
 }
 
-QList<ChartKind> remembered() {
+QList<ChartKind> savedSelection() {
     QList<ChartKind> out;
-    for (const QString& id : QSettings().value(ChosenKey).toStringList()) {
+    for (const QString& id : QSettings().value(SelectedChartsKey).toStringList()) {
         for (const ChartKind kind : ChartKinds) {
-            if (idOf(kind) == id && !out.contains(kind) && out.size() < ChartsPanel::MaxShown) out.append(kind);
+            if (idOf(kind) == id && !out.contains(kind) && out.size() < ChartsPanel::MaxVisibleCharts) out.append(kind);
         }
     }
     if (out.isEmpty()) out = {ChartKind::Throughput, ChartKind::Latency, ChartKind::Availability};
@@ -49,7 +49,7 @@ ChartsPanel::ChartsPanel(const TraceIndex& index, ViewState& state, QWidget* par
       m_bar(new ChartsBar(this)),
       m_area(new QWidget(this)),
       m_row(new QBoxLayout(QBoxLayout::LeftToRight, m_area)),
-      m_chosen(remembered()) {
+      m_selectedCharts(savedSelection()) {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(16, 0, 16, 16);
     column->setSpacing(8);
@@ -59,21 +59,21 @@ ChartsPanel::ChartsPanel(const TraceIndex& index, ViewState& state, QWidget* par
     m_row->setSpacing(12);
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &ChartsPanel::refreshNow);
-    connect(&m_index, &TraceIndex::updated, this, &ChartsPanel::refreshLater);
-    connect(&m_index, &TraceIndex::cursorChanged, this, &ChartsPanel::refreshLater);
+    connect(&m_index, &TraceIndex::updated, this, &ChartsPanel::scheduleRefresh);
+    connect(&m_index, &TraceIndex::cursorChanged, this, &ChartsPanel::scheduleRefresh);
     connectBar();
-    if (QSettings().value(WholeKey).toBool()) m_window.showWholeRun();
+    if (QSettings().value(WholeRunKey).toBool()) m_window.showWholeRun();
     m_bar->setMode(m_window.mode());
-    showChosen();
+    showSelectedCharts();
 }
 
 void ChartsPanel::connectBar() {
-    connect(m_bar, &ChartsBar::toggled, this, &ChartsPanel::choose);
-    connect(m_bar, &ChartsBar::modeChosen, this, &ChartsPanel::setMode);
+    connect(m_bar, &ChartsBar::toggled, this, &ChartsPanel::setChartSelected);
+    connect(m_bar, &ChartsBar::modeSelected, this, &ChartsPanel::setMode);
     connect(m_bar, &ChartsBar::pauseToggled, this, &ChartsPanel::setFrozen);
     connect(m_bar, &ChartsBar::zoomRequested, this, [this](double factor) {
         const TimeSpan shown = span();
-        m_window.zoom(factor, VirtualTime{(shown.from.us + shown.to.us) / 2}, newest());
+        m_window.zoom(factor, VirtualTime{(shown.from.us + shown.to.us) / 2}, latestTime());
         windowMoved();
     });
     connect(m_bar, &ChartsBar::resetRequested, this, [this] {
@@ -91,28 +91,28 @@ void ChartsPanel::connectBar() {
 
 // --- Choice of charts ----------------------------------------------------------------------------------------------
 
-QList<ChartKind> ChartsPanel::chosen() const {
+QList<ChartKind> ChartsPanel::selectedCharts() const {
     QList<ChartKind> out;
     for (const ChartKind kind : ChartKinds) {
-        if (m_chosen.contains(kind)) out.append(kind);
+        if (m_selectedCharts.contains(kind)) out.append(kind);
     }
     return out;
 }
 
 /// Shows or hides a chart, and stores the choice in the settings. A fourth chart replaces the one that was chosen
 /// first. The last remaining chart cannot be hidden.
-void ChartsPanel::choose(ChartKind kind, bool on) {
-    if (on && !m_chosen.contains(kind)) {
-        m_chosen.append(kind);
-        if (m_chosen.size() > MaxShown) m_chosen.removeFirst();
-    } else if (!on && m_chosen.size() > 1) {
-        m_chosen.removeOne(kind);
+void ChartsPanel::setChartSelected(ChartKind kind, bool on) {
+    if (on && !m_selectedCharts.contains(kind)) {
+        m_selectedCharts.append(kind);
+        if (m_selectedCharts.size() > MaxVisibleCharts) m_selectedCharts.removeFirst();
+    } else if (!on && m_selectedCharts.size() > 1) {
+        m_selectedCharts.removeOne(kind);
     }
     QStringList ids;
-    for (const ChartKind each : m_chosen)
+    for (const ChartKind each : m_selectedCharts)
         ids << idOf(each);
-    QSettings().setValue(ChosenKey, ids);
-    showChosen();
+    QSettings().setValue(SelectedChartsKey, ids);
+    showSelectedCharts();
 }
 
 TimeChart* ChartsPanel::chartOf(ChartKind kind) {
@@ -123,15 +123,15 @@ TimeChart* ChartsPanel::chartOf(ChartKind kind) {
     PlotView& plot = chart->plot();
     connect(&plot, &PlotView::clicked, this, &ChartsPanel::seekTo);
     connect(&plot, &PlotView::selected, this, [this](double from, double to) {
-        m_window.select(fromSeconds(from), fromSeconds(to), newest());
+        m_window.select(fromSeconds(from), fromSeconds(to), latestTime());
         windowMoved();
     });
     connect(&plot, &PlotView::zoomed, this, [this](double factor, double about) {
-        m_window.zoom(factor, fromSeconds(about), newest());
+        m_window.zoom(factor, fromSeconds(about), latestTime());
         windowMoved();
     });
     connect(&plot, &PlotView::panned, this, [this](double fraction) {
-        m_window.pan(fraction, newest());
+        m_window.pan(fraction, latestTime());
         windowMoved();
     });
     connect(&plot, &PlotView::resetRequested, this, [this] {
@@ -141,26 +141,26 @@ TimeChart* ChartsPanel::chartOf(ChartKind kind) {
     return chart;
 }
 
-void ChartsPanel::showChosen() {
+void ChartsPanel::showSelectedCharts() {
     for (const auto& [kind, chart] : m_charts) {
-        if (m_chosen.contains(kind)) continue;
+        if (m_selectedCharts.contains(kind)) continue;
         m_row->removeWidget(chart);
         chart->hide();
     }
-    for (const ChartKind kind : chosen()) {
+    for (const ChartKind kind : selectedCharts()) {
         TimeChart* chart = chartOf(kind);
         m_row->removeWidget(chart);
         m_row->addWidget(chart, 1);
         chart->show();
     }
-    m_bar->setChosen(m_chosen);
+    m_bar->setSelected(m_selectedCharts);
     refreshNow();
 }
 
 // --- Span of time --------------------------------------------------------------------------------------------------
 
 TimeSpan ChartsPanel::span() const {
-    return m_window.span(newest());
+    return m_window.span(latestTime());
 }
 
 void ChartsPanel::setMode(TimeWindow::Mode mode) {
@@ -171,7 +171,7 @@ void ChartsPanel::setMode(TimeWindow::Mode mode) {
     } else {
         m_window.showLastMinute();
     }
-    QSettings().setValue(WholeKey, whole);
+    QSettings().setValue(WholeRunKey, whole);
     windowMoved();
 }
 
@@ -204,19 +204,19 @@ void ChartsPanel::setTheme(const Theme& theme) {
     refreshNow();
 }
 
-void ChartsPanel::refreshLater() {
+void ChartsPanel::scheduleRefresh() {
     if (isVisible() && !m_timer.isActive()) m_timer.start(RefreshMs);
 }
 
 void ChartsPanel::refreshNow() {
     const TimeSpan shown = span();
     const Activity& activity = m_index.activity();
-    const QList<FaultBand> faults = faultsIn(activity, shown, newest());
+    const QList<FaultBand> faults = faultsIn(activity, shown, latestTime());
     std::optional<double> cursorTime;
     if (!m_index.isLive()) cursorTime = static_cast<double>(m_index.now().us) / 1e6;
-    for (const ChartKind kind : m_chosen) {
+    for (const ChartKind kind : m_selectedCharts) {
         TimeChart* chart = chartOf(kind);
-        chart->setContent(contentOf(kind, activity, shown, newest()), faults, shown);
+        chart->setContent(contentOf(kind, activity, shown, latestTime()), faults, shown);
         chart->plot().setCursorTime(cursorTime);
     }
     alignHeadings();
@@ -225,20 +225,20 @@ void ChartsPanel::refreshNow() {
 void ChartsPanel::alignHeadings() {
     int highest = 0;
     if (m_row->direction() == QBoxLayout::LeftToRight) {
-        for (const ChartKind kind : m_chosen)
+        for (const ChartKind kind : m_selectedCharts)
             highest = std::max(highest, chartOf(kind)->headingHeight());
     }
-    for (const ChartKind kind : m_chosen)
-        chartOf(kind)->setHeadingRoom(highest);
+    for (const ChartKind kind : m_selectedCharts)
+        chartOf(kind)->reserveHeadingHeight(highest);
 }
 
 /// Arranges the charts side by side, or one below the other if the panel is higher than wide, or too narrow for them.
 void ChartsPanel::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    const int wanted = static_cast<int>(m_chosen.size()) * fontMetrics().height() * ChartWidth;
+    const int wanted = static_cast<int>(m_selectedCharts.size()) * fontMetrics().height() * ChartWidth;
     const bool below = height() > width() || width() < wanted;
     m_row->setDirection(below ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    refreshLater();
+    scheduleRefresh();
 }
 
 void ChartsPanel::showEvent(QShowEvent* event) {
@@ -248,9 +248,9 @@ void ChartsPanel::showEvent(QShowEvent* event) {
 
 // --- Saving --------------------------------------------------------------------------------------------------------
 
-void ChartsPanel::askForFile(const QString& title, const QString& filter, const QString& proposed,
+void ChartsPanel::askForFile(const QString& title, const QString& filter, const QString& suggestedName,
                              void (ChartsPanel::*save)(const QString&)) {
-    auto* dialog = new FileDialog(this, title, filter, proposed);
+    auto* dialog = new FileDialog(this, title, filter, suggestedName);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QFileDialog::fileSelected, this, save);
     dialog->open();
@@ -258,13 +258,14 @@ void ChartsPanel::askForFile(const QString& title, const QString& filter, const 
 
 void ChartsPanel::savePng(const QString& file) {
     const QString problem = saveFile(file, [this](QIODevice& out) { m_area->grab().save(&out, "PNG"); });
-    emit said(problem.isEmpty() ? tr("Saved the charts to %1").arg(file) : tr("Could not save %1").arg(problem));
+    emit statusMessage(problem.isEmpty() ? tr("Saved the charts to %1").arg(file)
+                                         : tr("Could not save %1").arg(problem));
 }
 
 void ChartsPanel::saveCsv(const QString& file) {
     const QString problem = saveFile(file, csvOf(m_index.activity(), m_index.live().now()));
-    emit said(problem.isEmpty() ? tr("Exported the run's metrics to %1").arg(file)
-                                : tr("Could not save %1").arg(problem));
+    emit statusMessage(problem.isEmpty() ? tr("Exported the run's metrics to %1").arg(file)
+                                         : tr("Could not save %1").arg(problem));
 }
 
 }  // namespace qs::app

@@ -22,7 +22,7 @@ class TimeChart;
 class ChartsPanel : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int MaxShown = 3;
+    static constexpr int MaxVisibleCharts = 3;
 
     ChartsPanel(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
 
@@ -30,15 +30,15 @@ public:
     void refreshNow();
 
     /// The shown charts, in the order in which they are arranged.
-    QList<ChartKind> chosen() const;
+    QList<ChartKind> selectedCharts() const;
     TimeSpan span() const;
-    /// Saves a picture of the charts; reports the result with said().
+    /// Saves a picture of the charts; reports the result with statusMessage().
     void savePng(const QString& file);
-    /// Saves the activity of the whole run (chart_csv.h); reports the result with said().
+    /// Saves the activity of the whole run (chart_csv.h); reports the result with statusMessage().
     void saveCsv(const QString& file);
 
 signals:
-    void said(const QString& line);
+    void statusMessage(const QString& line);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -46,19 +46,19 @@ protected:
 
 private:
     void connectBar();
-    void choose(ChartKind kind, bool on);
-    void showChosen();
+    void setChartSelected(ChartKind kind, bool on);
+    void showSelectedCharts();
     TimeChart* chartOf(ChartKind kind);
     void setMode(TimeWindow::Mode mode);
     void setFrozen(bool frozen);
     void windowMoved();
     void seekTo(double second);
-    void refreshLater();
+    void scheduleRefresh();
     void alignHeadings();
-    void askForFile(const QString& title, const QString& filter, const QString& proposed,
+    void askForFile(const QString& title, const QString& filter, const QString& suggestedName,
                     void (ChartsPanel::*save)(const QString&));
     /// The newest moment that the charts show.
-    VirtualTime newest() const { return m_frozenAt.value_or(m_index.live().now()); }
+    VirtualTime latestTime() const { return m_frozenAt.value_or(m_index.live().now()); }
 
     const TraceIndex& m_index;
     ViewState& m_state;
@@ -67,7 +67,7 @@ private:
     QWidget* m_area;
     QBoxLayout* m_row;
     std::map<ChartKind, TimeChart*> m_charts;  ///< every chart that was chosen so far, shown or hidden
-    QList<ChartKind> m_chosen;                 ///< the shown charts, in the order in which they were chosen
+    QList<ChartKind> m_selectedCharts;         ///< the shown charts, in the order in which they were chosen
     TimeWindow m_window;
     std::optional<VirtualTime> m_frozenAt;
     QTimer m_timer;

@@ -11,8 +11,8 @@
 #include <cmath>
 #include <set>
 
-#include "app/ui/style/type.h"
-#include "app/views/history/charts/chart_look.h"
+#include "app/ui/style/fonts.h"
+#include "app/views/history/charts/chart_style.h"
 
 namespace qs::app {
 
@@ -24,7 +24,7 @@ constexpr double PanStep = 0.2;
 constexpr double StripHeight = 6;
 
 QFont smallFont(const QFont& base) {
-    return resized(base, 0.85);
+    return scaledFont(base, 0.85);
 }
 
 }  // namespace
@@ -45,9 +45,9 @@ QString faultSummary(const QList<FaultBand>& faults) {
     return names.join(u" · "_s);
 }
 
-QList<FaultStretch> stretchesOf(QList<FaultBand> bands) {
+QList<FaultInterval> mergeFaultBands(QList<FaultBand> bands) {
     std::stable_sort(bands.begin(), bands.end(), [](const auto& a, const auto& b) { return a.begin < b.begin; });
-    QList<FaultStretch> out;
+    QList<FaultInterval> out;
     for (const FaultBand& band : bands) {
         if (out.isEmpty() || out.last().end < band.begin) out.append({band.begin, band.end, {}});
         out.last().end = std::max(out.last().end, band.end);
@@ -77,7 +77,7 @@ void PlotView::setSpan(double from, double to) {
 
 void PlotView::setContent(const ChartContent& content, const QList<FaultBand>& faults, const QString& placeholder) {
     m_content = content;
-    m_faults = stretchesOf(faults);
+    m_faults = mergeFaultBands(faults);
     m_placeholder = placeholder;
     viewport()->update();
 }
@@ -118,20 +118,20 @@ void PlotView::paintFaults(QPainter& p, const QRectF& plot) const {
     QColor shade = m_theme.bad;
     shade.setAlphaF(m_theme.isDark() ? 0.16F : 0.10F);
     p.setFont(smallFont(font()));
-    for (const FaultStretch& stretch : m_faults) {
-        const double left = xOf(stretch.begin);
-        const QRectF where(left, plot.top(), std::max(xOf(stretch.end) - left, 1.0), plot.height());
+    for (const FaultInterval& interval : m_faults) {
+        const double left = xOf(interval.begin);
+        const QRectF where(left, plot.top(), std::max(xOf(interval.end) - left, 1.0), plot.height());
         p.fillRect(where, shade);
-        for (const FaultBand& fault : stretch.faults) {
+        for (const FaultBand& fault : interval.faults) {
             p.setPen(penOf(fault.kind, m_theme));
             p.drawLine(QPointF(xOf(fault.begin), plot.top()),
                        QPointF(std::max(xOf(fault.end), xOf(fault.begin) + 1), plot.top()));
         }
-        const QRectF room = where.intersected(plot).adjusted(3, 2, -3, 0);
-        const QString text = faultSummary(stretch.faults);
-        if (room.width() < p.fontMetrics().horizontalAdvance(text)) continue;
+        const QRectF textRect = where.intersected(plot).adjusted(3, 2, -3, 0);
+        const QString text = faultSummary(interval.faults);
+        if (textRect.width() < p.fontMetrics().horizontalAdvance(text)) continue;
         p.setPen(m_theme.muted);
-        p.drawText(room, Qt::AlignTop | Qt::AlignLeft, text);
+        p.drawText(textRect, Qt::AlignTop | Qt::AlignLeft, text);
     }
 }
 
@@ -144,10 +144,10 @@ void PlotView::paintLanes(QPainter& p, const QRectF& plot) const {
         const ServiceLane& lane = m_content.lanes[i];
         const QRectF row(plot.left(), top + static_cast<double>(i) * height, plot.width(), height);
         const double bar = std::min(height * 0.6, 22.0);
-        for (const ServiceLane::Stretch& stretch : lane.stretches) {
-            const double left = xOf(stretch.from);
-            const QRectF where(left, row.center().y() - bar / 2, std::max(xOf(stretch.to) - left, 1.0), bar);
-            paintService(p, where, stretch.service, m_theme);
+        for (const ServiceLane::Interval& interval : lane.intervals) {
+            const double left = xOf(interval.from);
+            const QRectF where(left, row.center().y() - bar / 2, std::max(xOf(interval.to) - left, 1.0), bar);
+            paintService(p, where, interval.service, m_theme);
         }
         if (i % every != 0) continue;
         p.setPen(m_theme.text);
@@ -184,16 +184,16 @@ void PlotView::drawForeground(QPainter* p, const QRectF& rect) {
         p->setBrush(Qt::NoBrush);
     }
     if (m_content.empty) {
-        const QRectF room = plot.adjusted(8, faultLabelHeight(), -8, -2);
+        const QRectF textRect = plot.adjusted(8, faultLabelHeight(), -8, -2);
         const int wrapped = Qt::AlignCenter | Qt::TextWordWrap;
-        const bool fits = p->boundingRect(room, wrapped, m_placeholder).height() <= room.height();
+        const bool fits = p->boundingRect(textRect, wrapped, m_placeholder).height() <= textRect.height();
         const int flags = fits ? wrapped : Qt::AlignCenter;
         const QString text =
             fits ? m_placeholder
-                 : p->fontMetrics().elidedText(m_placeholder, Qt::ElideRight, static_cast<int>(room.width()));
-        p->fillRect(p->boundingRect(room, flags, text).adjusted(-4, 0, 4, 0), palette().window());
+                 : p->fontMetrics().elidedText(m_placeholder, Qt::ElideRight, static_cast<int>(textRect.width()));
+        p->fillRect(p->boundingRect(textRect, flags, text).adjusted(-4, 0, 4, 0), palette().window());
         p->setPen(m_theme.muted);
-        p->drawText(room, flags, text);
+        p->drawText(textRect, flags, text);
     }
     paintDrag(*p, plot);
     if (hasFocus()) {
@@ -230,9 +230,9 @@ void PlotView::mouseReleaseEvent(QMouseEvent* event) {
 }
 
 void PlotView::wheelEvent(QWheelEvent* event) {
-    const QPoint turned = event->angleDelta();
-    const bool sideways = event->modifiers().testFlag(Qt::ShiftModifier) || std::abs(turned.x()) > std::abs(turned.y());
-    const double notches = (turned.x() != 0 && sideways ? turned.x() : turned.y()) / 120.0;
+    const QPoint delta = event->angleDelta();
+    const bool sideways = event->modifiers().testFlag(Qt::ShiftModifier) || std::abs(delta.x()) > std::abs(delta.y());
+    const double notches = (delta.x() != 0 && sideways ? delta.x() : delta.y()) / 120.0;
     if (sideways) {
         emit panned(-notches * PanStep);
     } else {
@@ -264,9 +264,9 @@ void PlotView::keyPressEvent(QKeyEvent* event) {
 QString PlotView::toolTipAtTime(double second) const {
     QStringList lines{tr("At %1 s").arg(QLocale::c().toString(second, 'f', 2))};
     for (const ServiceLane& lane : m_content.lanes) {
-        for (const ServiceLane::Stretch& stretch : lane.stretches) {
-            if (second < stretch.from || second >= stretch.to) continue;
-            lines << tr("%1: %2").arg(ChartText::nodeName(lane.node), ChartText::service(stretch.service));
+        for (const ServiceLane::Interval& interval : lane.intervals) {
+            if (second < interval.from || second >= interval.to) continue;
+            lines << tr("%1: %2").arg(ChartText::nodeName(lane.node), ChartText::service(interval.service));
         }
     }
     for (const Curve& curve : m_content.curves) {
@@ -276,8 +276,8 @@ QString PlotView::toolTipAtTime(double second) const {
         const QString value = QLocale::c().toString(at->y(), 'g', 4);
         lines << (curve.name.isEmpty() ? value : tr("%1: %2").arg(curve.name, value));
     }
-    for (const FaultStretch& stretch : m_faults) {
-        for (const FaultBand& fault : stretch.faults) {
+    for (const FaultInterval& interval : m_faults) {
+        for (const FaultBand& fault : interval.faults) {
             if (second >= fault.begin && second < fault.end) lines << ChartText::fault(fault);
         }
     }

@@ -11,12 +11,12 @@
 namespace qs::app {
 
 /// A period of faults that overlap or touch, in virtual seconds.
-struct FaultStretch {
+struct FaultInterval {
     double begin = 0;
     double end = 0;
     QList<FaultBand> faults;
 };
-QList<FaultStretch> stretchesOf(QList<FaultBand> bands);
+QList<FaultInterval> mergeFaultBands(QList<FaultBand> bands);
 /// The faults in a few words. Links that were cut by one command, as in a split, are one fault.
 QString faultSummary(const QList<FaultBand>& faults);
 
@@ -40,7 +40,7 @@ public:
 signals:
     void clicked(double second);
     void selected(double from, double to);
-    void zoomed(double factor, double about);
+    void zoomed(double factor, double anchor);
     void panned(double fraction);
     void resetRequested();
 
@@ -65,7 +65,7 @@ private:
     double m_from = 0;
     double m_to = 1;
     ChartContent m_content;
-    QList<FaultStretch> m_faults;
+    QList<FaultInterval> m_faults;
     QString m_placeholder;
     std::optional<double> m_cursorTime;
     std::optional<int> m_pressedAt;  ///< x at which the left button was pressed; none: the button is up

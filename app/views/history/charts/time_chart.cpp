@@ -10,10 +10,10 @@
 #include <cmath>
 #include <utility>
 
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/wrapped_label.h"
 #include "app/views/history/charts/axis_scale.h"
-#include "app/views/history/charts/chart_look.h"
+#include "app/views/history/charts/chart_style.h"
 #include "app/views/history/charts/plot_view.h"
 
 namespace qs::app {
@@ -22,28 +22,28 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int HeadingHeightDivisor = 4;  ///< a heading above the chart's height divided by this is shortened
-constexpr int LinesForQuarters = 16;     ///< least height of a plot with labels at the quarters, in lines of text
-constexpr double ColumnsPerLabel = 9;    ///< least distance of two labels of the time axis, in widths of a digit
+constexpr int HeadingHeightDivisor = 4;      ///< a heading above the chart's height divided by this is shortened
+constexpr int MinLinesForQuarterTicks = 16;  ///< least height of a plot with labels at the quarters, in lines of text
+constexpr double ColumnsPerLabel = 9;        ///< least distance of two labels of the time axis, in widths of a digit
 
-QString coloured(const QColor& color, const QString& text) {
+QString colored(const QColor& color, const QString& text) {
     return u"<span style='color:%1'>%2</span>"_s.arg(color.name(), text);
 }
 
 }  // namespace
 
-TimeChart::TimeChart(const ChartTopic& topic, QWidget* parent)
+TimeChart::TimeChart(const ChartDescriptor& descriptor, QWidget* parent)
     : QWidget(parent),
-      m_topic(topic),
+      m_descriptor(descriptor),
       m_heading(new WrappedLabel(this)),
       m_gap(new QSpacerItem(0, 0)),
       m_chart(new QChart),
       m_view(new PlotView(m_chart, this)),
       m_time(new QValueAxis(this)),
       m_value(new QValueAxis(this)) {
-    setObjectName(u"chart_%1"_s.arg(topic.id));
+    setObjectName(u"chart_%1"_s.arg(descriptor.id));
     m_heading->setTextFormat(Qt::RichText);
-    m_heading->setToolTip(topic.meaning);
+    m_heading->setToolTip(descriptor.description);
     m_chart->legend()->hide();
     m_chart->setMargins({0, 0, 0, 0});
     m_chart->layout()->setContentsMargins(0, 4, 8, 0);
@@ -70,7 +70,7 @@ int TimeChart::headingHeight() const {
     return m_heading->heightForWidth(width());
 }
 
-void TimeChart::setHeadingRoom(int height) {
+void TimeChart::reserveHeadingHeight(int height) {
     const int gap = std::max(height - headingHeight(), 0);
     if (gap == m_gap->sizeHint().height()) return;
     m_gap->changeSize(0, gap, QSizePolicy::Minimum, QSizePolicy::Fixed);
@@ -85,7 +85,7 @@ void TimeChart::setTheme(const Theme& theme) {
 
 void TimeChart::setContent(const ChartContent& content, const QList<FaultBand>& faults, const TimeSpan& span) {
     m_content = content;
-    matchSeries();
+    syncSeries();
     double highest = 0;
     for (qsizetype i = 0; i < content.curves.size(); ++i) {
         const QList<QPointF>& points = content.curves[i].points;
@@ -99,34 +99,34 @@ void TimeChart::setContent(const ChartContent& content, const QList<FaultBand>& 
     const double half = niceCeiling(highest / 2);
     m_value->setRange(0, 2 * half);
     // The quarters of the axis have labels only if their values are whole numbers.
-    const bool tall = m_view->height() >= LinesForQuarters * fontMetrics().height();
+    const bool tall = m_view->height() >= MinLinesForQuarterTicks * fontMetrics().height();
     m_value->setTickCount(tall && std::fmod(half, 2) == 0 ? 5 : 3);
-    scaleTime(span);
-    m_view->setContent(content, faults, m_topic.empty);
-    sayHeading();
-    m_view->setAccessibleName(tr("%1, %2").arg(m_topic.title, m_topic.unit));
+    updateTimeAxis(span);
+    m_view->setContent(content, faults, m_descriptor.placeholder);
+    updateHeading();
+    m_view->setAccessibleName(tr("%1, %2").arg(m_descriptor.title, m_descriptor.unit));
 }
 
 /// Shortens the legend if the heading would otherwise take too much height from the plot.
-void TimeChart::sayHeading() {
-    const std::pair sized{headingText(false, true), size()};
-    if (std::exchange(m_sized, sized) != sized) {
+void TimeChart::updateHeading() {
+    const std::pair layoutKey{headingText(false, true), size()};
+    if (std::exchange(m_layoutKey, layoutKey) != layoutKey) {
         for (const bool brief : {false, true}) {
             m_heading->setWrappedText(headingText(brief, true));
             m_brief = brief;
-            m_headingRoom = headingHeight();
-            if (m_headingRoom <= height() / HeadingHeightDivisor) break;
+            m_maxHeadingHeight = headingHeight();
+            if (m_maxHeadingHeight <= height() / HeadingHeightDivisor) break;
         }
     }
     m_heading->setWrappedText(headingText(m_brief, false));
-    m_heading->setMinimumHeight(m_headingRoom);
+    m_heading->setMinimumHeight(m_maxHeadingHeight);
 }
 
 QString TimeChart::headingText(bool brief, bool widest) const {
-    return u"<b>%1</b> %2 %3"_s.arg(m_topic.title, m_topic.unit, legend(brief, widest));
+    return u"<b>%1</b> %2 %3"_s.arg(m_descriptor.title, m_descriptor.unit, legend(brief, widest));
 }
 
-void TimeChart::scaleTime(const TimeSpan& span) {
+void TimeChart::updateTimeAxis(const TimeSpan& span) {
     m_span = span;
     const double length = inSeconds(span.length());
     const int maxTicks = std::max(2, int(width() / (ColumnsPerLabel * fontMetrics().horizontalAdvance(u'0'))));
@@ -139,8 +139,8 @@ void TimeChart::scaleTime(const TimeSpan& span) {
 
 /// Adds series until there is one for each curve, and sets their pens. Availability has one series without points.
 /// Series are reused, because creating a series costs more than filling it.
-void TimeChart::matchSeries() {
-    const bool lanes = m_topic.hasLanes;
+void TimeChart::syncSeries() {
+    const bool lanes = m_descriptor.hasLanes;
     while (m_series.size() < std::max<qsizetype>(m_content.curves.size(), lanes ? 1 : 0)) {
         auto* series = new QLineSeries(this);
         m_chart->addSeries(series);
@@ -149,50 +149,50 @@ void TimeChart::matchSeries() {
         m_series.append(series);
     }
     for (qsizetype i = 0; i < m_content.curves.size(); ++i)
-        m_series[i]->setPen(penOf(m_content.curves[i].look, m_theme));
+        m_series[i]->setPen(penOf(m_content.curves[i].style, m_theme));
 }
 
 QString TimeChart::legend(bool brief, bool widest) const {
     QStringList parts;
     for (const Curve& curve : m_content.curves) {
-        if (curve.goesOn) continue;
-        const QPen pen = penOf(curve.look, m_theme);
-        const QString value = curve.points.isEmpty() ? u"–"_s : m_topic.text(curve.points.last().y());
+        if (curve.isContinued) continue;
+        const QPen pen = penOf(curve.style, m_theme);
+        const QString value = curve.points.isEmpty() ? u"–"_s : m_descriptor.text(curve.points.last().y());
         const QString latest = widest ? u"00000"_s : value;
-        const bool alone = curve.name.isEmpty();
-        const QString name = alone ? latest : brief ? curve.brief : tr("%1 %2").arg(curve.name, latest);
+        const bool isOnlyCurve = curve.name.isEmpty();
+        const QString name = isOnlyCurve ? latest : brief ? curve.shortName : tr("%1 %2").arg(curve.name, latest);
         // <nobr> keeps the symbol of a curve and its name on one line.
-        parts << u"<nobr>%1 %2</nobr>"_s.arg(coloured(pen.color(), glyphOf(pen)), name.toHtmlEscaped());
+        parts << u"<nobr>%1 %2</nobr>"_s.arg(colored(pen.color(), glyphOf(pen)), name.toHtmlEscaped());
     }
     if (m_content.lanes.isEmpty()) return parts.join(u"&nbsp; "_s);
     for (const Service service :
          {Service::Serving, Service::NotServing, Service::ReadOnly, Service::Frozen, Service::Down}) {
         const bool occurs = std::any_of(m_content.lanes.begin(), m_content.lanes.end(), [&](const ServiceLane& lane) {
-            return std::any_of(lane.stretches.begin(), lane.stretches.end(),
-                               [&](const ServiceLane::Stretch& stretch) { return stretch.service == service; });
+            return std::any_of(lane.intervals.begin(), lane.intervals.end(),
+                               [&](const ServiceLane::Interval& stretch) { return stretch.service == service; });
         });
         if (!occurs) continue;
-        parts << u"<nobr>%1 %2</nobr>"_s.arg(coloured(colorOf(service, m_theme), glyphOf(service)),
+        parts << u"<nobr>%1 %2</nobr>"_s.arg(colored(colorOf(service, m_theme), glyphOf(service)),
                                              ChartText::service(service));
     }
     return parts.join(u"&nbsp; "_s);
 }
 
 void TimeChart::applyPalette() {
-    const QFont small = resized(font(), 0.85);
+    const QFont small = scaledFont(font(), 0.85);
     for (QValueAxis* axis : {m_time, m_value}) {
         axis->setLabelsBrush(m_theme.muted);
         axis->setGridLineColor(m_theme.grid);
         axis->setLinePenColor(m_theme.border);
         axis->setLabelsFont(small);
     }
-    if (m_topic.hasLanes) {
+    if (m_descriptor.hasLanes) {
         // PlotView writes the ids of the nodes in the place of the labels; transparent labels reserve the room.
         m_value->setLabelsBrush(QBrush(Qt::transparent));
         m_value->setLabelFormat(u"nnn"_s);
         m_value->setGridLineVisible(false);
     }
-    matchSeries();
+    syncSeries();
 }
 
 void TimeChart::changeEvent(QEvent* event) {
@@ -202,7 +202,7 @@ void TimeChart::changeEvent(QEvent* event) {
 
 void TimeChart::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
-    if (m_span.to > m_span.from) scaleTime(m_span);
+    if (m_span.to > m_span.from) updateTimeAxis(m_span);
 }
 
 }  // namespace qs::app

@@ -19,8 +19,8 @@ class WrappedLabel;
 class TimeChart : public QWidget {
     Q_OBJECT
 public:
-    explicit TimeChart(const ChartTopic& topic, QWidget* parent = nullptr);
-    explicit TimeChart(ChartKind kind, QWidget* parent = nullptr) : TimeChart(ChartText::topic(kind), parent) {}
+    explicit TimeChart(const ChartDescriptor& descriptor, QWidget* parent = nullptr);
+    explicit TimeChart(ChartKind kind, QWidget* parent = nullptr) : TimeChart(ChartText::descriptor(kind), parent) {}
 
     void setTheme(const Theme& theme);
     void setContent(const ChartContent& content, const QList<FaultBand>& faults, const TimeSpan& span);
@@ -29,7 +29,7 @@ public:
     /// Height that the heading needs at the present width, in pixels.
     int headingHeight() const;
     /// Starts the plot below a heading of `height` pixels, so that the plots of neighbouring charts are aligned.
-    void setHeadingRoom(int height);
+    void reserveHeadingHeight(int height);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -37,22 +37,22 @@ protected:
 
 private:
     void applyPalette();
-    void matchSeries();
-    void scaleTime(const TimeSpan& span);
-    void sayHeading();
+    void syncSeries();
+    void updateTimeAxis(const TimeSpan& span);
+    void updateHeading();
     /// `widest`: every number stands in its widest form.
     QString headingText(bool brief, bool widest) const;
     QString legend(bool brief, bool widest) const;
 
-    const ChartTopic m_topic;
+    const ChartDescriptor m_descriptor;
     Theme m_theme = lightTheme();
     ChartContent m_content;
     TimeSpan m_span{};
     WrappedLabel* m_heading;
-    std::pair<QString, QSize> m_sized;  ///< widest heading and size of the chart for which the next two were chosen
-    bool m_brief = false;               ///< the heading has the short names
-    int m_headingRoom = 0;              ///< height of the widest heading, so that no number moves the plot
-    QSpacerItem* m_gap;                 ///< space between heading and plot
+    std::pair<QString, QSize> m_layoutKey;  ///< widest heading and size of the chart for which the next two were chosen
+    bool m_brief = false;                   ///< the heading has the short names
+    int m_maxHeadingHeight = 0;             ///< height of the widest heading, so that no number moves the plot
+    QSpacerItem* m_gap;                     ///< space between heading and plot
     QChart* m_chart;
     PlotView* m_view;
     QValueAxis* m_time;

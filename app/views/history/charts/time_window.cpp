@@ -11,7 +11,7 @@ TimeSpan TimeWindow::span(VirtualTime now) const {
             return {std::max(to - Minute, VirtualTime{}), to};
         }
         case Mode::WholeRun:
-            return {{}, std::max(now, Shortest)};
+            return {{}, std::max(now, MinSpan)};
         case Mode::Zoomed:
             break;
     }
@@ -20,29 +20,29 @@ TimeSpan TimeWindow::span(VirtualTime now) const {
 
 void TimeWindow::follow(Mode mode) {
     m_mode = mode;
-    m_followed = mode;
+    m_unzoomedMode = mode;
 }
 
 void TimeWindow::setZoomed(TimeSpan span, VirtualTime now) {
-    const VirtualTime end = std::max(now, Shortest);
-    const VirtualTime length = std::clamp(span.length(), Shortest, end);
+    const VirtualTime end = std::max(now, MinSpan);
+    const VirtualTime length = std::clamp(span.length(), MinSpan, end);
     const VirtualTime from = std::clamp(span.from, VirtualTime{}, end - length);
     m_zoomed = {from, from + length};
     m_mode = Mode::Zoomed;
 }
 
-void TimeWindow::zoom(double factor, VirtualTime about, VirtualTime now) {
+void TimeWindow::zoom(double factor, VirtualTime anchor, VirtualTime now) {
     const TimeSpan before = span(now);
     const auto scaled = [factor](VirtualTime t) {
         return VirtualTime{static_cast<std::int64_t>(double(t.us) * factor)};
     };
-    if (scaled(before.length()) >= std::max(now, Shortest)) {
+    if (scaled(before.length()) >= std::max(now, MinSpan)) {
         showWholeRun();
         return;
     }
-    const VirtualTime length = std::max(scaled(before.length()), Shortest);
-    const double anchorFraction = double((about - before.from).us) / double(before.length().us);
-    const VirtualTime from{about.us - static_cast<std::int64_t>(anchorFraction * double(length.us))};
+    const VirtualTime length = std::max(scaled(before.length()), MinSpan);
+    const double anchorFraction = double((anchor - before.from).us) / double(before.length().us);
+    const VirtualTime from{anchor.us - static_cast<std::int64_t>(anchorFraction * double(length.us))};
     setZoomed({from, from + length}, now);
 }
 

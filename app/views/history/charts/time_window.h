@@ -20,7 +20,7 @@ public:
     /// Least span in Mode::LastMinute, also if the run is shorter.
     static constexpr VirtualTime MinLastMinuteSpan = VirtualTime::ofMs(10'000);
     /// Least span in the other modes.
-    static constexpr VirtualTime Shortest = VirtualTime::ofMs(1'000);
+    static constexpr VirtualTime MinSpan = VirtualTime::ofMs(1'000);
 
     Mode mode() const { return m_mode; }
     /// The span to show while `now` is the newest moment.
@@ -29,10 +29,10 @@ public:
     void showLastMinute() { follow(Mode::LastMinute); }
     void showWholeRun() { follow(Mode::WholeRun); }
     /// Ends the zoom: returns to the mode that was chosen before it.
-    void reset() { m_mode = m_followed; }
+    void reset() { m_mode = m_unzoomedMode; }
     /// Makes the span `factor` times as long; the moment `about` keeps its place in it. If the span would cover the
     /// whole run, the mode becomes WholeRun.
-    void zoom(double factor, VirtualTime about, VirtualTime now);
+    void zoom(double factor, VirtualTime anchor, VirtualTime now);
     /// Moves a zoomed span by a fraction of its length, within the run. Does nothing in the other modes.
     void pan(double fraction, VirtualTime now);
     /// Zooms to the span between `a` and `b`, which may come in either order.
@@ -43,7 +43,7 @@ private:
     void setZoomed(TimeSpan span, VirtualTime now);
 
     Mode m_mode = Mode::LastMinute;
-    Mode m_followed = Mode::LastMinute;
+    Mode m_unzoomedMode = Mode::LastMinute;
     TimeSpan m_zoomed{};
 };
 

@@ -27,7 +27,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int LinesShown = 8;
-constexpr int TellMs = 100;
+constexpr int FlushIntervalMs = 100;
 constexpr qsizetype MaxHistorySize = 200;
 constexpr int MaxPaths = 300;
 const QString HistoryKey = u"console/history"_s;
@@ -49,8 +49,8 @@ QString withoutPassword(const QString& line) {
     const auto command = command::parse(line.toStdString());
     if (!command) return line.left(line.contains(word) ? line.indexOf(word) + word.size() - 1 : line.size());
     const auto* request = std::get_if<command::ClientRequest>(&*command);
-    const bool proves = request && request->verb == command::ClientVerb::Auth;
-    return proves ? QString::fromStdString(command::formatRedacted(*command)) : line;
+    const bool isAuth = request && request->verb == command::ClientVerb::Auth;
+    return isAuth ? QString::fromStdString(command::formatRedacted(*command)) : line;
 }
 
 /// The lines of earlier windows. Those of an older version of this program may hold passwords.
@@ -77,9 +77,9 @@ CommandConsole::CommandConsole(const TraceIndex& index, CommandSink& sink, LiveS
       m_candidates(new QStringListModel(this)),
       m_completer(new QCompleter(m_candidates, this)),
       m_history(storedHistory()),
-      m_at(m_history.size()) {
+      m_historyIndex(m_history.size()) {
     makeLog();
-    makeLine();
+    makeInput();
     auto* row = new QHBoxLayout;
     row->addWidget(m_more);
     row->addWidget(m_line, 1);
@@ -89,13 +89,13 @@ CommandConsole::CommandConsole(const TraceIndex& index, CommandSink& sink, LiveS
     column->addWidget(m_log);
     column->addLayout(row);
     column->addWidget(m_response);
-    connect(&m_live, &LiveStatus::told, this, [this] {
-        if (!m_tell.isActive()) m_tell.start();
+    connect(&m_live, &LiveStatus::lineAppended, this, [this] {
+        if (!m_flushTimer.isActive()) m_flushTimer.start();
     });
     connect(&m_live, &LiveStatus::commandFinished, this, [this](const QString&, bool ok, const QString& text) {
-        if (!ok) explain(text);
+        if (!ok) showError(text);
     });
-    writeLines();
+    flushLog();
 }
 
 void CommandConsole::makeLog() {
@@ -108,9 +108,9 @@ void CommandConsole::makeLog() {
     m_log->setFixedHeight(QFontMetrics(m_log->font()).lineSpacing() * LinesShown);
     m_log->setPlaceholderText(tr("Every command, typed or clicked, is logged here with its response."));
     m_log->hide();
-    m_tell.setSingleShot(true);
-    m_tell.setInterval(TellMs);
-    connect(&m_tell, &QTimer::timeout, this, &CommandConsole::writeLines);
+    m_flushTimer.setSingleShot(true);
+    m_flushTimer.setInterval(FlushIntervalMs);
+    connect(&m_flushTimer, &QTimer::timeout, this, &CommandConsole::flushLog);
     m_more->setObjectName(u"consoleMore"_s);
     m_more->setCheckable(true);
     m_more->setArrowType(Qt::UpArrow);
@@ -123,7 +123,7 @@ void CommandConsole::makeLog() {
     });
 }
 
-void CommandConsole::makeLine() {
+void CommandConsole::makeInput() {
     m_line->setObjectName(u"console"_s);
     m_line->setAccessibleName(tr("Command"));
     m_line->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
@@ -149,15 +149,15 @@ void CommandConsole::makeLine() {
     connect(m_line, &QLineEdit::textEdited, this, [this] {
         if (m_completer->popup()->isVisible()) complete();
     });
-    connect(m_completer, qOverload<const QString&>(&QCompleter::activated), this, &CommandConsole::takeCompletion);
+    connect(m_completer, qOverload<const QString&>(&QCompleter::activated), this, &CommandConsole::applyCompletion);
 }
 
-void CommandConsole::takeTextOf(const CommandConsole& before) {
-    m_line->setText(before.m_line->text());
+void CommandConsole::copyInputFrom(const CommandConsole& other) {
+    m_line->setText(other.m_line->text());
 }
 
-void CommandConsole::focusLine() {
-    if (!m_line->hasFocus()) m_before = QApplication::focusWidget();
+void CommandConsole::focusInput() {
+    if (!m_line->hasFocus()) m_previousFocus = QApplication::focusWidget();
     m_line->setFocus(Qt::ShortcutFocusReason);
     m_line->selectAll();
 }
@@ -169,22 +169,22 @@ void CommandConsole::run() {
     if (m_history.isEmpty() || m_history.last() != redacted) m_history.append(redacted);
     if (m_history.size() > MaxHistorySize) m_history.removeFirst();
     QSettings().setValue(HistoryKey, m_history);
-    m_at = m_history.size();
+    m_historyIndex = m_history.size();
     if (text.startsWith(u"say ")) {
         m_line->clear();
         return emit m_live.narrationRequested(text.mid(4).remove(u'"').trimmed());
     }
-    if (text == u"help") return tell(m_line->toolTip());
-    if (text == u"status") return tell(statusText());
+    if (text == u"help") return showResponse(m_line->toolTip());
+    if (text == u"status") return showResponse(statusText());
     const auto command = command::parse(text.toStdString());
-    if (!command) return explain(inWindowLanguage(command.error()));
+    if (!command) return showError(translated(command.error()));
     m_line->clear();
     m_draft.clear();
     m_response->hide();
     m_sink.submit(*command);
 }
 
-void CommandConsole::tell(const QString& response) {
+void CommandConsole::showResponse(const QString& response) {
     m_line->clear();
     m_draft.clear();
     m_response->setText(response);
@@ -201,17 +201,17 @@ QString CommandConsole::statusText() const {
     return out.join(u'\n');
 }
 
-void CommandConsole::explain(const QString& problem) {
+void CommandConsole::showError(const QString& problem) {
     m_response->setText(tr("Error: %1").arg(problem));
     m_response->setVisible(!problem.isEmpty());
 }
 
 /// Appends the lines that are new since the last call, in one step: a run at full speed causes thousands a second.
-void CommandConsole::writeLines() {
-    m_tell.stop();
+void CommandConsole::flushLog() {
+    m_flushTimer.stop();
     const auto& lines = m_live.lines();
-    const quint64 fresh = std::min<quint64>(m_live.linesTold() - m_written, lines.size());
-    m_written = m_live.linesTold();
+    const quint64 fresh = std::min<quint64>(m_live.totalLineCount() - m_written, lines.size());
+    m_written = m_live.totalLineCount();
     if (fresh == 0) return;
     const QStringList text(lines.end() - static_cast<std::ptrdiff_t>(fresh), lines.end());
     m_log->appendText(text.join(u'\n'));
@@ -224,23 +224,23 @@ bool CommandConsole::eventFilter(QObject* watched, QEvent* event) {
         return key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo);
     }
     if (event->type() == QEvent::KeyPress && !m_completer->popup()->isVisible()) {
-        if (walk(static_cast<QKeyEvent*>(event)->key())) return true;
+        if (handleKey(static_cast<QKeyEvent*>(event)->key())) return true;
     }
     return QWidget::eventFilter(watched, event);
 }
 
-/// Moves the focus back to where it was before focusLine(). False: that is unknown, or hidden by now.
-bool CommandConsole::leaveLine() {
-    if (!m_before || !m_before->isVisible()) return false;
-    m_before->activateWindow();  // it may belong to a panel that floats
-    m_before->setFocus(Qt::OtherFocusReason);
+/// Moves the focus back to where it was before focusInput(). False: that is unknown, or hidden by now.
+bool CommandConsole::restoreFocus() {
+    if (!m_previousFocus || !m_previousFocus->isVisible()) return false;
+    m_previousFocus->activateWindow();  // it may belong to a panel that floats
+    m_previousFocus->setFocus(Qt::OtherFocusReason);
     return true;
 }
 
-bool CommandConsole::walk(int key) {
-    if (key == Qt::Key_Escape) return leaveLine();
+bool CommandConsole::handleKey(int key) {
+    if (key == Qt::Key_Escape) return restoreFocus();
     if (key == Qt::Key_Up || key == Qt::Key_Down) {
-        recall(key == Qt::Key_Up ? -1 : 1);
+        navigateHistory(key == Qt::Key_Up ? -1 : 1);
         return true;
     }
     // On an empty line, Tab moves the focus to the next control, as everywhere.
@@ -273,13 +273,13 @@ void CommandConsole::complete() {
     m_completedFrom = found.from;
     m_completer->popup()->hide();
     if (found.candidates.isEmpty()) return;
-    if (found.candidates.size() == 1) return takeCompletion(found.candidates.first());
+    if (found.candidates.size() == 1) return applyCompletion(found.candidates.first());
     m_candidates->setStringList(found.candidates);
     m_completer->popup()->setCurrentIndex(m_completer->completionModel()->index(0, 0));
     m_completer->complete();
 }
 
-void CommandConsole::takeCompletion(const QString& word) {
+void CommandConsole::applyCompletion(const QString& word) {
     const QString rest = m_line->text().mid(m_line->cursorPosition());
     const bool open = word.endsWith(u'>') || word.endsWith(u'=');
     const QString begin =
@@ -288,10 +288,10 @@ void CommandConsole::takeCompletion(const QString& word) {
     m_line->setCursorPosition(static_cast<int>(begin.size()));
 }
 
-void CommandConsole::recall(int step) {
-    if (m_at == m_history.size()) m_draft = m_line->text();
-    m_at = std::clamp<qsizetype>(m_at + step, 0, m_history.size());
-    m_line->setText(m_at == m_history.size() ? m_draft : m_history.at(m_at));
+void CommandConsole::navigateHistory(int step) {
+    if (m_historyIndex == m_history.size()) m_draft = m_line->text();
+    m_historyIndex = std::clamp<qsizetype>(m_historyIndex + step, 0, m_history.size());
+    m_line->setText(m_historyIndex == m_history.size() ? m_draft : m_history.at(m_historyIndex));
 }
 
 }  // namespace qs::app

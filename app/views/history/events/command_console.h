@@ -30,44 +30,44 @@ public:
     /// Lets Tab complete the names of all clients of the run. Requires: `requests` outlive the console.
     void setClients(const RequestTracker& requests) { m_requests = &requests; }
     /// Takes over the command that was typed into another console and not given.
-    void takeTextOf(const CommandConsole& before);
+    void copyInputFrom(const CommandConsole& other);
     /// Moves the keyboard focus to the line. Esc moves it back.
-    void focusLine();
+    void focusInput();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void makeLog();
-    void makeLine();
+    void makeInput();
     void run();
-    void writeLines();
-    void tell(const QString& response);
+    void flushLog();
+    void showResponse(const QString& response);
     QString statusText() const;
-    void explain(const QString& problem);
-    bool walk(int key);
-    bool leaveLine();
-    void recall(int step);
+    void showError(const QString& problem);
+    bool handleKey(int key);
+    bool restoreFocus();
+    void navigateHistory(int step);
     void complete();
-    void takeCompletion(const QString& word);
+    void applyCompletion(const QString& word);
 
     const TraceIndex& m_index;
     CommandSink& m_sink;
     LiveStatus& m_live;
     const RequestTracker* m_requests = nullptr;  ///< null: only the names that were typed are known
     QLineEdit* m_line;
-    QPointer<QWidget> m_before;  ///< widget that had the focus before focusLine()
+    QPointer<QWidget> m_previousFocus;  ///< widget that had the focus before focusInput()
     QLabel* m_response;
     LongLineEdit* m_log;
     QToolButton* m_more;
     QStringListModel* m_candidates;
     QCompleter* m_completer;
     qsizetype m_completedFrom = 0;
-    quint64 m_written = 0;  ///< number of lines of LiveStatus::linesTold() that the log shows or has dropped
-    QTimer m_tell;
+    quint64 m_written = 0;  ///< number of lines of LiveStatus::totalLineCount() that the log shows or has dropped
+    QTimer m_flushTimer;
     QStringList m_history;
-    qsizetype m_at = 0;  ///< position in the history; m_history.size(): the new line
-    QString m_draft;     ///< text of the new line while the user looks at older ones
+    qsizetype m_historyIndex = 0;  ///< position in the history; m_history.size(): the new line
+    QString m_draft;               ///< text of the new line while the user looks at older ones
 };
 
 }  // namespace qs::app

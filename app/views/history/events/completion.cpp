@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QStringList sets() {
+QStringList nodeSetKeywords() {
     return {u"leader"_s,    u"follower"_s, u"followers"_s, u"observers"_s, u"proposers"_s,
             u"acceptors"_s, u"learners"_s, u"minority"_s,  u"majority"_s,  u"all"_s};
 }
@@ -26,14 +26,15 @@ QStringList verbs() {
 QStringList messageKinds() {
     QStringList out;
     for (int i = 0; i <= static_cast<int>(LastMessageKind); ++i)
-        if (static_cast<MessageKind>(i) != MessageKind::End) out.append(latin(toString(static_cast<MessageKind>(i))));
+        if (static_cast<MessageKind>(i) != MessageKind::End)
+            out.append(fromLatin1(toString(static_cast<MessageKind>(i))));
     return out;
 }
 
 QStringList timerKinds() {
     QStringList out;
     for (int i = 0; i <= static_cast<int>(LastTimerKind); ++i)
-        out.append(latin(toString(static_cast<TimerKind>(i))));
+        out.append(fromLatin1(toString(static_cast<TimerKind>(i))));
     return out;
 }
 
@@ -43,14 +44,15 @@ bool isOneOf(const QString& verb, const QStringList& verbs) {
 
 class Completer {
 public:
-    Completer(const QStringList& before, const QString& begun, const Vocabulary& vocabulary)
-        : m_before(before), m_begun(begun), m_vocabulary(vocabulary) {}
+    Completer(const QStringList& previousWords, const QString& prefix, const Vocabulary& vocabulary)
+        : m_previousWords(previousWords), m_prefix(prefix), m_vocabulary(vocabulary) {}
 
     QStringList candidates() const {
-        if (m_before.isEmpty()) return known(command::KeywordKind::Verb, verbs());
-        const QString& verb = m_before.first();
+        if (m_previousWords.isEmpty()) return supported(command::KeywordKind::Verb, verbs());
+        const QString& verb = m_previousWords.first();
         if (verb == u"recipe") return recipe();
-        if (isOneOf(verb, {u"kill"_s, u"freeze"_s, u"thaw"_s}) && m_before.size() > 1 && m_before.at(1) == u"client")
+        if (isOneOf(verb, {u"kill"_s, u"freeze"_s, u"thaw"_s}) && m_previousWords.size() > 1 &&
+            m_previousWords.at(1) == u"client")
             return m_vocabulary.clients;
         if (isOneOf(verb, {u"kill"_s, u"freeze"_s})) return nodesThen({}) + nodesOnly({u"holder"_s, u"client"_s});
         if (verb == u"thaw") return nodesThen({}) + nodesOnly({u"client"_s});
@@ -63,35 +65,39 @@ public:
                               u"nofiles"_s, u"crash"_s, u"poweroff"_s, u"rot"_s, u"garbage"_s, u"misdirected"_s,
                               u"lying"_s, u"tail"_s, u"vanish"_s, u"wipe"_s, u"swap"_s});
         }
-        if (verb == u"fire") return m_before.size() == 1 ? known(command::KeywordKind::Timer, timerKinds()) : nodes();
-        if (isOneOf(verb, {u"cut"_s, u"heal"_s, u"delay"_s, u"drop"_s}) && m_before.value(1) == u"client")
-            return ofClient(verb);
+        if (verb == u"fire")
+            return m_previousWords.size() == 1 ? supported(command::KeywordKind::Timer, timerKinds()) : nodes();
+        if (isOneOf(verb, {u"cut"_s, u"heal"_s, u"delay"_s, u"drop"_s}) && m_previousWords.value(1) == u"client")
+            return clientArguments(verb);
         if (verb == u"heal") return QStringList{u"all"_s, u"client"_s} + links();
         if (isOneOf(verb, {u"cut"_s, u"delay"_s, u"clog"_s})) return linkThen(verb);
-        if (verb == u"reset") return m_before.size() == 1 ? links() + QStringList{u"client"_s} : m_vocabulary.clients;
+        if (verb == u"reset")
+            return m_previousWords.size() == 1 ? links() + QStringList{u"client"_s} : m_vocabulary.clients;
         if (verb == u"expire")
-            return m_before.size() == 1 ? QStringList{u"client"_s, u"session"_s} : m_vocabulary.clients;
+            return m_previousWords.size() == 1 ? QStringList{u"client"_s, u"session"_s} : m_vocabulary.clients;
         if (isOneOf(verb, {u"hold"_s, u"release"_s, u"deliver"_s, u"drop"_s, u"duplicate"_s})) return messages(verb);
         return verb == u"client" ? client() : QStringList();
     }
 
 private:
     /// The words that the ensemble knows.
-    QStringList known(command::KeywordKind kind, QStringList words) const {
+    QStringList supported(command::KeywordKind kind, QStringList words) const {
         words.removeIf([&](const QString& word) {
             return !command::supportsKeyword(m_vocabulary.protocol, kind, word.toStdString());
         });
         return words;
     }
-    QStringList nodes() const { return known(command::KeywordKind::Nodes, sets()) + m_vocabulary.nodes; }
-    QStringList nodesThen(const QStringList& then) const { return m_before.size() == 1 ? nodes() : then; }
+    QStringList nodes() const { return supported(command::KeywordKind::Nodes, nodeSetKeywords()) + m_vocabulary.nodes; }
+    QStringList nodesThen(const QStringList& then) const { return m_previousWords.size() == 1 ? nodes() : then; }
 
     /// The words, if they can stand in the place of nodes.
-    QStringList nodesOnly(const QStringList& words) const { return m_before.size() == 1 ? words : QStringList(); }
+    QStringList nodesOnly(const QStringList& words) const {
+        return m_previousWords.size() == 1 ? words : QStringList();
+    }
     QStringList recipe() const {
-        if (m_before.size() == 1) return {u"lock"_s, u"election"_s, u"registry"_s, u"config"_s, u"names"_s};
-        if (m_before.size() == 2) return paths({});
-        const QString& which = m_before.at(1);
+        if (m_previousWords.size() == 1) return {u"lock"_s, u"election"_s, u"registry"_s, u"config"_s, u"names"_s};
+        if (m_previousWords.size() == 2) return paths({});
+        const QString& which = m_previousWords.at(1);
         QStringList out{u"clients="_s};
         if (which == u"lock" || which == u"election") out << u"wake=next"_s << u"wake=all"_s;
         if (which == u"lock") out << u"fence=on"_s << u"fence=off"_s;
@@ -102,73 +108,76 @@ private:
 
     /// Candidates for a link such as 2->3: the sender with its arrow, or after the arrow the receiver.
     QStringList links() const {
-        const qsizetype arrow = m_begun.indexOf(u"->"_s);
+        const qsizetype arrow = m_prefix.indexOf(u"->"_s);
         QStringList out;
         if (arrow < 0) {
             for (const QString& node : nodes())
                 out << node + u"->"_s << node + u"<->"_s;
         } else {
             for (const QString& node : nodes())
-                out << m_begun.left(arrow + 2) + node;
+                out << m_prefix.left(arrow + 2) + node;
         }
         return out;
     }
     QStringList linkThen(const QString& verb) const {
-        if (m_before.size() == 1)
+        if (m_previousWords.size() == 1)
             return links() + QStringList(verb == u"clog" ? QStringList() : QStringList{u"client"_s});
         if (verb == u"cut") return {};
-        if (m_before.size() == 2) return verb == u"delay" ? QStringList{u"200ms"_s, u"ok"_s} : QStringList{u"2s"_s};
+        if (m_previousWords.size() == 2)
+            return verb == u"delay" ? QStringList{u"200ms"_s, u"ok"_s} : QStringList{u"2s"_s};
         return verb == u"delay" ? QStringList{u"exp"_s, u"pareto"_s} : QStringList();
     }
-    QStringList ofClient(const QString& verb) const {
-        if (m_before.size() == 2) return m_vocabulary.clients;
-        if (verb == u"delay") return m_before.size() == 3 ? QStringList{u"500ms"_s, u"ok"_s} : QStringList();
+    QStringList clientArguments(const QString& verb) const {
+        if (m_previousWords.size() == 2) return m_vocabulary.clients;
+        if (verb == u"delay") return m_previousWords.size() == 3 ? QStringList{u"500ms"_s, u"ok"_s} : QStringList();
         if (verb == u"drop") return {};
-        return m_before.size() == 3 ? QStringList{u"at"_s} : nodes();
+        return m_previousWords.size() == 3 ? QStringList{u"at"_s} : nodes();
     }
     QStringList messages(const QString& verb) const {
-        if (m_before.size() == 1) {
-            QStringList out = known(command::KeywordKind::Message, messageKinds());
+        if (m_previousWords.size() == 1) {
+            QStringList out = supported(command::KeywordKind::Message, messageKinds());
             if (verb == u"release") out = QStringList{u"all"_s, u"lock"_s, u"client"_s} + out;
             if (verb == u"drop") out.append(u"client"_s);
             if (verb == u"hold" || verb == u"release") out.append(u"timers"_s);
             return out + links();
         }
-        if (m_before.at(1) == u"timers") return nodes();
-        if (m_before.at(1) == u"client") return m_vocabulary.clients;
-        if (!m_before.last().contains(u"->"_s)) return links();
+        if (m_previousWords.at(1) == u"timers") return nodes();
+        if (m_previousWords.at(1) == u"client") return m_vocabulary.clients;
+        if (!m_previousWords.last().contains(u"->"_s)) return links();
         QStringList out = verb == u"deliver" ? QStringList() : paths(u"path="_s) + QStringList{u"zxid="_s};
         if (verb != u"hold" && verb != u"release") out.append(u"sent="_s);
         return out;
     }
     QStringList client() const {
-        if (m_before.size() == 1) {
+        if (m_previousWords.size() == 1) {
             QStringList out;
             for (const QString& name : m_vocabulary.clients)
                 out << name + u':';
             return out;
         }
-        if (!m_before.at(1).endsWith(u':')) {
-            if (m_before.size() == 2) return {u"at"_s};
-            return m_before.size() == 3 ? nodes()
-                                        : QStringList{u"chroot"_s, u"readonly"_s, u"misbehaving"_s, u"send-timeout"_s};
+        if (!m_previousWords.at(1).endsWith(u':')) {
+            if (m_previousWords.size() == 2) return {u"at"_s};
+            return m_previousWords.size() == 3
+                       ? nodes()
+                       : QStringList{u"chroot"_s, u"readonly"_s, u"misbehaving"_s, u"send-timeout"_s};
         }
-        if (m_before.size() == 2) {
+        if (m_previousWords.size() == 2) {
             return {u"create"_s,   u"set"_s,           u"get"_s,   u"delete"_s, u"ls"_s,
                     u"exists"_s,   u"sync"_s,          u"multi"_s, u"setacl"_s, u"getacl"_s,
                     u"addwatch"_s, u"removewatches"_s, u"auth"_s,  u"close"_s};
         }
-        return m_begun.startsWith(u'-') ? QStringList{u"-e"_s, u"-s"_s, u"-c"_s, u"-t"_s, u"-w"_s, u"-r"_s} : paths({});
+        return m_prefix.startsWith(u'-') ? QStringList{u"-e"_s, u"-s"_s, u"-c"_s, u"-t"_s, u"-w"_s, u"-r"_s}
+                                         : paths({});
     }
-    QStringList paths(const QString& before) const {
+    QStringList paths(const QString& pathPrefix) const {
         QStringList out;
         for (const QString& path : m_vocabulary.paths)
-            out << before + path;
+            out << pathPrefix + path;
         return out;
     }
 
-    const QStringList& m_before;
-    const QString& m_begun;
+    const QStringList& m_previousWords;
+    const QString& m_prefix;
     const Vocabulary& m_vocabulary;
 };
 
@@ -178,10 +187,10 @@ Completions completionsOf(const QString& line, qsizetype cursor, const Vocabular
     const QString upTo = line.left(cursor);
     Completions out;
     out.from = upTo.lastIndexOf(u' ') + 1;
-    const QString begun = upTo.mid(out.from);
-    const QStringList before = upTo.left(out.from).split(u' ', Qt::SkipEmptyParts);
-    for (const QString& word : Completer(before, begun, vocabulary).candidates())
-        if (word.startsWith(begun, Qt::CaseInsensitive) && word != begun) out.candidates.append(word);
+    const QString prefix = upTo.mid(out.from);
+    const QStringList previousWords = upTo.left(out.from).split(u' ', Qt::SkipEmptyParts);
+    for (const QString& word : Completer(previousWords, prefix, vocabulary).candidates())
+        if (word.startsWith(prefix, Qt::CaseInsensitive) && word != prefix) out.candidates.append(word);
     return out;
 }
 

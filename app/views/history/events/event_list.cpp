@@ -18,18 +18,18 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int FilterDelayMs = 150;
-constexpr int RowAir = 6;    ///< room above and below the text of a row together
-constexpr int MaxLines = 8;  ///< a longer text is cut; its tooltip has all of it
+constexpr int EventRowPadding = 6;  ///< room above and below the text of a row together
+constexpr int MaxLines = 8;         ///< a longer text is cut; its tooltip has all of it
 
 /// Wraps the text of a row that is higher than others. Its first line stands where it stands in the other rows.
-class EventRow : public QStyledItemDelegate {
+class EventRowDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
 
 protected:
     void initStyleOption(QStyleOptionViewItem* option, const QModelIndex& index) const override {
         QStyledItemDelegate::initStyleOption(option, index);
-        if (option->rect.height() < 2 * option->fontMetrics.height() + RowAir) {
+        if (option->rect.height() < 2 * option->fontMetrics.height() + EventRowPadding) {
             option->features &= ~QStyleOptionViewItem::WrapText;
         } else {
             option->displayAlignment = (option->displayAlignment & Qt::AlignHorizontal_Mask) | Qt::AlignTop;
@@ -39,13 +39,13 @@ protected:
 
 void styleTable(QTableView& view) {
     view.setShowGrid(false);
-    view.setItemDelegate(new EventRow(&view));
+    view.setItemDelegate(new EventRowDelegate(&view));
     view.setSelectionBehavior(QAbstractItemView::SelectRows);
     view.setSelectionMode(QAbstractItemView::SingleSelection);
     view.verticalHeader()->hide();
     // Only rows in view are asked for their height, as asking each of a million rows would stall the window.
     view.verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    view.verticalHeader()->setDefaultSectionSize(view.fontMetrics().height() + RowAir);
+    view.verticalHeader()->setDefaultSectionSize(view.fontMetrics().height() + EventRowPadding);
     view.horizontalHeader()->setStretchLastSection(true);
     view.horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     view.horizontalHeader()->setHighlightSections(false);
@@ -75,9 +75,9 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
     m_view->setModel(&m_model);
     styleTable(*m_view);
     const QHeaderView& header = *m_view->horizontalHeader();
-    m_view->setMinimumWidth(header.sectionSize(EventLogModel::Time) + header.sectionSizeHint(EventLogModel::What) +
-                            m_view->fontMetrics().horizontalAdvance(u"node 88   "_s) +
-                            2 * m_view->verticalScrollBar()->sizeHint().width());
+    m_view->setMinimumWidth(
+        header.sectionSize(EventLogModel::Time) + header.sectionSizeHint(EventLogModel::Description) +
+        m_view->fontMetrics().horizontalAdvance(u"node 88   "_s) + 2 * m_view->verticalScrollBar()->sizeHint().width());
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setForegroundRole(QPalette::PlaceholderText);
     auto* overlay = new QVBoxLayout(m_view->viewport());
@@ -131,22 +131,22 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
         m_state.selectRecord(seq);
         m_state.setCursor(Cursor{m_records.at(seq).at, seq});
     });
-    connect(&m_state, &ViewState::changed, this, &EventList::followState);
+    connect(&m_state, &ViewState::changed, this, &EventList::syncSelection);
     connect(&m_state, &ViewState::cursorChanged, this, [this] {
-        if (!m_state.cursor()) showNewest();
+        if (!m_state.cursor()) followLatest();
     });
-    connect(&m_model, &QAbstractItemModel::rowsInserted, this, &EventList::refreshEmpty);
-    connect(&m_model, &QAbstractItemModel::modelReset, this, &EventList::refreshEmpty);
-    refreshEmpty();
+    connect(&m_model, &QAbstractItemModel::rowsInserted, this, &EventList::updatePlaceholder);
+    connect(&m_model, &QAbstractItemModel::modelReset, this, &EventList::updatePlaceholder);
+    updatePlaceholder();
 }
 
 void EventList::applyFilter() {
     m_model.setFilter(m_filter->text().trimmed());
-    refreshEmpty();
+    updatePlaceholder();
     if (m_follow) m_view->scrollToBottom();
 }
 
-void EventList::refreshEmpty() {
+void EventList::updatePlaceholder() {
     m_empty->setVisible(m_model.rowCount() == 0);
     m_empty->setText(m_filter->text().trimmed().isEmpty() ? tr("No events yet.") : tr("No events match the filter."));
 }
@@ -178,10 +178,10 @@ void EventList::showRecord(quint64 seq) {
 
 /// Makes the table as high as a number of whole rows of one line.
 void EventList::fitTable() {
-    const int room = contentsRect().bottom() + 1 - layout()->contentsMargins().bottom() - m_view->y();
+    const int available = contentsRect().bottom() + 1 - layout()->contentsMargins().bottom() - m_view->y();
     const int row = m_view->verticalHeader()->defaultSectionSize();
     const int around = m_view->horizontalHeader()->sizeHint().height() + 2 * m_view->frameWidth();
-    m_view->setMaximumHeight(around + std::max(1, (room - around) / row) * row);
+    m_view->setMaximumHeight(around + std::max(1, (available - around) / row) * row);
 }
 
 /// Gives the rows in view the height that their texts need. The chosen row stays in view.
@@ -191,13 +191,13 @@ void EventList::fitRows() {
     const int one = rows.defaultSectionSize();
     const int line = m_view->fontMetrics().height();
     const int margin = 2 * (style()->pixelMetric(QStyle::PM_FocusFrameHMargin, nullptr, m_view) + 1);
-    const QRect room(0, 0, m_view->columnWidth(EventLogModel::What) - margin, MaxLines * line);
+    const QRect textRect(0, 0, m_view->columnWidth(EventLogModel::Description) - margin, MaxLines * line);
     const auto fit = [&](int row) {
         m_fitted.insert(row);
-        const QString text = m_model.index(row, EventLogModel::What).data().toString();
-        const int textHeight = m_view->fontMetrics().boundingRect(room, Qt::TextWordWrap, text).height();
+        const QString text = m_model.index(row, EventLogModel::Description).data().toString();
+        const int textHeight = m_view->fontMetrics().boundingRect(textRect, Qt::TextWordWrap, text).height();
         const bool isLong = textHeight * 10 > line * 17;  // a line of Chinese is higher than one of English
-        const int height = isLong ? std::min(textHeight, room.height()) + RowAir : one;
+        const int height = isLong ? std::min(textHeight, textRect.height()) + EventRowPadding : one;
         if (rows.sectionSize(row) == height) return false;
         rows.resizeSection(row, height);
         return true;
@@ -211,14 +211,14 @@ void EventList::fitRows() {
         return changed;
     };
     const bool follows = m_follow;
-    const QModelIndex chosen = m_view->currentIndex();
-    const bool isSeen = m_view->viewport()->rect().contains(m_view->visualRect(chosen).center());
+    const QModelIndex current = m_view->currentIndex();
+    const bool wasInView = m_view->viewport()->rect().contains(m_view->visualRect(current).center());
     while (fitAll()) {  // ends, because each row is fitted once
         m_view->doItemsLayout();
         if (follows) {
             m_view->scrollToBottom();
-        } else if (isSeen) {
-            m_view->scrollTo(chosen);
+        } else if (wasInView) {
+            m_view->scrollTo(current);
         }
     }
 }
@@ -235,13 +235,13 @@ void EventList::showEvent(QShowEvent* event) {
 }
 
 /// Selects no row and follows the newest one.
-void EventList::showNewest() {
+void EventList::followLatest() {
     m_view->setCurrentIndex({});
     m_follow = true;
     m_view->scrollToBottom();
 }
 
-void EventList::followState() {
+void EventList::syncSelection() {
     const quint64 seq = m_state.selectedRecord();
     const quint64 shown = m_view->currentIndex().data(EventLogModel::SeqRole).toULongLong();
     if (seq == 0 || seq == shown) return;

@@ -9,7 +9,7 @@
 
 #include "app/model/run/event_log_model.h"
 #include "app/model/store/view_state.h"
-#include "app/ui/widgets/find_here.h"
+#include "app/ui/widgets/searchable.h"
 
 class QCheckBox;
 class QLabel;
@@ -18,7 +18,7 @@ class QTableView;
 
 namespace qs::app {
 
-class EventList : public QWidget, public FindHere {
+class EventList : public QWidget, public Searchable {
     Q_OBJECT
 public:
     /// `model` lists records of the store `records`.
@@ -36,9 +36,9 @@ private:
     void fitTable();
     void fitRows();
     void applyFilter();
-    void followState();
-    void showNewest();
-    void refreshEmpty();
+    void syncSelection();
+    void followLatest();
+    void updatePlaceholder();
 
     const RecordStore& m_records;
     EventLogModel& m_model;

@@ -21,7 +21,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int ReadEveryMs = 500;
+constexpr int PollIntervalMs = 500;
 constexpr qint64 MaxReadBytes =
     qint64{256} * 1024;  ///< limit in bytes; of a larger addition to the log, only the end is read
 
@@ -59,17 +59,17 @@ ServerLogPanel::ServerLogPanel(std::map<NodeId, QString> logs, ViewState& state,
     column->setContentsMargins(16, 0, 16, 16);
     column->addLayout(tools);
     column->addWidget(m_view, 1);
-    connect(m_server, &QComboBox::currentIndexChanged, this, [this] { choose(chosen()); });
-    connect(m_filter, &QLineEdit::textChanged, this, &ServerLogPanel::showAll);
+    connect(m_server, &QComboBox::currentIndexChanged, this, [this] { showServer(currentServer()); });
+    connect(m_filter, &QLineEdit::textChanged, this, &ServerLogPanel::rebuildView);
     connect(open, &QPushButton::clicked, this,
             [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(QFileInfo(m_path).absolutePath())); });
     connect(&m_state, &ViewState::changed, this, &ServerLogPanel::followSelection);
-    m_timer.setInterval(ReadEveryMs);
+    m_timer.setInterval(PollIntervalMs);
     connect(&m_timer, &QTimer::timeout, this, [this] {
         if (isVisible()) readNow();
     });
     m_timer.start();
-    choose(chosen());
+    showServer(currentServer());
 }
 
 void ServerLogPanel::followSelection() {
@@ -79,14 +79,14 @@ void ServerLogPanel::followSelection() {
     if (at >= 0) m_server->setCurrentIndex(at);
 }
 
-NodeId ServerLogPanel::chosen() const {
+NodeId ServerLogPanel::currentServer() const {
     return NodeId::fromByte(static_cast<std::uint8_t>(m_server->currentData().toUInt()));
 }
 
-void ServerLogPanel::choose(NodeId server) {
+void ServerLogPanel::showServer(NodeId server) {
     m_path = m_logs.at(server);
     m_view->setPlaceholderText(tr("%1 is empty.").arg(QDir::toNativeSeparators(m_path)));
-    m_read = 0;
+    m_offset = 0;
     m_partial.clear();
     m_lines.clear();
     m_view->clear();
@@ -95,7 +95,7 @@ void ServerLogPanel::choose(NodeId server) {
 
 void ServerLogPanel::setTheme(const Theme& theme) {
     m_theme = theme;
-    showAll();
+    rebuildView();
 }
 
 void ServerLogPanel::find() {
@@ -106,16 +106,16 @@ void ServerLogPanel::find() {
 void ServerLogPanel::readNow() {
     QFile file(m_path);
     const qint64 size = file.size();
-    if (size < m_read) {  // the log was started anew
-        m_read = 0;
+    if (size < m_offset) {  // the log was started anew
+        m_offset = 0;
         m_partial.clear();
     }
-    if (size == m_read || !file.open(QIODevice::ReadOnly)) return;
-    const bool skips = size - m_read > MaxReadBytes;
-    if (skips) m_read = size - MaxReadBytes;
-    file.seek(m_read);
+    if (size == m_offset || !file.open(QIODevice::ReadOnly)) return;
+    const bool skips = size - m_offset > MaxReadBytes;
+    if (skips) m_offset = size - MaxReadBytes;
+    file.seek(m_offset);
     QByteArray bytes = file.read(MaxReadBytes);
-    m_read += bytes.size();
+    m_offset += bytes.size();
     if (skips) {
         m_partial.clear();
         bytes.remove(0, bytes.indexOf('\n') + 1);  // drops the incomplete first line
@@ -125,26 +125,26 @@ void ServerLogPanel::readNow() {
     for (qsizetype end = m_partial.indexOf('\n'); end >= 0; end = m_partial.indexOf('\n', begin)) {
         m_lines.push_back(QString::fromUtf8(m_partial.constData() + begin, end - begin));
         if (m_lines.size() > MaxLines) m_lines.pop_front();
-        add(m_lines.back());
+        appendLine(m_lines.back());
         begin = end + 1;
     }
     m_partial.remove(0, begin);
 }
 
-bool ServerLogPanel::fits(const QString& line) const {
+bool ServerLogPanel::matchesFilter(const QString& line) const {
     return line.contains(m_filter->text(), Qt::CaseInsensitive);
 }
 
-void ServerLogPanel::showAll() {
+void ServerLogPanel::rebuildView() {
     m_view->clear();
     for (const QString& line : m_lines)
-        add(line);
+        appendLine(line);
 }
 
 /// Appends a line if it fits the filter. The view scrolls along only if it was at the end, so that the user can read
 /// older lines.
-void ServerLogPanel::add(const QString& line) {
-    if (!fits(line)) return;
+void ServerLogPanel::appendLine(const QString& line) {
+    if (!matchesFilter(line)) return;
     QScrollBar* bar = m_view->verticalScrollBar();
     const bool atEnd = bar->value() == bar->maximum();
     QTextCharFormat format;

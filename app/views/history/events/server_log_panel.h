@@ -9,7 +9,7 @@
 
 #include "app/model/store/view_state.h"
 #include "app/ui/style/theme.h"
-#include "app/ui/widgets/find_here.h"
+#include "app/ui/widgets/searchable.h"
 
 class QComboBox;
 class QLineEdit;
@@ -17,7 +17,7 @@ class QPlainTextEdit;
 
 namespace qs::app {
 
-class ServerLogPanel : public QWidget, public FindHere {
+class ServerLogPanel : public QWidget, public Searchable {
     Q_OBJECT
 public:
     /// Number of lines that are kept and can be filtered.
@@ -33,11 +33,11 @@ public:
 
 private:
     void followSelection();
-    void choose(NodeId server);
-    void showAll();
-    void add(const QString& line);
-    bool fits(const QString& line) const;
-    NodeId chosen() const;
+    void showServer(NodeId server);
+    void rebuildView();
+    void appendLine(const QString& line);
+    bool matchesFilter(const QString& line) const;
+    NodeId currentServer() const;
 
     const std::map<NodeId, QString> m_logs;
     ViewState& m_state;
@@ -48,7 +48,7 @@ private:
     QPlainTextEdit* m_view;
     QTimer m_timer;
     QString m_path;
-    qint64 m_read = 0;     ///< position in the file, in bytes, up to which it has been read or skipped
+    qint64 m_offset = 0;   ///< position in the file, in bytes, up to which it has been read or skipped
     QByteArray m_partial;  ///< beginning of a line whose end is not written yet
     std::deque<QString> m_lines;
 };

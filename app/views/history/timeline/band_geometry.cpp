@@ -8,33 +8,33 @@ QRectF BandGeometry::thinRow(int lane) const {
     return {row.left(), row.top() - 2 + lane * (height + 2), row.width(), height};
 }
 
-double BandGeometry::endOf(const Reign& reign) const {
-    return toView(reign.until.isNever() ? band.length() : band.positionOf(reign.until, end, reign.last));
+double BandGeometry::endOf(const LeaderSpan& span) const {
+    return toView(span.until.isNever() ? band.length() : band.positionOf(span.until, end, span.last));
 }
 
-const Reign* BandGeometry::reignAt(QPointF point) const {
+const LeaderSpan* BandGeometry::leaderSpanAt(QPointF point) const {
     const double position = toPosition(point.x());
-    const auto& reigns = band.reigns();
+    const auto& leaderSpans = band.leaderSpans();
     if (position > band.length()) return nullptr;
-    for (auto reign = reigns.rbegin(); reign != reigns.rend(); ++reign) {
-        if (band.stops()[reign->stop].x > position) continue;
-        const bool isBefore = !reign->ballot && reigns.back().ballot;  // before the first ballot
-        if (isBefore && position > band.stops()[reigns[1].stop].x) return nullptr;
-        if (!reign->ballot) return &*reign;
-        const QRectF bar = thinRow(reign->lane);
-        if (point.y() >= bar.top() && point.y() <= bar.bottom() && point.x() <= endOf(*reign)) return &*reign;
+    for (auto span = leaderSpans.rbegin(); span != leaderSpans.rend(); ++span) {
+        if (band.events()[span->startEvent].x > position) continue;
+        const bool precedesBallots = !span->ballot && leaderSpans.back().ballot;  // before the first ballot
+        if (precedesBallots && position > band.events()[leaderSpans[1].startEvent].x) return nullptr;
+        if (!span->ballot) return &*span;
+        const QRectF bar = thinRow(span->lane);
+        if (point.y() >= bar.top() && point.y() <= bar.bottom() && point.x() <= endOf(*span)) return &*span;
     }
     return nullptr;
 }
 
-const BandStop* BandGeometry::markAt(double x) const {
-    const BandStop* best = nullptr;
+const BandEvent* BandGeometry::markAt(double x) const {
+    const BandEvent* best = nullptr;
     constexpr double MaxDistance = 14;
-    double distance = MaxDistance * typeScale();
-    for (const BandStop& stop : band.stops()) {
-        const double from = std::abs(toView(stop.x) - x);
-        if (!stop.isMark() || from > distance) continue;
-        best = &stop;
+    double distance = MaxDistance * fontScale();
+    for (const BandEvent& event : band.events()) {
+        const double from = std::abs(toView(event.x) - x);
+        if (!event.isMark() || from > distance) continue;
+        best = &event;
         distance = from;
     }
     return best;

@@ -4,7 +4,7 @@
 #include <QRectF>
 #include <cmath>
 
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/views/history/timeline/band_index.h"
 
 namespace qs::app {
@@ -15,8 +15,8 @@ struct BandGeometry {
     double left = 0;  ///< The position at the left edge of the widget.
     VirtualTime end;  ///< The newest time in the trace.
 
-    double toView(double position) const { return (position - left) * typeScale(); }
-    double toPosition(double x) const { return x / typeScale() + left; }
+    double toView(double position) const { return (position - left) * fontScale(); }
+    double toPosition(double x) const { return x / fontScale() + left; }
     /// Returns the vertical center of the marks.
     double marksY() const { return size.height() * 0.24; }
     /// Returns the row of the leader bars.
@@ -24,11 +24,11 @@ struct BandGeometry {
     /// Ballots and lock holders may overlap, so they use two thin rows instead. `lane` is 0 or 1.
     QRectF thinRow(int lane) const;
     /// Returns the right end of the bar.
-    double endOf(const Reign& reign) const;
+    double endOf(const LeaderSpan& span) const;
     /// Returns the reign whose bar is at the point, or null.
-    const Reign* reignAt(QPointF point) const;
+    const LeaderSpan* leaderSpanAt(QPointF point) const;
     /// Returns the mark nearest to `x`, or null if none is close.
-    const BandStop* markAt(double x) const;
+    const BandEvent* markAt(double x) const;
 };
 
 }  // namespace qs::app

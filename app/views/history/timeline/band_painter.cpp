@@ -4,17 +4,17 @@
 #include <limits>
 
 #include "app/model/store/text.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/style/icons.h"
-#include "app/ui/style/type.h"
 #include "app/ui/style/value_mark.h"
 
 namespace qs::app {
 
 namespace {
 
-constexpr int Symbol = 22;     ///< diameter of the symbol of a fault
-constexpr int Diamond = 7;     ///< half the width of the symbol of a decision
-constexpr int FoldWidth = 74;  ///< room of a fold with its length
+constexpr int SymbolSize = 22;    ///< diameter of the symbol of a fault
+constexpr int DiamondRadius = 7;  ///< half the width of the symbol of a decision
+constexpr int FoldWidth = 74;     ///< room of a fold with its length
 
 /// The fill of an area whose frame has the colour `line`: the same hue, close to the surface.
 QColor fillOf(const QColor& line, const Theme& theme) {
@@ -22,25 +22,28 @@ QColor fillOf(const QColor& line, const Theme& theme) {
                           : QColor::fromHslF(line.hslHueF(), 0.7F, 0.94F);
 }
 
-bool isMending(const BandStop& stop) {
-    return stop.kind == BandStop::Kind::Mended ||
-           (stop.kind == BandStop::Kind::Client && stop.clientFault == BandStop::ClientFault::Mended);
+bool isRecovery(const BandEvent& event) {
+    return event.kind == BandEvent::Kind::Recovered ||
+           (event.kind == BandEvent::Kind::Client && event.clientFault == BandEvent::ClientFault::Recovered);
 }
 
-Icon iconOf(BandStop::ClientFault fault) {
-    using enum BandStop::ClientFault;
-    return fault == Delayed ? Icon::Slow : fault == Frozen ? Icon::Freeze : fault == Dead ? Icon::Fault : Icon::Split;
+Icon iconOf(BandEvent::ClientFault fault) {
+    using enum BandEvent::ClientFault;
+    return fault == Delayed  ? Icon::Slow
+           : fault == Frozen ? Icon::Freeze
+           : fault == Dead   ? Icon::Fault
+                             : Icon::Partition;
 }
 
-Icon iconOf(const BandStop& stop) {
-    if (stop.kind == BandStop::Kind::Stranded) return Icon::Warning;
-    if (stop.kind == BandStop::Kind::Refused || stop.kind == BandStop::Kind::Unknown) return Icon::Close;
-    if (isMending(stop)) return Icon::Heal;
-    if (stop.kind == BandStop::Kind::Client) return iconOf(stop.clientFault);
-    if (stop.kind == BandStop::Kind::Expired) return Icon::Clock;
-    switch (stop.fault) {
+Icon iconOf(const BandEvent& event) {
+    if (event.kind == BandEvent::Kind::NoQuorum) return Icon::Warning;
+    if (event.kind == BandEvent::Kind::Refused || event.kind == BandEvent::Kind::Unknown) return Icon::Close;
+    if (isRecovery(event)) return Icon::Heal;
+    if (event.kind == BandEvent::Kind::Client) return iconOf(event.clientFault);
+    if (event.kind == BandEvent::Kind::Expired) return Icon::Clock;
+    switch (event.fault) {
         case FaultKind::Cut:
-            return Icon::Split;
+            return Icon::Partition;
         case FaultKind::Dead:
             return Icon::Fault;
         case FaultKind::Frozen:
@@ -68,61 +71,61 @@ BandPainter::BandPainter(const TraceIndex& index, const BandGeometry& geometry, 
       m_text(text),
       m_theme(theme),
       m_background(background) {
-    const auto& stops = m_band.stops();
-    for (std::size_t i = stops.size() - 1; i-- > 0;) {
-        const double next = m_geometry.toView(stops[i + 1].x);
+    const auto& events = m_band.events();
+    for (std::size_t i = events.size() - 1; i-- > 0;) {
+        const double next = m_geometry.toView(events[i + 1].x);
         if (next < 0) break;
-        const VirtualTime quiet = m_band.quietAfter(i);
+        const VirtualTime idle = m_band.idleTimeAfter(i);
         // A fold before the held position would flicker while the playhead moves.
-        if (quiet < BandIndex::Quiet || stops[i + 1].kind == BandStop::Kind::Held) continue;
+        if (idle < BandIndex::MinIdleTime || events[i + 1].kind == BandEvent::Kind::Pinned) continue;
         const double right = next - scaled(14);
-        m_folds.push_back({right - scaled(FoldWidth), right, quiet});
+        m_folds.push_back({right - scaled(FoldWidth), right, idle});
     }
 }
 
 void BandPainter::paint(QPainter& p, const std::vector<HolderBar>& holders) const {
     p.setRenderHint(QPainter::Antialiasing);
-    p.setFont(typeFont(Type::Small));
-    if (m_band.reigns().back().ballot) {
+    p.setFont(uiFont(FontSize::Small));
+    if (m_band.leaderSpans().back().ballot) {
         paintBallots(p);
     } else if (!holders.empty()) {
         paintHolders(p, holders);
     } else {
-        paintReigns(p);
+        paintLeaderSpans(p);
     }
     paintMarks(p);
     paintPlayhead(p);
 }
 
-void BandPainter::paintReigns(QPainter& p) const {
-    const auto& reigns = m_band.reigns();
+void BandPainter::paintLeaderSpans(QPainter& p) const {
+    const auto& leaderSpans = m_band.leaderSpans();
     for (const Fold& each : m_folds)
         paintFold(p, each);
     auto gap = m_folds.begin();
     double right = m_geometry.toView(m_band.length());
-    for (auto it = reigns.rbegin(); it != reigns.rend() && right > 0; ++it) {
-        const double left = m_geometry.toView(m_band.stops()[it->stop].x);
+    for (auto it = leaderSpans.rbegin(); it != leaderSpans.rend() && right > 0; ++it) {
+        const double left = m_geometry.toView(m_band.events()[it->startEvent].x);
         std::vector<QLineF> pieces;  // from right to left
         for (; gap != m_folds.end() && gap->left > left; ++gap) {
             pieces.emplace_back(gap->right, 0, right, 0);
             right = gap->left;
         }
         pieces.emplace_back(left, 0, right, 0);
-        paintReign(p, *it, pieces);
+        paintLeaderSpan(p, *it, pieces);
         right = left;
     }
 }
 
 /// Each ballot has the color of the value that it proposes.
 void BandPainter::paintBallots(QPainter& p) const {
-    for (const Reign& reign : m_band.reigns()) {
-        if (!reign.ballot) continue;
-        const int number = m_index.live().paxos().numberOf(reign.value);
-        const bool isOpen = reign.value.index == 0;
-        paintThinBar(p, reign.lane, m_geometry.toView(m_band.stops()[reign.stop].x), m_geometry.endOf(reign),
+    for (const LeaderSpan& span : m_band.leaderSpans()) {
+        if (!span.ballot) continue;
+        const int number = m_index.live().paxos().indexOf(span.value);
+        const bool isOpen = span.value.index == 0;
+        paintThinBar(p, span.lane, m_geometry.toView(m_band.events()[span.startEvent].x), m_geometry.endOf(span),
                      isOpen ? m_theme.following : valueColor(number, m_theme),
                      isOpen ? m_theme.followingSoft : valueFill(number, m_theme),
-                     {m_text.reign(reign), spelt(reign.ballot)});
+                     {m_text.spanLabel(span), toQString(span.ballot)});
     }
     paintThinFolds(p);
 }
@@ -132,12 +135,12 @@ void BandPainter::paintHolders(QPainter& p, const std::vector<HolderBar>& bars) 
     const double first = std::clamp(m_geometry.toView(bars.front().left), 0.0, size.width());
     p.save();
     p.setClipRect(QRectF(0, 0, first, size.height()));
-    paintReigns(p);
+    paintLeaderSpans(p);
     p.setClipRect(QRectF(QPointF(first, 0), size));
     for (const HolderBar& bar : bars)
         paintThinBar(p, bar.lane, m_geometry.toView(bar.left), m_geometry.toView(bar.right),
-                     bar.isWrong ? m_theme.looking : m_theme.good,
-                     bar.isWrong ? fillOf(m_theme.looking, m_theme) : m_theme.goodSoft, {bar.label, bar.who});
+                     bar.isStale ? m_theme.looking : m_theme.good,
+                     bar.isStale ? fillOf(m_theme.looking, m_theme) : m_theme.goodSoft, {bar.label, bar.holder});
     paintThinFolds(p);
     p.restore();
 }
@@ -171,10 +174,10 @@ void BandPainter::paintThinFolds(QPainter& p) const {
 }
 
 /// `pieces` are the parts of the bar between the folds, from right to left.
-void BandPainter::paintReign(QPainter& p, const Reign& reign, const std::vector<QLineF>& pieces) const {
+void BandPainter::paintLeaderSpan(QPainter& p, const LeaderSpan& span, const std::vector<QLineF>& pieces) const {
     const bool isLeaderless = m_index.live().isLeaderless();
-    const QColor color = isLeaderless ? m_theme.following : reign.leader ? m_theme.leading : m_theme.looking;
-    const BarStyle style{color, fillOf(color, m_theme), !reign.leader && !isLeaderless};
+    const QColor color = isLeaderless ? m_theme.following : span.leader ? m_theme.leading : m_theme.looking;
+    const BarStyle style{color, fillOf(color, m_theme), !span.leader && !isLeaderless};
     const QRectF row = m_geometry.barRow();
     std::vector<QRectF> areas;
     for (auto piece = pieces.rbegin(); piece != pieces.rend(); ++piece) {
@@ -184,8 +187,8 @@ void BandPainter::paintReign(QPainter& p, const Reign& reign, const std::vector<
         areas.push_back(bar.adjusted(std::max(0.0, -bar.left()) + scaled(8), 0, -4, 0));
         if (p.hasClipping()) areas.back() &= p.clipBoundingRect();
     }
-    const QString label = m_text.reign(reign);
-    paintBarLabel(p, {label, reign.leader ? tr("node %1").arg(spelt(reign.leader)) : label}, areas);
+    const QString label = m_text.spanLabel(span);
+    paintBarLabel(p, {label, span.leader ? tr("node %1").arg(toQString(span.leader)) : label}, areas);
 }
 
 void BandPainter::paintFold(QPainter& p, const Fold& fold) const {
@@ -201,24 +204,24 @@ void BandPainter::paintFold(QPainter& p, const Fold& fold) const {
 }
 
 void BandPainter::paintMarks(QPainter& p) const {
-    const auto& stops = m_band.stops();
-    const double half = scaled(Symbol) / 2.0;
+    const auto& events = m_band.events();
+    const double half = scaled(SymbolSize) / 2.0;
     double limit = m_geometry.toView(m_band.length()) - half;  // A label must end before the next symbol.
     double last = std::numeric_limits<double>::max();
     bool newest = true;
-    for (auto stop = stops.rbegin(); stop != stops.rend(); ++stop) {
-        if (!stop->isMark()) continue;
-        const double x = m_geometry.toView(stop->x);
+    for (auto event = events.rbegin(); event != events.rend(); ++event) {
+        if (!event->isMark()) continue;
+        const double x = m_geometry.toView(event->x);
         if (x < half) break;         // A partly visible mark would have a clipped label.
         if (last - x < 1) continue;  // Only the newest of simultaneous marks is painted.
         last = x;
-        p.setFont(typeFont(Type::Small, newest));
+        p.setFont(uiFont(FontSize::Small, newest));
         const QFontMetricsF metrics(p.font());
-        const double from = x + (stop->kind == BandStop::Kind::Decided ? scaled(Diamond) : half) + scaled(5);
-        const bool isBrief = metrics.horizontalAdvance(m_text.mark(*stop)) > limit - from;
-        const QString label = metrics.elidedText(m_text.mark(*stop, isBrief), Qt::ElideMiddle, limit - from);
+        const double from = x + (event->kind == BandEvent::Kind::Committed ? scaled(DiamondRadius) : half) + scaled(5);
+        const bool isBrief = metrics.horizontalAdvance(m_text.markLabel(*event)) > limit - from;
+        const QString label = metrics.elidedText(m_text.markLabel(*event, isBrief), Qt::ElideMiddle, limit - from);
         if (x < m_geometry.size.width() + half) {
-            paintSymbol(p, *stop, x);
+            paintSymbol(p, *event, x);
             p.setPen(newest ? m_theme.text : m_theme.muted);
             if (limit - from > scaled(24))
                 p.drawText(QRectF(from, m_geometry.marksY() - half, limit - from + 1, 2 * half), Qt::AlignVCenter,
@@ -229,37 +232,37 @@ void BandPainter::paintMarks(QPainter& p) const {
     }
 }
 
-void BandPainter::paintSymbol(QPainter& p, const BandStop& stop, double x) const {
-    const bool good = stop.kind == BandStop::Kind::Decided || isMending(stop);
-    const QColor color = good ? m_theme.good : stop.kind == BandStop::Kind::Unknown ? m_theme.looking : m_theme.bad;
+void BandPainter::paintSymbol(QPainter& p, const BandEvent& event, double x) const {
+    const bool good = event.kind == BandEvent::Kind::Committed || isRecovery(event);
+    const QColor color = good ? m_theme.good : event.kind == BandEvent::Kind::Unknown ? m_theme.looking : m_theme.bad;
     const QPointF middle(x, m_geometry.marksY());
     p.setPen(QPen(color, 1.5));
     p.drawLine(middle, QPointF(x, m_geometry.barRow().top()));
-    if (stop.kind == BandStop::Kind::Decided) {
-        const double r = scaled(Diamond);
+    if (event.kind == BandEvent::Kind::Committed) {
+        const double r = scaled(DiamondRadius);
         p.setPen(Qt::NoPen);
         p.setBrush(color);
         p.drawPolygon(QPolygonF{middle + QPointF(0, -r), middle + QPointF(r, 0), middle + QPointF(0, r),
                                 middle + QPointF(-r, 0)});
         return;
     }
-    const double r = scaled(Symbol) / 2.0;
+    const double r = scaled(SymbolSize) / 2.0;
     p.setBrush(fillOf(color, m_theme));
     p.drawEllipse(middle, r, r);
     const double side = scaled(14);
-    paintIcon(p, iconOf(stop), QRectF(middle.x() - side / 2, middle.y() - side / 2, side, side), color);
+    paintIcon(p, iconOf(event), QRectF(middle.x() - side / 2, middle.y() - side / 2, side, side), color);
 }
 
 /// While history is displayed, a thin line also marks the live position.
 void BandPainter::paintPlayhead(QPainter& p) const {
     const double bottom = m_geometry.barRow().bottom() + scaled(7);
-    const double present = m_geometry.toView(m_band.length());
+    const double liveX = m_geometry.toView(m_band.length());
     if (!m_index.isLive()) {
         p.setPen(QPen(m_theme.edge, 1));
-        p.drawLine(QPointF(present, 4), QPointF(present, bottom));
+        p.drawLine(QPointF(liveX, 4), QPointF(liveX, bottom));
     }
     const double x = m_index.isLive()
-                         ? present
+                         ? liveX
                          : m_geometry.toView(m_band.positionOf(m_index.now(), m_geometry.end, m_index.shown().seq()));
     const double wing = scaled(7);
     p.setPen(QPen(m_theme.accent, 2));

@@ -26,8 +26,8 @@ private:
         VirtualTime duration;
     };
 
-    void paintReigns(QPainter& p) const;
-    void paintReign(QPainter& p, const Reign& reign, const std::vector<QLineF>& pieces) const;
+    void paintLeaderSpans(QPainter& p) const;
+    void paintLeaderSpan(QPainter& p, const LeaderSpan& span, const std::vector<QLineF>& pieces) const;
     void paintBallots(QPainter& p) const;
     void paintHolders(QPainter& p, const std::vector<HolderBar>& bars) const;
     void paintThinBar(QPainter& p, int lane, double left, double right, const QColor& color, const QColor& fill,
@@ -35,7 +35,7 @@ private:
     void paintThinFolds(QPainter& p) const;
     void paintFold(QPainter& p, const Fold& fold) const;
     void paintMarks(QPainter& p) const;
-    void paintSymbol(QPainter& p, const BandStop& stop, double x) const;
+    void paintSymbol(QPainter& p, const BandEvent& event, double x) const;
     void paintPlayhead(QPainter& p) const;
 
     const TraceIndex& m_index;

@@ -8,13 +8,13 @@
 
 namespace qs::app {
 
-QString BandText::decision(const BandStop& stop) const {
+QString BandText::commitLabel(const BandEvent& event) const {
     constexpr std::size_t MaxDataLength = 12;
-    if (const auto* chosen = trace::as<trace::ValueChosen>(m_index.records().at(stop.seq)))
-        return tr("chosen: %1").arg(spelt(m_index.tables().text(chosen->value)));
-    if (stop.count > 1) return tr("%n write(s)", nullptr, stop.count);
-    const tree::TxnBody& body = m_index.tables().txn(stop.txn)->body;
-    const QString path = spelt(tree::pathOf(body));
+    if (const auto* chosen = trace::as<trace::ValueChosen>(m_index.records().at(event.seq)))
+        return tr("chosen: %1").arg(toQString(m_index.tables().text(chosen->value)));
+    if (event.count > 1) return tr("%n write(s)", nullptr, event.count);
+    const tree::TxnBody& body = m_index.tables().txn(event.txn)->body;
+    const QString path = toQString(tree::pathOf(body));
     const auto* created = std::get_if<tree::CreateTxn>(&body);
     const auto* changed = std::get_if<tree::SetDataTxn>(&body);
     if (std::holds_alternative<tree::DeleteTxn>(body)) return tr("%1 deleted").arg(path);
@@ -22,24 +22,25 @@ QString BandText::decision(const BandStop& stop) const {
     const std::string_view value = created ? *created->data : changed ? *changed->data : std::string_view();
     const bool isShort = !value.empty() && value.size() <= MaxDataLength &&
                          std::ranges::all_of(value, [](char c) { return c > ' ' && c <= '~'; });
-    return isShort ? QStringLiteral("%1 = %2").arg(path, latin(value)) : path;
+    return isShort ? QStringLiteral("%1 = %2").arg(path, fromLatin1(value)) : path;
 }
 
-QString BandText::fault(const BandStop& stop, bool isBrief) const {
+QString BandText::faultLabel(const BandEvent& event, bool isBrief) const {
     const bool isPaxos = m_index.setting().protocol == Protocol::Paxos;
-    constexpr int Named = 2;  // A brief label counts more nodes than this instead of listing them.
-    const QString numbers = isBrief && stop.nodes.size() > Named ? tr("%n node(s)", nullptr, stop.nodes.size())
-                            : isBrief                            ? listed(stop.nodes)
-                            : stop.nodes.size() == 1             ? tr("node %1").arg(listed(stop.nodes))
-                                                                 : tr("nodes %1").arg(listed(stop.nodes));
-    const QString nodes = isPaxos ? spokenNames(stop.nodes, m_index.tables()) : numbers;
-    const bool begins = stop.kind == BandStop::Kind::Fault;
-    switch (stop.fault) {
+    constexpr int MaxListedNodes = 2;  // A brief label counts more nodes than this instead of listing them.
+    const QString numbers = isBrief && event.nodes.size() > MaxListedNodes
+                                ? tr("%n node(s)", nullptr, event.nodes.size())
+                            : isBrief                 ? nodeListText(event.nodes)
+                            : event.nodes.size() == 1 ? tr("node %1").arg(nodeListText(event.nodes))
+                                                      : tr("nodes %1").arg(nodeListText(event.nodes));
+    const QString nodes = isPaxos ? nodesPhrase(event.nodes, m_index.tables()) : numbers;
+    const bool begins = event.kind == BandEvent::Kind::Fault;
+    switch (event.fault) {
         case FaultKind::Cut: {
-            if (stop.sides.size() < 2)
-                return !begins ? tr("healed") : stop.nodes.size() > 2 ? tr("links cut") : tr("link cut");
+            if (event.sides.size() < 2)
+                return !begins ? tr("healed") : event.nodes.size() > 2 ? tr("links cut") : tr("link cut");
             QStringList sizes;
-            for (const int size : stop.sides)
+            for (const int size : event.sides)
                 sizes << QString::number(size);
             return tr("partition %1").arg(sizes.join(QStringLiteral(" | ")));
         }
@@ -63,64 +64,65 @@ QString BandText::fault(const BandStop& stop, bool isBrief) const {
 }
 
 /// The brief form is only the name, because the icon shows the fault.
-QString BandText::clientFault(const BandStop& stop, bool isBrief) const {
-    if (stop.client.empty()) return tr("connection reset");
-    QString who = listedName(m_clients ? m_clients->requests.presentName(stop.client, stop.seq) : stop.client);
+QString BandText::clientFaultLabel(const BandEvent& event, bool isBrief) const {
+    if (event.client.empty()) return tr("connection reset");
+    QString who = clientListName(m_clients ? m_clients->requests.currentName(event.client, event.seq) : event.client);
     if (isBrief) return who;
-    switch (stop.clientFault) {
-        case BandStop::ClientFault::Broken:
+    switch (event.clientFault) {
+        case BandEvent::ClientFault::ConnectionReset:
             return tr("%1: connection reset", "a client").arg(who);
-        case BandStop::ClientFault::Cut:
+        case BandEvent::ClientFault::Cut:
             return tr("%1 isolated", "a client").arg(who);
-        case BandStop::ClientFault::Delayed:
+        case BandEvent::ClientFault::Delayed:
             return tr("%1 delayed", "a client").arg(who);
-        case BandStop::ClientFault::Frozen:
+        case BandEvent::ClientFault::Frozen:
             return tr("%1 frozen").arg(who);
-        case BandStop::ClientFault::Dead:
+        case BandEvent::ClientFault::Dead:
             return tr("%1 crashed").arg(who);
-        case BandStop::ClientFault::Mended:
+        case BandEvent::ClientFault::Recovered:
             return tr("%1 recovered", "a client").arg(who);
     }
     return {};
 }
 
-QString BandText::expiry(const BandStop& stop, bool isBrief) const {
-    const SessionId session = std::get<trace::SessionExpired>(m_index.records().at(stop.seq).event).session;
-    if (stop.count > 1 || !m_clients || m_clients->requests.nameOf(session).empty())
-        return tr("%n session(s) expired", nullptr, stop.count);
-    const QString who = listedName(session, m_clients->requests);
+QString BandText::expiryLabel(const BandEvent& event, bool isBrief) const {
+    const SessionId session = std::get<trace::SessionExpired>(m_index.records().at(event.seq).event).session;
+    if (event.count > 1 || !m_clients || m_clients->requests.nameOf(session).empty())
+        return tr("%n session(s) expired", nullptr, event.count);
+    const QString who = clientListName(session, m_clients->requests);
     return isBrief ? who : tr("%1: session expired", "a client").arg(who);
 }
 
-QString BandText::mark(const BandStop& stop, bool isBrief) const {
-    switch (stop.kind) {
-        case BandStop::Kind::Decided:
-            return decision(stop);
-        case BandStop::Kind::Stranded:
+QString BandText::markLabel(const BandEvent& event, bool isBrief) const {
+    switch (event.kind) {
+        case BandEvent::Kind::Committed:
+            return commitLabel(event);
+        case BandEvent::Kind::NoQuorum:
             return tr("no quorum");
-        case BandStop::Kind::Refused:
-            return stop.count > 1 ? tr("%n rejected", nullptr, stop.count) : tr("rejected");
-        case BandStop::Kind::Unknown:
+        case BandEvent::Kind::Refused:
+            return event.count > 1 ? tr("%n rejected", nullptr, event.count) : tr("rejected");
+        case BandEvent::Kind::Unknown:
             return tr("no response");
-        case BandStop::Kind::Expired:
-            return expiry(stop, isBrief);
-        case BandStop::Kind::Client:
-            return clientFault(stop, isBrief);
-        case BandStop::Kind::Fault:
-        case BandStop::Kind::Mended:
-            return fault(stop, isBrief);
-        case BandStop::Kind::Leader:
-        case BandStop::Kind::Held:
+        case BandEvent::Kind::Expired:
+            return expiryLabel(event, isBrief);
+        case BandEvent::Kind::Client:
+            return clientFaultLabel(event, isBrief);
+        case BandEvent::Kind::Fault:
+        case BandEvent::Kind::Recovered:
+            return faultLabel(event, isBrief);
+        case BandEvent::Kind::Leader:
+        case BandEvent::Kind::Pinned:
             break;
     }
     return {};
 }
 
-QString BandText::reign(const Reign& reign) const {
+QString BandText::spanLabel(const LeaderSpan& span) const {
     if (m_index.setting().protocol == Protocol::Paxos)
-        return reign.ballot ? tr("ballot %1").arg(spelt(reign.ballot)) : tr("no ballot yet");
+        return span.ballot ? tr("ballot %1").arg(toQString(span.ballot)) : tr("no ballot yet");
     if (m_index.live().isLeaderless()) return tr("leaderless");
-    return reign.leader ? tr("node %1 leads, epoch %2").arg(spelt(reign.leader), spelt(reign.epoch)) : tr("no leader");
+    return span.leader ? tr("node %1 leads, epoch %2").arg(toQString(span.leader), toQString(span.epoch))
+                       : tr("no leader");
 }
 
 }  // namespace qs::app

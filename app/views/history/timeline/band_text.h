@@ -15,14 +15,14 @@ public:
     /// `clients` provides the current names of clients, and may be null.
     BandText(const TraceIndex& index, const ClientInfo* clients) : m_index(index), m_clients(clients) {}
 
-    QString mark(const BandStop& stop, bool isBrief = false) const;
-    QString spanLabel(const Reign& span) const;
+    QString markLabel(const BandEvent& event, bool isBrief = false) const;
+    QString spanLabel(const LeaderSpan& span) const;
 
 private:
-    QString decision(const BandStop& stop) const;
-    QString fault(const BandStop& stop, bool isBrief) const;
-    QString clientFault(const BandStop& stop, bool isBrief) const;
-    QString expiry(const BandStop& stop, bool isBrief) const;
+    QString commitLabel(const BandEvent& event) const;
+    QString faultLabel(const BandEvent& event, bool isBrief) const;
+    QString clientFaultLabel(const BandEvent& event, bool isBrief) const;
+    QString expiryLabel(const BandEvent& event, bool isBrief) const;
 
     const TraceIndex& m_index;
     const ClientInfo* m_clients;

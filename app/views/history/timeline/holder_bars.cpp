@@ -17,46 +17,48 @@ struct HolderBars {
     Q_DECLARE_TR_FUNCTIONS(HolderBars)
 };
 
-QString holderLabel(const QString& who, Zxid token) {
-    return HolderBars::tr("held by %1, token %2", "the argument is a lock client").arg(who, spelt(token));
+QString holderLabel(const QString& holder, Zxid token) {
+    return HolderBars::tr("held by %1, token %2", "the argument is a lock client").arg(holder, toQString(token));
 }
 
 /// Adds the bars of the Lab's own clients. If two think that they hold the lock, the one with the older token is wrong.
-void addOwnBars(std::vector<HolderBar>& out, const BandIndex& band, const TraceIndex& index) {
+void addBuiltInClientBars(std::vector<HolderBar>& out, const BandIndex& band, const TraceIndex& index) {
     const VirtualTime end = index.live().now();
-    const std::vector<Holding>& holdings = band.holdings();
-    for (auto each = holdings.begin(); each != holdings.end(); ++each) {
-        const QString who = spelt(index.tables().text(each->client));
+    const std::vector<HolderSpan>& holderSpans = band.holderSpans();
+    for (auto each = holderSpans.begin(); each != holderSpans.end(); ++each) {
+        const QString holder = toQString(index.tables().text(each->client));
         const auto next = std::next(each);
-        out.push_back({who, holderLabel(who, each->token), each->token, band.positionOf(each->from, end, each->first),
+        out.push_back({holder, holderLabel(holder, each->token), each->token,
+                       band.positionOf(each->from, end, each->first),
                        each->last == 0 ? band.length() : band.positionOf(each->until, end, each->last),
-                       next != holdings.end() && next->from < each->until});
+                       next != holderSpans.end() && next->from < each->until});
     }
 }
 
-void addOtherBars(std::vector<HolderBar>& out, const std::string& path, const BandIndex& band, const TraceIndex& index,
-                  const ClientInfo& clients) {
+void addExternalClientBars(std::vector<HolderBar>& out, const std::string& path, const BandIndex& band,
+                           const TraceIndex& index, const ClientInfo& clients) {
     const VirtualTime end = index.live().now();
     const auto positionOf = [&](VirtualTime at) { return at >= end ? band.length() : band.positionOf(at, end); };
-    const std::vector<Tenure>& tenures = clients.locks.tenures();
+    const std::vector<LockHold>& holds = clients.locks.lockHolds();
     const std::size_t limit = out.size() + MaxExternalBars;
-    for (auto each = tenures.rbegin(); each != tenures.rend() && out.size() < limit; ++each) {
+    for (auto each = holds.rbegin(); each != holds.rend() && out.size() < limit; ++each) {
         if (each->path != path || index.live().recipes().clientOf(each->session)) continue;
-        const QString who = holderOf(*each, clients.requests);
+        const QString holder = holderOf(*each, clients.requests);
         out.push_back(
-            {who, holderLabel(who, each->token), each->token, positionOf(each->from), positionOf(each->until)});
+            {holder, holderLabel(holder, each->token), each->token, positionOf(each->from), positionOf(each->until)});
         if (!each->isLost) continue;
-        const VirtualTime over = std::min(workEndOf(*each, clients), each->until + ExpiryTracker::AwaitedFor);
+        const VirtualTime over =
+            std::min(assumedHeldUntil(*each, clients), each->until + ExpiryTracker::ReconnectTimeout);
         if (over <= each->until) continue;
         const QString label =
-            HolderBars::tr("%1 may be unaware", "the argument is a client that has lost the lock").arg(who);
-        out.push_back({who, label, each->token, positionOf(each->until), positionOf(over), true});
+            HolderBars::tr("%1 may be unaware", "the argument is a client that has lost the lock").arg(holder);
+        out.push_back({holder, label, each->token, positionOf(each->until), positionOf(over), true});
     }
 }
 
 /// A new holder has the line of the last one, unless that one still takes the lock for its own. If both lines are
 /// taken, it gets the line of the older bar.
-void giveLanes(std::vector<HolderBar>& bars) {
+void assignLanes(std::vector<HolderBar>& bars) {
     std::array<const HolderBar*, 2> last{};
     const HolderBar* before = nullptr;
     for (HolderBar& bar : bars) {
@@ -76,10 +78,10 @@ std::vector<HolderBar> holderBarsOf(const std::string& path, const BandIndex& ba
                                     const ClientInfo& clients) {
     std::vector<HolderBar> out;
     const trace::RecipeChanged* own = index.live().recipes().group(command::Recipe::Lock);
-    if (own && index.tables().text(own->path) == path) addOwnBars(out, band, index);
-    addOtherBars(out, path, band, index, clients);
+    if (own && index.tables().text(own->path) == path) addBuiltInClientBars(out, band, index);
+    addExternalClientBars(out, path, band, index, clients);
     std::ranges::stable_sort(out, {}, &HolderBar::token);
-    giveLanes(out);
+    assignLanes(out);
     return out;
 }
 

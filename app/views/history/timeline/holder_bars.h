@@ -12,12 +12,12 @@
 namespace qs::app {
 
 struct HolderBar {
-    QString who;
+    QString holder;
     QString label;
     Zxid token;
     double left = 0;  ///< place of its begin, as BandIndex::placeOf() has it
     double right = 0;
-    bool isWrong = false;  ///< the client takes the lock for its own, and has lost it
+    bool isStale = false;  ///< the client takes the lock for its own, and has lost it
     int lane = 0;          ///< line of the bar: 0 or 1
 };
 

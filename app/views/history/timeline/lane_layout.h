@@ -10,8 +10,8 @@ namespace qs::app {
 
 struct LaneLayout {
     static constexpr double RulerHeight = 22;
-    static constexpr double MinPitch = 26;  ///< least distance from one lane to the next
-    static constexpr double StripHalf = 4;  ///< half the height of a replica's state strip
+    static constexpr double MinPitch = 26;        ///< least distance from one lane to the next
+    static constexpr double StripHalfHeight = 4;  ///< half the height of a replica's state strip
 
     /// The middle of each lane.
     std::vector<double> y;
@@ -21,7 +21,7 @@ struct LaneLayout {
 
     /// The layout for a diagram of the height `available`. The layout is higher than `available` if the lanes need more
     /// height than that.
-    static LaneLayout of(const std::vector<Lane>& lanes, double available) {
+    static LaneLayout compute(const std::vector<Lane>& lanes, double available) {
         constexpr double MaxPitch = 72;
         LaneLayout out;
         const auto count = static_cast<double>(lanes.size());

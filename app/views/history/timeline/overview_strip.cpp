@@ -44,11 +44,11 @@ void OverviewStrip::paintEvent(QPaintEvent*) {
         std::uint32_t all = 0;
         std::uint32_t faults = 0;
         for (std::size_t lane = 0; lane < timeline.lanes().size(); ++lane) {
-            const MarkCounts from = timeline.countBefore(lane, before);
-            const MarkCounts to = timeline.countBefore(lane, after);
+            const CategoryCounts from = timeline.countBefore(lane, before);
+            const CategoryCounts to = timeline.countBefore(lane, after);
             for (std::size_t mark = 0; mark < from.size(); ++mark)
                 all += to[mark] - from[mark];
-            constexpr auto Fault = static_cast<std::size_t>(Mark::Fault);
+            constexpr auto Fault = static_cast<std::size_t>(RecordCategory::Fault);
             faults += to[Fault] - from[Fault];
         }
         before = after;

@@ -5,7 +5,7 @@
 #include <cmath>
 #include <utility>
 
-#include "app/views/common/look.h"
+#include "app/views/common/message_style.h"
 
 namespace qs::app {
 
@@ -14,7 +14,7 @@ namespace {
 constexpr double DensePerPixel = 1.2;  ///< records per pixel above which a strip is dense
 constexpr double MinColumnWidth = 2;   ///< least width of a column of a dense strip, in pixels
 constexpr double MessageWidth = 1;     ///< width of a message's line, in pixels; Qt paints thicker lines slowly
-constexpr double ArrowFrom = 14;       ///< least length of a line with an arrowhead, in pixels
+constexpr double MinArrowLength = 14;  ///< least length of a line with an arrowhead, in pixels
 constexpr double MinSpanWidth = 0.6;   ///< stretches narrower than this many pixels are merged
 
 QColor colorOf(FaultKind kind, const Theme& t) {
@@ -56,13 +56,13 @@ Qt::PenStyle styleOf(FaultKind kind) {
     return Qt::SolidLine;
 }
 
-QColor faint(QColor color, int alpha) {
+QColor withAlpha(QColor color, int alpha) {
     color.setAlpha(alpha);
     return color;
 }
 
 /// The two lines of an arrow's head.
-std::array<QLineF, 2> headOf(const QLineF& line) {
+std::array<QLineF, 2> arrowHead(const QLineF& line) {
     const double angle = std::atan2(line.dy(), line.dx());
     const auto wing = [&](double side) {
         return QLineF(line.p2(), line.p2() - QPointF(std::cos(angle + side), std::sin(angle + side)) * 6.5);
@@ -112,28 +112,28 @@ void StripPainter::paintFault(QPainter& p, const FaultSpan& fault, double left, 
     const double y = yOf(fault.from);
     const double half = m_layout.pitch / 2 - 2;
     if (!fault.to) {
-        p.fillRect(QRectF(from, y - half, std::max(1.0, to - from), 2 * half), faint(color, 34));
+        p.fillRect(QRectF(from, y - half, std::max(1.0, to - from), 2 * half), withAlpha(color, 34));
         return;
     }
     // A fault of a link is a line below the sender's state strip, at one of five levels, which depends on the receiver.
-    const double level = y + LaneLayout::StripHalf + 4 + 3.0 * ((fault.to.value - 1) % 5);
+    const double level = y + LaneLayout::StripHalfHeight + 4 + 3.0 * ((fault.to.value - 1) % 5);
     p.setPen(QPen(color, 2, styleOf(fault.kind), Qt::FlatCap));
     p.drawLine(QPointF(from, level), QPointF(std::max(to, from + 1), level));
-    p.setPen(QPen(faint(color, 90), 1));
+    p.setPen(QPen(withAlpha(color, 90), 1));
     p.drawLine(QPointF(from, level), QPointF(from, yOf(fault.to)));
 }
 
 // --- States --------------------------------------------------------------------------------------------------------
 
-void StripPainter::paintStretch(QPainter& p, const Stretch& stretch, QRectF strip) const {
-    if (!stretch.alive) {
+void StripPainter::paintStateSpan(QPainter& p, const StateSpan& span, QRectF strip) const {
+    if (!span.alive) {
         p.setPen(QPen(m_theme.down, 1, Qt::DotLine));
         p.drawLine(QPointF(strip.left(), strip.center().y()), QPointF(strip.right(), strip.center().y()));
         return;
     }
-    const QColor color = stretch.frozen ? m_theme.frozen : app::colorOf(stretch.role, m_theme);
-    p.fillRect(strip, faint(color, stretch.serving || stretch.role == trace::Role::Looking ? 210 : 110));
-    if (stretch.frozen) p.fillRect(strip, QBrush(m_theme.surface, Qt::BDiagPattern));
+    const QColor color = span.frozen ? m_theme.frozen : app::colorOf(span.role, m_theme);
+    p.fillRect(strip, withAlpha(color, span.serving || span.role == trace::Role::Looking ? 210 : 110));
+    if (span.frozen) p.fillRect(strip, QBrush(m_theme.surface, Qt::BDiagPattern));
 }
 
 void StripPainter::paintStates(QPainter& p, double left, double right) const {
@@ -141,17 +141,18 @@ void StripPainter::paintStates(QPainter& p, double left, double right) const {
     for (const Lane& lane : m_index.lanes()) {
         if (lane.kind != Lane::Kind::Node) continue;
         const double y = yOf(lane.node);
-        const auto& all = m_index.stretches(lane.node);
-        const auto pixel = [&](const Stretch& s) { return m_axis.pixelOf(s.from, s.seq); };
-        auto it = std::partition_point(all.begin(), all.end(), [&](const Stretch& s) { return pixel(s) <= left; });
+        const auto& all = m_index.stateSpans(lane.node);
+        const auto pixel = [&](const StateSpan& s) { return m_axis.pixelOf(s.from, s.seq); };
+        auto it = std::partition_point(all.begin(), all.end(), [&](const StateSpan& s) { return pixel(s) <= left; });
         if (it != all.begin()) --it;
         while (it != all.end() && pixel(*it) < end) {
             const double from = std::max(left, pixel(*it));
             const auto next = std::partition_point(std::next(it), all.end(),
-                                                   [&](const Stretch& s) { return pixel(s) < from + MinSpanWidth; });
+                                                   [&](const StateSpan& s) { return pixel(s) < from + MinSpanWidth; });
             const double to = next == all.end() ? end : std::min(end, pixel(*next));
-            const Stretch& shown = *std::prev(next);
-            paintStretch(p, shown, QRectF(from, y - LaneLayout::StripHalf, to - from, 2 * LaneLayout::StripHalf));
+            const StateSpan& shown = *std::prev(next);
+            paintStateSpan(p, shown,
+                           QRectF(from, y - LaneLayout::StripHalfHeight, to - from, 2 * LaneLayout::StripHalfHeight));
             it = next;
         }
     }
@@ -187,20 +188,20 @@ std::vector<MessageLine> StripPainter::messagesIn(double left, double right) con
     const RecordStore& records = m_index.records();
     const std::uint64_t first = m_axis.firstAt(left);
     const std::uint64_t after = m_axis.firstAt(right);
-    if (first > records.size() && m_index.open().empty()) return out;
-    const auto take = [&](std::uint64_t seq) {
+    if (first > records.size() && m_index.inFlight().empty()) return out;
+    const auto addIfVisible = [&](std::uint64_t seq) {
         const auto* sent = trace::as<trace::MessageSent>(records.at(seq));
-        if (!sent || !m_state.shows(sent->kind)) return;
+        if (!sent || !m_state.isShown(sent->kind)) return;
         const std::uint64_t end = m_index.endOf(seq);
         if (end != 0 && end < first) return;
         out.push_back(lineOf(seq));
     };
     const std::uint64_t from = std::min(first, records.size());
-    for (const std::uint32_t seq : m_index.openAtChunkOf(from))
-        take(seq);
+    for (const std::uint32_t seq : m_index.inFlightAtChunkOf(from))
+        addIfVisible(seq);
     const std::uint64_t chunk = from / TimelineIndex::ChunkSize * TimelineIndex::ChunkSize;
     for (std::uint64_t seq = std::max<std::uint64_t>(chunk, 1); seq < after; ++seq)
-        take(seq);
+        addIfVisible(seq);
     return out;
 }
 
@@ -214,8 +215,8 @@ void StripPainter::paintMessage(QPainter& p, const MessageLine& message) const {
         p.setPen(QPen(m_theme.bad, 1.6));
         p.drawLine(c + QPointF(-3, -3), c + QPointF(3, 3));
         p.drawLine(c + QPointF(-3, 3), c + QPointF(3, -3));
-    } else if (message.ended && message.line.length() >= ArrowFrom) {
-        const auto head = headOf(message.line);
+    } else if (message.ended && message.line.length() >= MinArrowLength) {
+        const auto head = arrowHead(message.line);
         p.drawLines(head.data(), static_cast<int>(head.size()));
     }
 }
@@ -223,9 +224,9 @@ void StripPainter::paintMessage(QPainter& p, const MessageLine& message) const {
 void StripPainter::paintUnfinished(QPainter& p, double left, double right) const {
     paintFaults(p, left, right, false);
     if (isDense(left, right)) return;
-    for (const std::uint32_t seq : m_index.open()) {
+    for (const std::uint32_t seq : m_index.inFlight()) {
         const auto& sent = std::get<trace::MessageSent>(m_index.records().at(seq).event);
-        if (m_state.shows(sent.kind) && pixelOf(seq) <= right) paintMessage(p, lineOf(seq));
+        if (m_state.isShown(sent.kind) && pixelOf(seq) <= right) paintMessage(p, lineOf(seq));
     }
 }
 
@@ -241,14 +242,14 @@ void StripPainter::paintDensity(QPainter& p, double left, double right) const {
     const auto records = static_cast<double>(std::max<std::uint64_t>(1, m_axis.firstAt(right) - first));
     const double width =
         std::max(MinColumnWidth, (right - left) * static_cast<double>(TimelineIndex::BlockSize) / records);
-    std::array<std::vector<QRect>, static_cast<std::size_t>(Mark::Count)> bars;
-    std::vector<MarkCounts> before;
+    std::array<std::vector<QRect>, static_cast<std::size_t>(RecordCategory::Count)> bars;
+    std::vector<CategoryCounts> before;
     for (std::size_t lane = 0; lane < m_index.lanes().size(); ++lane)
         before.push_back(m_index.countBefore(lane, first));
     for (double x = left; x < end; x += width) {
         const std::uint64_t after = m_axis.firstAt(x + width);
         for (std::size_t lane = 0; lane < before.size(); ++lane) {
-            const MarkCounts from = std::exchange(before[lane], m_index.countBefore(lane, after));
+            const CategoryCounts from = std::exchange(before[lane], m_index.countBefore(lane, after));
             double base = half;
             for (std::size_t mark = 0; mark < from.size(); ++mark) {
                 const std::uint32_t count = before[lane][mark] - from[mark];
@@ -265,7 +266,7 @@ void StripPainter::paintDensity(QPainter& p, double left, double right) const {
     p.translate(left, 0);
     p.setPen(Qt::NoPen);
     for (std::size_t mark = 0; mark < bars.size(); ++mark) {
-        p.setBrush(faint(colors[mark], 170));
+        p.setBrush(withAlpha(colors[mark], 170));
         p.drawRects(bars[mark].data(), static_cast<int>(bars[mark].size()));
     }
     p.translate(-left, 0);
@@ -301,7 +302,7 @@ void StripPainter::paintEvent(QPainter& p, const trace::Record& r) const {
         p.drawPolygon(QPolygonF{at + QPointF(0, -6), at + QPointF(5.5, 5), at + QPointF(-5.5, 5)});
     } else if (const auto* disk = trace::as<trace::Persisted>(r); disk && disk->what == trace::DurableKind::Txn) {
         p.setPen(QPen(m_theme.text, 1.4));
-        p.drawLine(at + QPointF(0, -LaneLayout::StripHalf), at + QPointF(0, LaneLayout::StripHalf));
+        p.drawLine(at + QPointF(0, -LaneLayout::StripHalfHeight), at + QPointF(0, LaneLayout::StripHalfHeight));
     } else if (trace::as<trace::NodeKilled>(r)) {
         p.setPen(QPen(m_theme.bad, 2.4));
         p.drawLine(at + QPointF(-5, -5), at + QPointF(5, 5));
@@ -313,10 +314,10 @@ void StripPainter::paintEvent(QPainter& p, const trace::Record& r) const {
         p.setPen(QPen(m_theme.accent, 1.4));
         p.drawLine(at + QPointF(0, -8), at + QPointF(0, 6));
     } else if (const std::size_t lane = m_index.laneOf(r); lane != 0) {
-        const bool asks = trace::as<trace::ClientCall>(r) != nullptr;
+        const bool isRequest = trace::as<trace::ClientCall>(r) != nullptr;
         const QColor color = trace::as<trace::WatchFired>(r) ? m_theme.sync : m_theme.request;
         const double y = m_layout.y[lane];
-        p.setPen(QPen(faint(color, 120), 1, asks ? Qt::SolidLine : Qt::DotLine));
+        p.setPen(QPen(withAlpha(color, 120), 1, isRequest ? Qt::SolidLine : Qt::DotLine));
         p.drawLine(at, QPointF(at.x(), y));
         put(color);
         p.drawEllipse(QPointF(at.x(), y), 3, 3);

@@ -48,7 +48,7 @@ private:
     void paintFaults(QPainter& p, double left, double right, bool finished) const;
     void paintFault(QPainter& p, const FaultSpan& fault, double left, double right) const;
     void paintStates(QPainter& p, double left, double right) const;
-    void paintStretch(QPainter& p, const Stretch& stretch, QRectF strip) const;
+    void paintStateSpan(QPainter& p, const StateSpan& span, QRectF strip) const;
     void paintDensity(QPainter& p, double left, double right) const;
     void paintEvents(QPainter& p, double left, double right) const;
     void paintEvent(QPainter& p, const trace::Record& r) const;

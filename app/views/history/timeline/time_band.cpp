@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "app/model/store/text.h"
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/views/history/timeline/band_painter.h"
 
 namespace qs::app {
@@ -28,11 +28,11 @@ TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
     setAccessibleName(tr("Timeline"));
     setAccessibleDescription(tr("Shows leaders, commits and faults. Use the arrow keys to move between marks."));
     connect(&index, &TraceIndex::updated, this, &TimeBand::readRecords);
-    connect(&index, &TraceIndex::cursorChanged, this, &TimeBand::showCursor);
+    connect(&index, &TraceIndex::cursorChanged, this, &TimeBand::ensureCursorVisible);
     connect(&state, &ViewState::changed, this, qOverload<>(&QWidget::update));  // the selected lock
 }
 
-void TimeBand::showHolders(bool on) {
+void TimeBand::setShowHolders(bool on) {
     if (std::exchange(m_showsHolders, on) != on) update();
 }
 
@@ -43,7 +43,7 @@ std::vector<HolderBar> TimeBand::holders() const {
 
 /// A short run starts at the left edge. A longer run shows its newest part, unless the user has scrolled back.
 BandGeometry TimeBand::bandGeometry() const {
-    return {m_band, size(), std::max(0.0, m_band.length() + EndMargin - m_back - width() / typeScale()), end()};
+    return {m_band, size(), std::max(0.0, m_band.length() + EndMargin - m_scrollOffset - width() / fontScale()), end()};
 }
 
 void TimeBand::paintEvent(QPaintEvent*) {
@@ -61,19 +61,20 @@ void TimeBand::readRecords() {
     if (!isVisible()) return;
     const double before = m_band.length();
     // The bars of other programs begin and end between stops, where places move with time: once a second will do.
-    const bool hasOthers = m_showsHolders && !m_state.selectedLock().empty() && !m_clients->locks.tenures().empty() &&
-                           !m_index.live().recipes().clientOf(m_clients->locks.tenures().back().session);
-    std::size_t stamp = m_clients ? m_clients->requests.renamings() : 0;
-    if (hasOthers) stamp += m_clients->expiries.informed() + static_cast<std::size_t>(end().ms() / 1000);
+    const bool hasExternalHolders = m_showsHolders && !m_state.selectedLock().empty() &&
+                                    !m_clients->locks.lockHolds().empty() &&
+                                    !m_index.live().recipes().clientOf(m_clients->locks.lockHolds().back().session);
+    std::size_t stamp = m_clients ? m_clients->requests.renameCount() : 0;
+    if (hasExternalHolders) stamp += m_clients->expiries.noticeCount() + static_cast<std::size_t>(end().ms() / 1000);
     if (std::exchange(m_stamp, stamp) != stamp) update();
-    if (!m_band.follow()) return;
-    if (!m_index.isLive()) m_back += m_band.length() - before;
+    if (!m_band.readNewRecords()) return;
+    if (!m_index.isLive()) m_scrollOffset += m_band.length() - before;
     update();
 }
 
 void TimeBand::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
-    showCursor();
+    ensureCursorVisible();
 }
 
 void TimeBand::focusInEvent(QFocusEvent* event) {
@@ -87,43 +88,43 @@ void TimeBand::focusOutEvent(QFocusEvent* event) {
 }
 
 /// Scrolls to the moment shown, if it is not in view.
-void TimeBand::showCursor() {
+void TimeBand::ensureCursorVisible() {
     update();
     if (!isVisible()) return;
     readRecords();
     if (m_index.isLive()) {
-        m_band.release();
+        m_band.unpin();
         return scrollTo(0);
     }
-    m_band.hold(end());
+    m_band.pin(end());
     const double position = m_band.positionOf(m_index.now(), end(), m_index.shown().seq());
-    const double room = width() / typeScale();
-    const double margin = std::min(60.0, room / 4);
-    const double x = bandGeometry().toView(position) / typeScale();
-    if (x < margin || x > room - EndMargin / 2) scrollTo(m_band.length() + EndMargin - position - room / 2);
+    const double viewWidth = width() / fontScale();
+    const double margin = std::min(60.0, viewWidth / 4);
+    const double x = bandGeometry().toView(position) / fontScale();
+    if (x < margin || x > viewWidth - EndMargin / 2) scrollTo(m_band.length() + EndMargin - position - viewWidth / 2);
 }
 
-void TimeBand::scrollTo(double back) {
-    const double maxOffset = std::max(0.0, m_band.length() + EndMargin - width() / typeScale());
-    const double wanted = std::clamp(back, 0.0, maxOffset);
-    if (wanted == m_back) return;
-    m_back = wanted;
+void TimeBand::scrollTo(double scrollOffset) {
+    const double maxOffset = std::max(0.0, m_band.length() + EndMargin - width() / fontScale());
+    const double wanted = std::clamp(scrollOffset, 0.0, maxOffset);
+    if (wanted == m_scrollOffset) return;
+    m_scrollOffset = wanted;
     update();
 }
 
 // --- Input ---------------------------------------------------------------------------------------------------------
 
-void TimeBand::go(const BandStop& stop) {
-    m_state.selectRecord(stop.seq);
-    m_state.setCursor(Cursor{stop.until, stop.seq});
+void TimeBand::seekToEvent(const BandEvent& bandEvent) {
+    m_state.selectRecord(bandEvent.seq);
+    m_state.setCursor(Cursor{bandEvent.until, bandEvent.seq});
 }
 
 void TimeBand::seek(double x) {
-    m_before = m_state.cursor();
+    m_cursorBeforeClick = m_state.cursor();
     const BandGeometry geometry = bandGeometry();
     const VirtualTime time = m_band.timeAt(geometry.toPosition(x), end());
-    if (const BandStop* mark = geometry.markAt(x)) {
-        go(*mark);
+    if (const BandEvent* mark = geometry.markAt(x)) {
+        seekToEvent(*mark);
     } else if (time >= end()) {
         m_state.setCursor({});
     } else {
@@ -134,40 +135,41 @@ void TimeBand::seek(double x) {
 /// The first of the two clicks went to a moment, which was not wanted.
 void TimeBand::mouseDoubleClickEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton) return;
-    m_state.setCursor(m_before);
+    m_state.setCursor(m_cursorBeforeClick);
     emit diagramRequested();
 }
 
 void TimeBand::wheelEvent(QWheelEvent* event) {
     const QPoint steps = event->angleDelta();
-    scrollTo(m_back + (steps.x() != 0 ? steps.x() : steps.y()));
+    scrollTo(m_scrollOffset + (steps.x() != 0 ? steps.x() : steps.y()));
     event->accept();
 }
 
 /// Goes to the next mark behind the moment shown, or with -1 to the one before it. After the last one comes the
 /// present.
-void TimeBand::goBy(int marks) {
-    const auto& stops = m_band.stops();
+void TimeBand::seekByMarks(int marks) {
+    const auto& events = m_band.events();
     const std::uint64_t shown = m_index.shown().seq();
-    const auto isNext = [&](const BandStop& stop) {
-        return stop.isMark() &&
-               (marks > 0 ? stop.seq > shown : stop.seq < shown || (m_index.isLive() && stop.seq == shown));
+    const auto isNext = [&](const BandEvent& bandEvent) {
+        return bandEvent.isMark() &&
+               (marks > 0 ? bandEvent.seq > shown
+                          : bandEvent.seq < shown || (m_index.isLive() && bandEvent.seq == shown));
     };
     if (marks > 0) {
-        const auto next = std::find_if(stops.begin(), stops.end(), isNext);
-        return m_index.isLive() || next == stops.end() ? m_state.setCursor({}) : go(*next);
+        const auto next = std::find_if(events.begin(), events.end(), isNext);
+        return m_index.isLive() || next == events.end() ? m_state.setCursor({}) : seekToEvent(*next);
     }
-    const auto next = std::find_if(stops.rbegin(), stops.rend(), isNext);
-    if (next != stops.rend()) go(*next);
+    const auto next = std::find_if(events.rbegin(), events.rend(), isNext);
+    if (next != events.rend()) seekToEvent(*next);
 }
 
 void TimeBand::keyPressEvent(QKeyEvent* event) {
     if (event->modifiers() & ~Qt::KeypadModifier) return QWidget::keyPressEvent(event);
     switch (event->key()) {
         case Qt::Key_Left:
-            return goBy(-1);
+            return seekByMarks(-1);
         case Qt::Key_Right:
-            return goBy(1);
+            return seekByMarks(1);
         case Qt::Key_Home:
             return m_state.setCursor(Cursor{VirtualTime{}, 0});
         case Qt::Key_End:
@@ -183,13 +185,13 @@ void TimeBand::keyPressEvent(QKeyEvent* event) {
 
 QString TimeBand::toolTipAt(QPointF point) const {
     const BandGeometry geometry = bandGeometry();
-    if (const BandStop* mark = geometry.markAt(point.x()); mark && point.y() < geometry.barRow().top())
-        return tr("%1 at %2").arg(labelOf(*mark), spelt(mark->at));
+    if (const BandEvent* mark = geometry.markAt(point.x()); mark && point.y() < geometry.barRow().top())
+        return tr("%1 at %2").arg(labelOf(*mark), toQString(mark->at));
     if (!holders().empty())
         return tr("Clients that believed they held the lock. Where two bars overlap, one client was wrong.");
-    const Reign* reign = geometry.reignAt(point);
-    if (!reign) return {};
-    return tr("%1, since %2").arg(text().reign(*reign), spelt(m_band.stops()[reign->stop].at)) + u'\n' +
+    const LeaderSpan* span = geometry.leaderSpanAt(point);
+    if (!span) return {};
+    return tr("%1, since %2").arg(text().spanLabel(*span), toQString(m_band.events()[span->startEvent].at)) + u'\n' +
            tr("Click to go to this time. Double-click to open the sequence diagram.");
 }
 

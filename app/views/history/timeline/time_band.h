@@ -25,9 +25,11 @@ public:
     void setClients(const ClientInfo& clients) { m_clients = &clients; }
     /// Lets the band show the clients that held the selected lock, in place of the nodes that led. Requires:
     /// setClients().
-    void showHolders(bool on);
+    void setShowHolders(bool on);
     /// The words beside the symbol of a mark.
-    QString labelOf(const BandStop& stop, bool isBrief = false) const { return text().mark(stop, isBrief); }
+    QString labelOf(const BandEvent& bandEvent, bool isBrief = false) const {
+        return text().markLabel(bandEvent, isBrief);
+    }
     /// The bars of the holders, in the order of their tokens; empty: the band shows none.
     std::vector<HolderBar> holders() const;
     /// Horizontal position of the moment in the widget; may lie outside of it.
@@ -52,20 +54,20 @@ private:
     BandText text() const { return {m_index, m_clients}; }
     VirtualTime end() const { return m_index.live().now(); }
     void readRecords();
-    void showCursor();
-    void scrollTo(double back);
-    void go(const BandStop& stop);
-    void goBy(int marks);
+    void ensureCursorVisible();
+    void scrollTo(double scrollOffset);
+    void seekToEvent(const BandEvent& bandEvent);
+    void seekByMarks(int marks);
 
     const TraceIndex& m_index;
     ViewState& m_state;
     BandIndex m_band;
-    double m_back = 0;  ///< distance in places between the present and the right end of what is shown
+    double m_scrollOffset = 0;  ///< distance in places between the present and the right end of what is shown
     const ClientInfo* m_clients = nullptr;  ///< null: not known
     bool m_showsHolders = false;
-    std::size_t m_stamp = 0;         ///< changes when names, or the bars of other programs, have to be painted again
-    bool m_showsFocus = false;       ///< the keyboard came here by a key, not by a click
-    std::optional<Cursor> m_before;  ///< the cursor before the last click
+    std::size_t m_stamp = 0;    ///< changes when names, or the bars of other programs, have to be painted again
+    bool m_showsFocus = false;  ///< the keyboard came here by a key, not by a click
+    std::optional<Cursor> m_cursorBeforeClick;  ///< the cursor before the last click
 };
 
 }  // namespace qs::app

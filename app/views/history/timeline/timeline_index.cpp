@@ -10,35 +10,37 @@ namespace {
 
 constexpr std::size_t MaxClientLanes = 16;
 
-/// Category of the record; Mark::Count: it has none.
-Mark markOf(const trace::Record& r) {
-    const auto ofMessage = [](MessageKind kind) { return trace::isHeartbeat(kind) ? Mark::Count : Mark::Message; };
+/// Category of the record; RecordCategory::Count: it has none.
+RecordCategory categoryOf(const trace::Record& r) {
+    const auto ofMessage = [](MessageKind kind) {
+        return trace::isHeartbeat(kind) ? RecordCategory::Count : RecordCategory::Message;
+    };
     return std::visit(overload{
                           [&](const trace::MessageSent& e) { return ofMessage(e.kind); },
                           [&](const trace::MessageReceived& e) { return ofMessage(e.kind); },
-                          [](const trace::CommandIssued&) { return Mark::Fault; },
-                          [](const trace::NodeKilled&) { return Mark::Fault; },
-                          [](const trace::NodeFrozen&) { return Mark::Fault; },
-                          [](const trace::InFamily<trace::DriverEvents> auto&) { return Mark::Count; },
-                          [](const trace::Proposed&) { return Mark::Transaction; },
-                          [](const trace::TxnLogged&) { return Mark::Transaction; },
-                          [](const trace::Committed&) { return Mark::Transaction; },
-                          [](const trace::Applied&) { return Mark::Transaction; },
-                          [](const trace::InFamily<trace::LogEvents> auto&) { return Mark::Count; },
-                          [](const trace::ClientCall&) { return Mark::Client; },
-                          [](const trace::ClientReturn&) { return Mark::Client; },
-                          [](const trace::WatchFired&) { return Mark::Client; },
-                          [](const trace::SessionExpired&) { return Mark::Client; },
-                          [](const trace::InFamily<trace::ClientEvents> auto&) { return Mark::Count; },
-                          [](const trace::InFamily<trace::ZabEvents> auto&) { return Mark::Count; },
-                          [](const trace::InFamily<trace::PaxosEvents> auto&) { return Mark::Count; },
-                          [](const trace::ClientChanged&) { return Mark::Fault; },
-                          [](const trace::ClientLockChanged&) { return Mark::Client; },
-                          [](const trace::ClientLearned&) { return Mark::Client; },
-                          [](const trace::InFamily<trace::RecipeEvents> auto&) { return Mark::Count; },
-                          [](const trace::VersionStored&) { return Mark::Transaction; },
-                          [](const trace::InFamily<trace::StoreEvents> auto&) { return Mark::Count; },
-                          [](const trace::ClientLinkChanged&) { return Mark::Fault; },
+                          [](const trace::CommandIssued&) { return RecordCategory::Fault; },
+                          [](const trace::NodeKilled&) { return RecordCategory::Fault; },
+                          [](const trace::NodeFrozen&) { return RecordCategory::Fault; },
+                          [](const trace::InFamily<trace::DriverEvents> auto&) { return RecordCategory::Count; },
+                          [](const trace::Proposed&) { return RecordCategory::Transaction; },
+                          [](const trace::TxnLogged&) { return RecordCategory::Transaction; },
+                          [](const trace::Committed&) { return RecordCategory::Transaction; },
+                          [](const trace::Applied&) { return RecordCategory::Transaction; },
+                          [](const trace::InFamily<trace::LogEvents> auto&) { return RecordCategory::Count; },
+                          [](const trace::ClientCall&) { return RecordCategory::Client; },
+                          [](const trace::ClientReturn&) { return RecordCategory::Client; },
+                          [](const trace::WatchFired&) { return RecordCategory::Client; },
+                          [](const trace::SessionExpired&) { return RecordCategory::Client; },
+                          [](const trace::InFamily<trace::ClientEvents> auto&) { return RecordCategory::Count; },
+                          [](const trace::InFamily<trace::ZabEvents> auto&) { return RecordCategory::Count; },
+                          [](const trace::InFamily<trace::PaxosEvents> auto&) { return RecordCategory::Count; },
+                          [](const trace::ClientChanged&) { return RecordCategory::Fault; },
+                          [](const trace::ClientLockChanged&) { return RecordCategory::Client; },
+                          [](const trace::ClientLearned&) { return RecordCategory::Client; },
+                          [](const trace::InFamily<trace::RecipeEvents> auto&) { return RecordCategory::Count; },
+                          [](const trace::VersionStored&) { return RecordCategory::Transaction; },
+                          [](const trace::InFamily<trace::StoreEvents> auto&) { return RecordCategory::Count; },
+                          [](const trace::ClientLinkChanged&) { return RecordCategory::Fault; },
                       },
                       r.event);
 }
@@ -57,7 +59,7 @@ ConnectionId connectionOf(const trace::Record& r) {
 }  // namespace
 
 TimelineIndex::TimelineIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership)
-    : m_records(records), m_intervals(intervals), m_openAtChunk(1) {
+    : m_records(records), m_intervals(intervals), m_inFlightAtChunk(1) {
     addLane({Lane::Kind::Ensemble, {}, {}});
     for (const NodeId node : membership.all().nodes())
         m_laneOfNode[node] = addLane({Lane::Kind::Node, node, {}});
@@ -70,34 +72,35 @@ std::size_t TimelineIndex::addLane(const Lane& lane) {
     return m_lanes.size() - 1;
 }
 
-std::uint64_t TimelineIndex::follow() {
+std::uint64_t TimelineIndex::readNewRecords() {
     m_changedFrom = m_read + 1;
     m_end.resize(m_records.size() + 1);
     while (m_read < m_records.size())
         apply(m_records.at(m_read + 1));
     // With server processes, a session gets its name a moment after it has opened.
     for (std::size_t lane = 0; lane < m_lanes.size(); ++lane)
-        if (const std::size_t earlier = laneOfProgram(m_lanes[lane].session); earlier < lane) join(lane--, earlier);
+        if (const std::size_t earlier = laneOfProgram(m_lanes[lane].session); earlier < lane)
+            mergeLanes(lane--, earlier);
     return m_changedFrom;
 }
 
 void TimelineIndex::apply(const trace::Record& r) {
-    takeClient(r);
+    trackClient(r);
     for (const FaultSpan& fault : m_intervals.faultsChangedBy(r.seq))
         if (fault.end == r.seq) m_changedFrom = std::min(m_changedFrom, fault.begin);
-    if (trace::as<trace::MessageSent>(r)) m_open.push_back(static_cast<std::uint32_t>(r.seq));
+    if (trace::as<trace::MessageSent>(r)) m_inFlight.push_back(static_cast<std::uint32_t>(r.seq));
     const auto* received = trace::as<trace::MessageReceived>(r);
     const auto* dropped = trace::as<trace::MessageDropped>(r);
     if (received || dropped) {
         const std::uint64_t sent = received ? received->sent : dropped->sent;
         m_changedFrom = std::min(m_changedFrom, sent);
         m_end.at(sent) = static_cast<std::uint32_t>(r.seq);
-        const auto it = std::lower_bound(m_open.begin(), m_open.end(), sent);
-        if (it != m_open.end() && *it == sent) m_open.erase(it);
+        const auto it = std::lower_bound(m_inFlight.begin(), m_inFlight.end(), sent);
+        if (it != m_inFlight.end() && *it == sent) m_inFlight.erase(it);
     }
-    countMark(r);
+    countRecord(r);
     m_read = r.seq;
-    if ((m_read + 1) % ChunkSize == 0) m_openAtChunk.push_back(m_open);
+    if ((m_read + 1) % ChunkSize == 0) m_inFlightAtChunk.push_back(m_inFlight);
     if (m_read % BlockSize != 0) return;
     for (Totals& totals : m_totals)
         totals.atBlock.push_back(totals.now);
@@ -105,7 +108,7 @@ void TimelineIndex::apply(const trace::Record& r) {
 
 // --- Lanes ---------------------------------------------------------------------------------------------------------
 
-void TimelineIndex::takeClient(const trace::Record& r) {
+void TimelineIndex::trackClient(const trace::Record& r) {
     const auto* opened = trace::as<trace::SessionOpened>(r);
     if (!opened) return;
     m_sessions[opened->connection] = opened->session;
@@ -124,13 +127,13 @@ void TimelineIndex::takeClient(const trace::Record& r) {
 std::size_t TimelineIndex::laneOfProgram(SessionId session) const {
     const std::string program = m_programOf(session);
     if (program.empty()) return m_lanes.size();
-    const auto isIts = [&](const Lane& lane) { return m_programOf(lane.session) == program; };
-    return static_cast<std::size_t>(std::ranges::find_if(m_lanes, isIts) - m_lanes.begin());
+    const auto isSameProgram = [&](const Lane& lane) { return m_programOf(lane.session) == program; };
+    return static_cast<std::size_t>(std::ranges::find_if(m_lanes, isSameProgram) - m_lanes.begin());
 }
 
 /// Moves the sessions and the totals of `lane` to the lane `earlier`, and removes it.
-void TimelineIndex::join(std::size_t lane, std::size_t earlier) {
-    const auto add = [](MarkCounts& sum, const MarkCounts& more) {
+void TimelineIndex::mergeLanes(std::size_t lane, std::size_t earlier) {
+    const auto add = [](CategoryCounts& sum, const CategoryCounts& more) {
         std::ranges::transform(sum, more, sum.begin(), std::plus{});
     };
     const Totals& from = m_totals[lane];
@@ -141,8 +144,8 @@ void TimelineIndex::join(std::size_t lane, std::size_t earlier) {
     m_lanes[earlier].session = m_lanes[lane].session;
     m_lanes.erase(m_lanes.begin() + static_cast<std::ptrdiff_t>(lane));
     m_totals.erase(m_totals.begin() + static_cast<std::ptrdiff_t>(lane));
-    for (auto& [session, its] : m_laneOfSession)
-        if (its >= lane) its = its == lane ? earlier : its - 1;
+    for (auto& [session, sessionLane] : m_laneOfSession)
+        if (sessionLane >= lane) sessionLane = sessionLane == lane ? earlier : sessionLane - 1;
     m_changedFrom = 1;
 }
 
@@ -152,15 +155,16 @@ std::size_t TimelineIndex::laneOf(const trace::Record& r) const {
     return m_laneOfSession.at(session->second);
 }
 
-void TimelineIndex::countMark(const trace::Record& r) {
-    const Mark mark = markOf(r);
-    if (mark == Mark::Count) return;
+void TimelineIndex::countRecord(const trace::Record& r) {
+    const RecordCategory category = categoryOf(r);
+    if (category == RecordCategory::Count) return;
     const auto node = m_laneOfNode.find(r.node);
-    ++m_totals[node == m_laneOfNode.end() ? 0 : node->second].now[static_cast<std::size_t>(mark)];
-    if (mark == Mark::Client && laneOf(r) != 0) ++m_totals[laneOf(r)].now[static_cast<std::size_t>(mark)];
+    ++m_totals[node == m_laneOfNode.end() ? 0 : node->second].now[static_cast<std::size_t>(category)];
+    if (category == RecordCategory::Client && laneOf(r) != 0)
+        ++m_totals[laneOf(r)].now[static_cast<std::size_t>(category)];
 }
 
-MarkCounts TimelineIndex::countBefore(std::size_t lane, std::uint64_t seq) const {
+CategoryCounts TimelineIndex::countBefore(std::size_t lane, std::uint64_t seq) const {
     const Totals& totals = m_totals.at(lane);
     const std::uint64_t block = seq == 0 ? 0 : (seq - 1) / BlockSize;
     if (block <= totals.firstBlock || totals.atBlock.empty()) return {};

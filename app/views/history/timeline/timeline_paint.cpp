@@ -10,8 +10,8 @@
 
 #include "app/model/store/text.h"
 #include "app/model/text/record_text.h"
-#include "app/ui/style/type.h"
-#include "app/views/common/look.h"
+#include "app/ui/style/fonts.h"
+#include "app/views/common/message_style.h"
 #include "app/views/history/timeline/timeline_view.h"
 
 namespace qs::app {
@@ -128,19 +128,20 @@ void TimelineView::paintHeader(QPainter& p) const {
 
 /// Writes the state of a replica over each stretch that is wide enough for the text.
 void TimelineView::paintLabels(QPainter& p) const {
-    const QFont small = resized(font(), 0.85);
+    const QFont small = scaledFont(font(), 0.85);
     const QFontMetricsF metrics(small);
     p.setFont(small);
-    const auto labelOf = [](const Stretch& s) {
-        return s.frozen ? tr("frozen") : tr("%1 · epoch %2").arg(latin(trace::toString(s.role))).arg(s.epoch.value);
+    const auto labelOf = [](const StateSpan& s) {
+        return s.frozen ? tr("frozen")
+                        : tr("%1 · epoch %2").arg(fromLatin1(trace::toString(s.role))).arg(s.epoch.value);
     };
     // Measuring text is slow, and most stretches are too narrow for their text. A cached lower bound of the text's
     // width rules these stretches out.
     std::map<std::pair<trace::Role, bool>, double> minWidths;
-    const auto minWidth = [&](const Stretch& s) {
+    const auto minWidth = [&](const StateSpan& s) {
         const auto [it, fresh] = minWidths.try_emplace({s.role, s.frozen});
         if (fresh) {
-            Stretch shortest = s;
+            StateSpan shortest = s;
             shortest.epoch = Epoch{1};
             it->second = metrics.horizontalAdvance(labelOf(shortest));
         }
@@ -151,9 +152,9 @@ void TimelineView::paintLabels(QPainter& p) const {
     int drawn = 0;
     for (const Lane& lane : m_timeline.lanes()) {
         if (lane.kind != Lane::Kind::Node) continue;
-        const auto& all = m_timeline.stretches(lane.node);
-        const auto pixel = [&](const Stretch& s) { return m_axis.pixelOf(s.from, s.seq); };
-        auto it = std::partition_point(all.begin(), all.end(), [&](const Stretch& s) { return pixel(s) <= left; });
+        const auto& all = m_timeline.stateSpans(lane.node);
+        const auto pixel = [&](const StateSpan& s) { return m_axis.pixelOf(s.from, s.seq); };
+        auto it = std::partition_point(all.begin(), all.end(), [&](const StateSpan& s) { return pixel(s) <= left; });
         if (it != all.begin()) --it;
         for (; it != all.end() && pixel(*it) < right && drawn < MaxLabels; ++it) {
             if (!it->alive) continue;
@@ -166,7 +167,7 @@ void TimelineView::paintLabels(QPainter& p) const {
             const double y = m_layout.y[m_timeline.laneOf(lane.node)] - verticalScrollBar()->value();
             QColor chip = m_theme.surface;
             chip.setAlpha(215);
-            const QRectF box(toView(from) - 2, y - LaneLayout::StripHalf - 2 - metrics.height(), width + 4,
+            const QRectF box(toView(from) - 2, y - LaneLayout::StripHalfHeight - 2 - metrics.height(), width + 4,
                              metrics.height());
             p.fillRect(box, chip);
             p.setPen(it->frozen ? m_theme.frozen : colorOf(it->role, m_theme));
@@ -209,7 +210,7 @@ void TimelineView::paintCursor(QPainter& p) const {
 
 // --- Words ---------------------------------------------------------------------------------------------------------
 
-QString TimelineView::explain(quint64 seq) const {
+QString TimelineView::recordToolTip(quint64 seq) const {
     const RecordStore& records = m_index.records();
     const trace::Record& r = records.at(seq);
     QString out = RecordText::line(r, records.tables(), m_clients);
@@ -226,7 +227,7 @@ QString TimelineView::explain(quint64 seq) const {
 }
 
 /// The session of a client's lane, if `point` is on the name of the lane; otherwise empty.
-QString TimelineView::explainLane(QPointF point) const {
+QString TimelineView::laneToolTip(QPointF point) const {
     if (point.x() >= m_headerWidth) return {};
     const double y = point.y() + verticalScrollBar()->value();
     for (std::size_t i = 0; i < m_timeline.lanes().size(); ++i) {
@@ -241,7 +242,7 @@ bool TimelineView::viewportEvent(QEvent* event) {
     if (event->type() == QEvent::ToolTip) {
         auto* help = static_cast<QHelpEvent*>(event);
         const quint64 hit = recordAt(help->pos());
-        const QString tip = hit != 0 ? explain(hit) : explainLane(help->pos());
+        const QString tip = hit != 0 ? recordToolTip(hit) : laneToolTip(help->pos());
         if (!tip.isEmpty()) {
             QToolTip::showText(help->globalPos(), tip, viewport());
         } else {
@@ -264,7 +265,7 @@ void TimelineView::contextMenuEvent(QContextMenuEvent* event) {
         const auto* received = trace::as<trace::MessageReceived>(r);
         if (sent || received) {
             const MessageKind kind = sent ? sent->kind : received->kind;
-            menu.addAction(tr("Hide %1 messages").arg(latin(toString(kind))), this,
+            menu.addAction(tr("Hide %1 messages").arg(fromLatin1(toString(kind))), this,
                            [this, kind] { m_state.setShown(kind, false); });
         }
         menu.addSeparator();

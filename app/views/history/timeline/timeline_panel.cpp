@@ -103,12 +103,12 @@ QMenu* TimelinePanel::makeMessagesMenu() {
     auto* menu = new QMenu(this);
     for (int i = 0; i <= static_cast<int>(LastMessageKind); ++i) {
         const auto kind = static_cast<MessageKind>(i);
-        QAction* action = menu->addAction(latin(toString(kind)));
+        QAction* action = menu->addAction(fromLatin1(toString(kind)));
         action->setCheckable(true);
-        action->setChecked(m_state.shows(kind));
+        action->setChecked(m_state.isShown(kind));
         connect(action, &QAction::toggled, this, [this, kind](bool on) { m_state.setShown(kind, on); });
         connect(&m_state, &ViewState::filterChanged, action,
-                [this, kind, action] { action->setChecked(m_state.shows(kind)); });
+                [this, kind, action] { action->setChecked(m_state.isShown(kind)); });
     }
     return menu;
 }
@@ -131,7 +131,7 @@ void TimelinePanel::toggleAxis() {
 void TimelinePanel::refresh() {
     m_byTime->setChecked(m_view->axis().mode() == AxisMode::Time);
     m_byEvents->setChecked(m_view->axis().mode() == AxisMode::Events);
-    m_follow->setChecked(m_view->follows());
+    m_follow->setChecked(m_view->isFollowing());
 }
 
 void TimelinePanel::showSelected() {

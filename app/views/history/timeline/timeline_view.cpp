@@ -43,14 +43,14 @@ TimelineView::TimelineView(const TraceIndex& index, ViewState& state, QWidget* p
         if (another && selected != 0 && m_index.records().contains(selected)) reveal(selected);
         viewport()->update();
     });
-    connect(&state, &ViewState::filterChanged, this, &TimelineView::dropStrips);
-    takeRecords();
+    connect(&state, &ViewState::filterChanged, this, &TimelineView::invalidateStrips);
+    loadNewRecords();
     relayout();
 }
 
 void TimelineView::setTheme(const Theme& theme) {
     m_theme = theme;
-    dropStrips();
+    invalidateStrips();
 }
 
 int TimelineView::heightFor(int maxReplicas) const {
@@ -63,37 +63,38 @@ int TimelineView::heightFor(int maxReplicas) const {
 /// A hidden view reads no records; showEvent() reads them later.
 void TimelineView::onUpdated() {
     if (!isVisible()) return;
-    takeRecords();
+    loadNewRecords();
     viewport()->update();
 }
 
-void TimelineView::takeRecords() {
+void TimelineView::loadNewRecords() {
     const double oldEnd = m_axis.length();
     const std::size_t lanes = m_timeline.lanes().size();
-    const std::uint64_t from = m_timeline.follow();
+    const std::uint64_t from = m_timeline.readNewRecords();
     m_axis.setEnd(m_index.live().now());
     double dirty = oldEnd;
     if (m_index.records().contains(from)) dirty = std::min(dirty, painter().pixelOf(from));
-    dropStripsFrom(dirty);
+    invalidateStripsFrom(dirty);
     if (m_timeline.lanes().size() != lanes) relayout();
     if (m_follow && !m_scrubbing) m_axis.scrollToEnd();
 }
 
-void TimelineView::dropStrips() {
+void TimelineView::invalidateStrips() {
     m_strips.clear();
     viewport()->update();
 }
 
 /// Drops the cached strips that show anything from `pixel` on. Symbols reach up to 10 pixels to the left of their
 /// moment.
-void TimelineView::dropStripsFrom(double pixel) {
+void TimelineView::invalidateStripsFrom(double pixel) {
     const int first = static_cast<int>(std::floor((pixel - 10) / StripWidth));
     m_strips.removeIf([&](const auto& each) { return each.key() >= first; });
 }
 
 void TimelineView::setClients(const ClientInfo& clients) {
     m_clients = &clients;
-    m_timeline.setPrograms([&clients](SessionId session) { return programOf(clients.requests.externalName(session)); });
+    m_timeline.setProgramLookup(
+        [&clients](SessionId session) { return programOf(clients.requests.externalName(session)); });
     relayout();
 }
 
@@ -102,11 +103,11 @@ void TimelineView::relayout() {
     for (std::size_t i = 0; i < m_timeline.lanes().size(); ++i)
         widest = std::max(widest, fontMetrics().horizontalAdvance(laneName(i)));
     m_headerWidth = std::min(widest, MaxHeaderWidth) + 22;
-    m_layout = LaneLayout::of(m_timeline.lanes(), viewport()->height());
+    m_layout = LaneLayout::compute(m_timeline.lanes(), viewport()->height());
     m_axis.setWidth(std::max(1.0, viewport()->width() - m_headerWidth));
     verticalScrollBar()->setRange(0, std::max(0, static_cast<int>(m_layout.height) - viewport()->height()));
     verticalScrollBar()->setPageStep(viewport()->height());
-    dropStrips();
+    invalidateStrips();
 }
 
 const QPixmap& TimelineView::strip(int number) {
@@ -143,19 +144,19 @@ void TimelineView::setFollow(bool follow) {
 void TimelineView::setAxisMode(AxisMode mode) {
     m_axis.setMode(mode);
     if (m_follow) m_axis.scrollToEnd();
-    dropStrips();
+    invalidateStrips();
     axisMoved();
 }
 
 void TimelineView::zoomBy(double factor) {
     m_axis.zoom(factor, m_follow ? m_axis.width() : m_axis.width() / 2);
-    dropStrips();
+    invalidateStrips();
     axisMoved();
 }
 
 void TimelineView::fit() {
     m_axis.fit();
-    dropStrips();
+    invalidateStrips();
     axisMoved();
 }
 
@@ -178,8 +179,8 @@ void TimelineView::reveal(quint64 seq) {
 
 bool TimelineView::isDrawn(quint64 seq) const {
     const trace::Record& r = m_index.records().at(seq);
-    if (const auto* sent = trace::as<trace::MessageSent>(r)) return m_state.shows(sent->kind);
-    if (const auto* received = trace::as<trace::MessageReceived>(r)) return m_state.shows(received->kind);
+    if (const auto* sent = trace::as<trace::MessageSent>(r)) return m_state.isShown(sent->kind);
+    if (const auto* received = trace::as<trace::MessageReceived>(r)) return m_state.isShown(received->kind);
     return !trace::as<trace::TimerSet>(r) && !trace::as<trace::TimerFired>(r);
 }
 
@@ -198,13 +199,14 @@ void TimelineView::selectEffect() {
     if (it != effects.end()) select(*it);
 }
 
-void TimelineView::selectNeighbour(int by) {
+void TimelineView::selectNeighbor(int step) {
     const RecordStore& records = m_index.records();
     if (records.size() == 0) return;
     const quint64 selected = m_state.selectedRecord();
     if (!records.contains(selected)) return select(std::max<quint64>(1, m_axis.firstAt(m_axis.left()) - 1));
     const NodeId node = records.at(selected).node;
-    for (quint64 seq = selected + static_cast<quint64>(by); records.contains(seq); seq += static_cast<quint64>(by)) {
+    for (quint64 seq = selected + static_cast<quint64>(step); records.contains(seq);
+         seq += static_cast<quint64>(step)) {
         if (records.at(seq).node == node && isDrawn(seq)) return select(seq);
     }
 }
@@ -224,20 +226,20 @@ QPointF TimelineView::pointOf(quint64 seq) const {
 }
 
 quint64 TimelineView::recordAt(QPointF point) const {
-    constexpr double Near = 7;
+    constexpr double HitRadius = 7;
     const StripPainter strips = painter();
     const double x = toRun(point.x());
-    if (point.x() < m_headerWidth || strips.isDense(x - Near, x + Near)) return 0;
+    if (point.x() < m_headerWidth || strips.isDense(x - HitRadius, x + HitRadius)) return 0;
     const QPointF at(x, point.y() + verticalScrollBar()->value());
     quint64 best = 0;
-    double bestDistance = Near;
-    const auto offer = [&](quint64 seq, double distance) {
+    double bestDistance = HitRadius;
+    const auto consider = [&](quint64 seq, double distance) {
         if (distance >= bestDistance) return;
         best = seq;
         bestDistance = distance;
     };
-    const std::uint64_t after = m_axis.firstAt(x + Near);
-    for (std::uint64_t seq = m_axis.firstAt(x - Near); seq < after; ++seq) {
+    const std::uint64_t after = m_axis.firstAt(x + HitRadius);
+    for (std::uint64_t seq = m_axis.firstAt(x - HitRadius); seq < after; ++seq) {
         const trace::Record& r = m_index.records().at(seq);
         if (!isDrawn(seq)) continue;
         const double y = strips.yOf(r.node);
@@ -245,14 +247,15 @@ quint64 TimelineView::recordAt(QPointF point) const {
         double distance = std::hypot(m_axis.pixelOf(r) - at.x(), y - at.y());
         if (lane != 0) distance = std::min(distance, std::abs(m_layout.y[lane] - at.y()) + 2);
         // At the same place, any other event wins over a message.
-        offer(seq, trace::as<trace::MessageSent>(r) || trace::as<trace::MessageReceived>(r) ? distance + 2 : distance);
+        consider(seq,
+                 trace::as<trace::MessageSent>(r) || trace::as<trace::MessageReceived>(r) ? distance + 2 : distance);
     }
     if (best != 0) return best;
-    for (const MessageLine& message : strips.messagesIn(x - Near, x + Near)) {
+    for (const MessageLine& message : strips.messagesIn(x - HitRadius, x + HitRadius)) {
         const QLineF& l = message.line;
         const double along = std::clamp(
             QPointF::dotProduct(at - l.p1(), l.p2() - l.p1()) / std::max(1.0, l.length() * l.length()), 0.0, 1.0);
-        offer(message.sent, QLineF(at, l.pointAt(along)).length());
+        consider(message.sent, QLineF(at, l.pointAt(along)).length());
     }
     return best;
 }
@@ -260,7 +263,7 @@ quint64 TimelineView::recordAt(QPointF point) const {
 // --- Events --------------------------------------------------------------------------------------------------------
 
 void TimelineView::resizeEvent(QResizeEvent*) {
-    takeRecords();
+    loadNewRecords();
     relayout();
     if (m_follow) m_axis.scrollToEnd();
     axisMoved();
@@ -322,7 +325,7 @@ void TimelineView::wheelEvent(QWheelEvent* event) {
     const QPoint steps = event->angleDelta();
     if (event->modifiers() & Qt::ControlModifier) {
         m_axis.zoom(std::pow(ZoomStep, steps.y() / 120.0), event->position().x() - m_headerWidth);
-        dropStrips();
+        invalidateStrips();
         axisMoved();
     } else if ((event->modifiers() & Qt::ShiftModifier) && verticalScrollBar()->maximum() > 0) {
         verticalScrollBar()->setValue(verticalScrollBar()->value() - steps.y() / 2);
@@ -347,9 +350,9 @@ void TimelineView::keyPressEvent(QKeyEvent* event) {
     const quint64 selected = m_state.selectedRecord();
     switch (event->key()) {
         case Qt::Key_Left:
-            return control ? selectCause() : selectNeighbour(-1);
+            return control ? selectCause() : selectNeighbor(-1);
         case Qt::Key_Right:
-            return control ? selectEffect() : selectNeighbour(1);
+            return control ? selectEffect() : selectNeighbor(1);
         case Qt::Key_Plus:
         case Qt::Key_Equal:
             return zoomBy(ZoomStep);

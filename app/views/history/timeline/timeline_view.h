@@ -28,7 +28,7 @@ public:
     const TimeAxis& axis() const { return m_axis; }
     const TimelineIndex& timeline() const { return m_timeline; }
     /// True if the view scrolls with the newest moment.
-    bool follows() const { return m_follow; }
+    bool isFollowing() const { return m_follow; }
     void setFollow(bool follow);
     void setAxisMode(AxisMode mode);
     void zoomBy(double factor);
@@ -43,7 +43,7 @@ public:
     void selectEffect();
     /// Selects the next (`by` 1) or previous (-1) record of the selected record's node, with the same exceptions.
     /// Without a selected record: selects the last record before the left edge of the view.
-    void selectNeighbour(int by);
+    void selectNeighbor(int step);
 
     /// The record at this point of the viewport, except timers and messages of hidden kinds; 0: none, or too many to
     /// tell them apart. On the line of a message: its MessageSent record.
@@ -80,9 +80,9 @@ private:
     /// Height of the ruler, the lane of commands and the lanes of all replicas, but of `most` at most.
     int heightFor(int maxReplicas) const;
     void onUpdated();
-    void takeRecords();
-    void dropStrips();
-    void dropStripsFrom(double pixel);
+    void loadNewRecords();
+    void invalidateStrips();
+    void invalidateStripsFrom(double pixel);
     void relayout();
     void axisMoved();
     StripPainter painter() const { return {m_timeline, m_state, m_axis, m_layout, m_theme}; }
@@ -92,8 +92,8 @@ private:
     void moveCursor(double x);
     void select(quint64 seq);
     bool isDrawn(quint64 seq) const;
-    QString explain(quint64 seq) const;
-    QString explainLane(QPointF point) const;
+    QString recordToolTip(quint64 seq) const;
+    QString laneToolTip(QPointF point) const;
     QString laneName(std::size_t at) const;
     void paintRuler(QPainter& p) const;
     void paintHeader(QPainter& p) const;

@@ -4,7 +4,7 @@
 #include <QTableView>
 #include <QVBoxLayout>
 
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/wrapped_label.h"
 
 namespace qs::app {

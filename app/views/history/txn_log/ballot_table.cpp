@@ -5,7 +5,7 @@
 
 #include "app/model/store/text.h"
 #include "app/model/text/paxos_text.h"
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 
 namespace qs::app {
 
@@ -14,7 +14,7 @@ BallotTable::BallotTable(const TraceIndex& index, QObject* parent)
     refresh();
 }
 
-std::vector<BallotTable::Column> BallotTable::columnsNow() const {
+std::vector<BallotTable::Column> BallotTable::currentColumns() const {
     const PaxosState& paxos = m_index.shown().paxos();
     std::vector<Column> out;
     for (const auto& [ballot, votes] : paxos.ballots())
@@ -23,7 +23,7 @@ std::vector<BallotTable::Column> BallotTable::columnsNow() const {
 }
 
 void BallotTable::refresh() {
-    std::vector<Column> now = columnsNow();
+    std::vector<Column> now = currentColumns();
     if (now == m_columns) return;
     const bool isSame = std::ranges::equal(now, m_columns, {}, &Column::ballot, &Column::ballot);
     if (!isSame) beginResetModel();
@@ -66,10 +66,10 @@ int BallotTable::columnCount(const QModelIndex& parent) const {
 
 ValueItem BallotTable::valueOf(const Column& column) const {
     if (column.votes.value.index == 0) return {};
-    return {spelt(m_index.tables().text(column.votes.value)), m_index.shown().paxos().numberOf(column.votes.value)};
+    return {toQString(m_index.tables().text(column.votes.value)), m_index.shown().paxos().indexOf(column.votes.value)};
 }
 
-QVariant BallotTable::mark(const Column& column) const {
+QVariant BallotTable::valueIcon(const Column& column) const {
     const int side = scaled(14);
     QPixmap out(2 * side, 2 * side);  // sharp at a scale of 200 %
     out.setDevicePixelRatio(2);
@@ -86,13 +86,13 @@ QString BallotTable::cellText(const Column& column, NodeId acceptor) const {
     return column.votes.promised.contains(acceptor) ? tr("promised") : QString();
 }
 
-QString BallotTable::explain(const Column& column) const {
-    const QString proposer = spokenName(column.ballot.proposer(), m_index.tables());
+QString BallotTable::toolTipFor(const Column& column) const {
+    const QString proposer = nodePhrase(column.ballot.proposer(), m_index.tables());
     const ValueItem value = valueOf(column);
-    if (!value) return tr("Ballot %1 from %2 has no value yet.").arg(spelt(column.ballot), proposer);
+    if (!value) return tr("Ballot %1 from %2 has no value yet.").arg(toQString(column.ballot), proposer);
     return (column.isChosen ? tr("Ballot %1 from %2: a quorum has accepted %3.")
                             : tr("Ballot %1 from %2: %3 has not been accepted by a quorum."))
-        .arg(spelt(column.ballot), proposer, value.name);
+        .arg(toQString(column.ballot), proposer, value.name);
 }
 
 QVariant BallotTable::data(const QModelIndex& cell, int role) const {
@@ -104,9 +104,9 @@ QVariant BallotTable::data(const QModelIndex& cell, int role) const {
         case Qt::DisplayRole:
             return cellText(column, acceptor);
         case Qt::ToolTipRole:
-            return explain(column);
+            return toolTipFor(column);
         case Qt::DecorationRole:
-            return hasAccepted ? mark(column) : QVariant();
+            return hasAccepted ? valueIcon(column) : QVariant();
         case Qt::ForegroundRole:
             return hasAccepted ? valueColor(valueOf(column).number, m_theme) : m_theme.muted;
         case Qt::BackgroundRole:
@@ -123,8 +123,8 @@ QVariant BallotTable::headerData(int section, Qt::Orientation orientation, int r
         return role == Qt::DisplayRole ? nameOf(acceptorOf(section), m_index.tables()) : QVariant();
     const Column& column = at(section);
     if (role == Qt::DisplayRole)
-        return column.isChosen ? tr("%1 chosen", "a ballot").arg(spelt(column.ballot)) : spelt(column.ballot);
-    return role == Qt::ToolTipRole ? explain(column) : QVariant();
+        return column.isChosen ? tr("%1 chosen", "a ballot").arg(toQString(column.ballot)) : toQString(column.ballot);
+    return role == Qt::ToolTipRole ? toolTipFor(column) : QVariant();
 }
 
 }  // namespace qs::app

@@ -31,17 +31,17 @@ public:
 private:
     struct Column {
         Ballot ballot;
-        BallotView votes;
+        BallotState votes;
         bool isChosen = false;
         bool operator==(const Column&) const = default;
     };
-    std::vector<Column> columnsNow() const;
+    std::vector<Column> currentColumns() const;
     NodeId acceptorOf(int row) const { return m_acceptors[static_cast<std::size_t>(row)]; }
     const Column& at(int column) const { return m_columns[static_cast<std::size_t>(column)]; }
     ValueItem valueOf(const Column& column) const;
-    QVariant mark(const Column& column) const;
+    QVariant valueIcon(const Column& column) const;
     QString cellText(const Column& column, NodeId acceptor) const;
-    QString explain(const Column& column) const;
+    QString toolTipFor(const Column& column) const;
 
     const TraceIndex& m_index;
     const std::vector<NodeId> m_acceptors;

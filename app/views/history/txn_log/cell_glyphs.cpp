@@ -13,10 +13,10 @@ namespace {
 constexpr int ShapeSize = 13;
 constexpr int Margin = 2;
 
-constexpr EntryStep AllSteps[] = {EntryStep::Written,   EntryStep::Durable, EntryStep::Acked,
+constexpr EntryStep AllSteps[] = {EntryStep::Logged,    EntryStep::Durable, EntryStep::Acked,
                                   EntryStep::Committed, EntryStep::Applied, EntryStep::Removed};
 
-void paintTick(QPainter& p, QRectF box, const QColor& color) {
+void paintCheckmark(QPainter& p, QRectF box, const QColor& color) {
     p.setPen(QPen(color, 1.8, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     p.setBrush(Qt::NoBrush);
     const auto at = [&](qreal x, qreal y) { return box.topLeft() + QPointF(box.width() * x, box.height() * y); };
@@ -24,11 +24,11 @@ void paintTick(QPainter& p, QRectF box, const QColor& color) {
 }
 
 /// Height of the bar for a step, as a fraction of the cell.
-qreal levelOf(EntryStep step) {
+qreal barHeightOf(EntryStep step) {
     switch (step) {
         case EntryStep::Absent:
             return 0;
-        case EntryStep::Written:
+        case EntryStep::Logged:
             return 0.2;
         case EntryStep::Durable:
             return 0.4;
@@ -45,7 +45,7 @@ qreal levelOf(EntryStep step) {
 
 void paintBar(QPainter& p, EntryMark mark, QRectF box, const Theme& theme) {
     const QColor color = colorOf(mark.step, theme);
-    const qreal height = box.height() * levelOf(mark.step);
+    const qreal height = box.height() * barHeightOf(mark.step);
     const QRectF bar(box.x(), box.bottom() - height, box.width(), height);
     if (mark.durable) {
         p.fillRect(bar, color);
@@ -60,7 +60,7 @@ QColor colorOf(EntryStep step, const Theme& theme) {
     switch (step) {
         case EntryStep::Absent:
             break;
-        case EntryStep::Written:
+        case EntryStep::Logged:
             return theme.muted;
         case EntryStep::Durable:
             return theme.proposal;
@@ -115,7 +115,7 @@ void CellGlyphs::paintShape(QPainter& p, EntryMark mark, QRectF box, const Theme
     switch (mark.step) {
         case EntryStep::Absent:
             break;
-        case EntryStep::Written:
+        case EntryStep::Logged:
             outline(Qt::NoBrush);
             break;
         case EntryStep::Durable:
@@ -137,7 +137,7 @@ void CellGlyphs::paintShape(QPainter& p, EntryMark mark, QRectF box, const Theme
             p.setPen(rim);
             p.setBrush(mark.durable ? QBrush(color) : QBrush(Qt::NoBrush));
             p.drawEllipse(box.adjusted(0.5, 0.5, -0.5, -0.5));
-            paintTick(p, square, mark.durable ? theme.surface : color);
+            paintCheckmark(p, square, mark.durable ? theme.surface : color);
             break;
         case EntryStep::Removed:
             p.setPen(QPen(color, 1.8));
@@ -154,14 +154,14 @@ QPixmap CellGlyphs::draw(EntryMark mark) const {
     if (mark.step == EntryStep::Absent) return pixmap;
     QPainter p(&pixmap);
     const QRectF cell(QPointF(0, 0), QSizeF(m_cell));
-    if (m_cell.width() < ShapeWidth) {
+    if (m_cell.width() < MinShapeWidth) {
         paintBar(p, mark, cell.adjusted(0, Margin, m_cell.width() > 5 ? -1 : 0, -Margin), m_theme);
         return pixmap;
     }
     p.setRenderHint(QPainter::Antialiasing);
     const QRectF chip = cell.adjusted(1, Margin, -1, -Margin);
     QColor tint = colorOf(mark.step, m_theme);
-    tint.setAlpha(mark.step == EntryStep::Written ? 16 : 34);
+    tint.setAlpha(mark.step == EntryStep::Logged ? 16 : 34);
     p.setPen(Qt::NoPen);
     p.setBrush(tint);
     p.drawRoundedRect(chip, 4, 4);

@@ -15,7 +15,7 @@ QColor colorOf(EntryStep step, const Theme& theme);
 class CellGlyphs {
 public:
     /// Least width of a cell with a shape, in pixels; a narrower cell has a bar.
-    static constexpr int ShapeWidth = 18;
+    static constexpr int MinShapeWidth = 18;
 
     void reset(const Theme& theme, const QFont& font, qreal devicePixelRatio, QSize cell);
     /// The picture of a cell with this mark, in the size of a cell.

@@ -5,8 +5,8 @@
 namespace qs::app {
 
 QRect GridGeometry::body() const {
-    return {metrics.gutter, metrics.head, std::max(0, viewport.width() - metrics.gutter),
-            std::max(0, viewport.height() - metrics.head - metrics.foot)};
+    return {metrics.gutterWidth, metrics.headerHeight, std::max(0, viewport.width() - metrics.gutterWidth),
+            std::max(0, viewport.height() - metrics.headerHeight - metrics.footerHeight)};
 }
 
 int GridGeometry::maxScrollX() const {
@@ -18,15 +18,15 @@ int GridGeometry::maxScrollY() const {
 }
 
 QRect GridGeometry::cellRect(GridCell cell) const {
-    return {metrics.gutter + static_cast<int>(cell.column) * metrics.cellWidth - scrollX,
-            metrics.head + static_cast<int>(cell.row) * metrics.rowHeight - scrollY, metrics.cellWidth,
+    return {metrics.gutterWidth + static_cast<int>(cell.column) * metrics.cellWidth - scrollX,
+            metrics.headerHeight + static_cast<int>(cell.row) * metrics.rowHeight - scrollY, metrics.cellWidth,
             metrics.rowHeight};
 }
 
 std::optional<GridCell> GridGeometry::cellAt(QPoint point) const {
     if (!body().contains(point)) return std::nullopt;
-    const GridCell cell{static_cast<std::size_t>((point.y() - metrics.head + scrollY) / metrics.rowHeight),
-                        static_cast<std::size_t>((point.x() - metrics.gutter + scrollX) / metrics.cellWidth)};
+    const GridCell cell{static_cast<std::size_t>((point.y() - metrics.headerHeight + scrollY) / metrics.rowHeight),
+                        static_cast<std::size_t>((point.x() - metrics.gutterWidth + scrollX) / metrics.cellWidth)};
     if (cell.row >= rows || cell.column >= columns) return std::nullopt;
     return cell;
 }
@@ -38,10 +38,10 @@ std::pair<std::size_t, std::size_t> GridGeometry::visibleColumns() const {
     return {first, last};
 }
 
-QRect GridGeometry::headOver(std::size_t first, std::size_t last) const {
+QRect GridGeometry::headerRect(std::size_t first, std::size_t last) const {
     const int left = std::max(cellRect({0, first}).x(), body().x());
     const int right = std::min(cellRect({0, last}).x(), body().x() + body().width());
-    return {left, 0, std::max(0, right - left), metrics.head};
+    return {left, 0, std::max(0, right - left), metrics.headerHeight};
 }
 
 QPoint GridGeometry::scrolledTo(GridCell cell) const {
@@ -55,7 +55,7 @@ QPoint GridGeometry::scrolledTo(GridCell cell) const {
 }
 
 int scrollAfterZoom(const GridGeometry& before, int cellWidth, int x) {
-    const qint64 inside = x - before.metrics.gutter;
+    const qint64 inside = x - before.metrics.gutterWidth;
     const qint64 at = (before.scrollX + inside) * cellWidth / before.metrics.cellWidth;
     return static_cast<int>(std::max<qint64>(0, at - inside));
 }

@@ -17,9 +17,9 @@ struct GridCell {
 
 /// Lengths that depend on the font, the zoom and the width of the view.
 struct GridMetrics {
-    int gutter = 110;  ///< width of the ids and roles of the replicas, at the left
-    int head = 40;     ///< height of the epochs and zxids, at the top
-    int foot = 24;     ///< height of the legend, at the bottom
+    int gutterWidth = 110;  ///< width of the ids and roles of the replicas, at the left
+    int headerHeight = 40;  ///< height of the epochs and zxids, at the top
+    int footerHeight = 24;  ///< height of the legend, at the bottom
     int rowHeight = 26;
     int cellWidth = 84;
 };
@@ -45,7 +45,7 @@ struct GridGeometry {
     /// Half open range of the columns that touch the body.
     std::pair<std::size_t, std::size_t> visibleColumns() const;
     /// The visible part of the columns from `first` up to `last`, without it, in the head. Requires: first < last.
-    QRect headOver(std::size_t first, std::size_t last) const;
+    QRect headerRect(std::size_t first, std::size_t last) const;
     /// The scroll position nearest to the present one at which the whole cell is visible.
     QPoint scrolledTo(GridCell cell) const;
 };

@@ -4,7 +4,7 @@
 
 #include "app/model/store/text.h"
 #include "app/model/text/role_text.h"
-#include "app/views/common/look.h"
+#include "app/views/common/message_style.h"
 #include "app/views/history/txn_log/grid_text.h"
 
 namespace qs::app {
@@ -13,7 +13,7 @@ namespace {
 
 constexpr int BandHeight = 3;  ///< height of the band below the zxids that shows which transactions are committed
 constexpr int EpochGap = 4;    ///< room at both sides of the heading of an epoch
-constexpr qreal Quiet = 0.3;   ///< opacity of the openings of sessions, which nobody asked for by themselves
+constexpr qreal DimmedOpacity = 0.3;  ///< opacity of the openings of sessions, which nobody asked for by themselves
 
 }  // namespace
 
@@ -21,7 +21,7 @@ void GridPainter::paintColumns(QPainter& p, CellGlyphs& glyphs) const {
     p.fillRect(QRect({}, m_grid.viewport), m_theme.surface);
     p.setClipRect(QRect(m_grid.body().x(), 0, m_grid.body().width(), m_grid.viewport.height()));
     paintRows(p);
-    paintHead(p);
+    paintColumnHeaders(p);
     p.setClipRect(m_grid.body());
     paintCells(p, glyphs);
 }
@@ -42,20 +42,20 @@ void GridPainter::paintRows(QPainter& p) const {
     }
 }
 
-std::vector<EpochHead> GridPainter::epochHeads() const {
+std::vector<EpochHeader> GridPainter::epochHeaders() const {
     const QFontMetrics metrics(m_font);
     const auto epochAt = [this](std::size_t column) { return m_index.tables().zxid(txnAt(column)).epoch(); };
-    std::vector<EpochHead> out;
+    std::vector<EpochHeader> out;
     const auto [first, last] = m_grid.visibleColumns();
     for (std::size_t begin = first, end = first; begin < last; begin = end) {
         while (end < last && epochAt(end) == epochAt(begin))
             ++end;
-        EpochHead head{
-            epochAt(begin), m_grid.headOver(begin, end), {}, m_logIndex.knownAt(txnAt(begin), m_index.shown().seq())};
+        EpochHeader head{
+            epochAt(begin), m_grid.headerRect(begin, end), {}, m_logIndex.knownAt(txnAt(begin), m_index.shown().seq())};
         for (const QString& label : {tr("epoch %1").arg(head.epoch.value), QString::number(head.epoch.value)}) {
-            const int room =
+            const int available =
                 end == m_logIndex.columns().size() ? m_grid.viewport.width() - head.rect.x() : head.rect.width();
-            if (metrics.horizontalAdvance(label) + 2 * EpochGap > room) continue;
+            if (metrics.horizontalAdvance(label) + 2 * EpochGap > available) continue;
             head.label = label;
             break;
         }
@@ -67,7 +67,7 @@ std::vector<EpochHead> GridPainter::epochHeads() const {
 /// Each epoch begins with a line, so that its heading is not taken for that of its neighbour.
 void GridPainter::paintEpochs(QPainter& p) const {
     const QFontMetrics metrics(m_font);
-    for (const EpochHead& head : epochHeads()) {
+    for (const EpochHeader& head : epochHeaders()) {
         p.setPen(m_theme.border);
         if (head.rect.x() > m_grid.body().x())
             p.drawLine(head.rect.x(), 0, head.rect.x(), m_grid.body().y() + m_grid.body().height());
@@ -78,7 +78,7 @@ void GridPainter::paintEpochs(QPainter& p) const {
 
 /// Paints the head in two lines and a band: the epochs, as many zxid counters as fit, and whether each transaction is
 /// committed.
-void GridPainter::paintHead(QPainter& p) const {
+void GridPainter::paintColumnHeaders(QPainter& p) const {
     paintEpochs(p);
     const QFontMetrics metrics(m_font);
     const std::uint64_t seq = m_index.shown().seq();
@@ -96,13 +96,13 @@ void GridPainter::paintHead(QPainter& p) const {
             const int width = metrics.horizontalAdvance(counter);
             const int left = std::max(cell.center().x() - width / 2, m_grid.body().x());
             if (left >= counterFree) {
-                p.setPen(!known ? m_theme.down : isQuiet(txn) ? m_theme.muted : m_theme.text);
+                p.setPen(!known ? m_theme.down : isDimmed(txn) ? m_theme.muted : m_theme.text);
                 p.drawText(left, lineHeight + metrics.ascent() + 2, counter);
                 counterFree = left + width + 8;
             }
         }
         if (!known) continue;
-        const QRect band(cell.x() + (cell.width() > 8 ? 1 : 0), m_grid.metrics.head - BandHeight - 1,
+        const QRect band(cell.x() + (cell.width() > 8 ? 1 : 0), m_grid.metrics.headerHeight - BandHeight - 1,
                          cell.width() - (cell.width() > 8 ? 2 : 0), BandHeight);
         const bool committed = m_logIndex.committedAt(txn, seq) != 0;
         p.fillRect(band, committed ? QBrush(m_theme.commit) : QBrush(m_theme.proposal, Qt::Dense5Pattern));
@@ -116,7 +116,7 @@ void GridPainter::paintCells(QPainter& p, CellGlyphs& glyphs) const {
         for (std::size_t column = first; column < last; ++column) {
             const EntryMark mark = m_logIndex.mark(cursorState, row, txnAt(column));
             if (mark.step == EntryStep::Absent) continue;
-            p.setOpacity(isQuiet(txnAt(column)) ? Quiet : 1);
+            p.setOpacity(isDimmed(txnAt(column)) ? DimmedOpacity : 1);
             p.drawPixmap(m_grid.cellRect({row, column}).topLeft(), glyphs.glyph(mark));
         }
     }
@@ -141,7 +141,7 @@ void GridPainter::paintGutter(QPainter& p, NodeId selected) const {
     QFont bold = m_font;
     bold.setBold(true);
     for (std::size_t row = 0; row < m_grid.rows; ++row) {
-        const NodeView& node = m_index.node(m_logIndex.replicas()[row]);
+        const NodeState& node = m_index.node(m_logIndex.replicas()[row]);
         const QRect cell = m_grid.cellRect({row, 0});
         const QRect box(0, cell.y(), body.x(), cell.height());
         if (node.id == selected) p.fillRect(box, m_theme.soft);
@@ -166,24 +166,25 @@ void GridPainter::paintCorner(QPainter& p) const {
     const auto draw = [&](const QString& label, int baseline) {
         p.drawText(m_grid.body().x() - 2 * EpochGap - metrics.horizontalAdvance(label), baseline, label);
     };
-    const std::vector<EpochHead> heads = epochHeads();
+    const std::vector<EpochHeader> heads = epochHeaders();
     const bool isBare = std::ranges::any_of(
-        heads, [](const EpochHead& head) { return head.label == QString::number(head.epoch.value); });
+        heads, [](const EpochHeader& head) { return head.label == QString::number(head.epoch.value); });
     p.setPen(m_theme.muted);
     if (isBare) draw(tr("epoch"), metrics.ascent() + 3);
     if (!heads.empty()) draw(tr("write"), metrics.height() + metrics.ascent() + 4);
 }
 
 void GridPainter::paintLegend(QPainter& p, const std::vector<QRect>& items) const {
-    const QRect foot(0, m_grid.viewport.height() - m_grid.metrics.foot, m_grid.viewport.width(), m_grid.metrics.foot);
+    const QRect foot(0, m_grid.viewport.height() - m_grid.metrics.footerHeight, m_grid.viewport.width(),
+                     m_grid.metrics.footerHeight);
     p.fillRect(foot, m_theme.surface);
     p.setPen(m_theme.grid);
     p.drawLine(foot.topLeft(), foot.topRight());
     p.setRenderHint(QPainter::Antialiasing);
     for (std::size_t i = 0; i < items.size(); ++i) {
-        const auto step = static_cast<EntryStep>(i + static_cast<std::size_t>(EntryStep::Written));
+        const auto step = static_cast<EntryStep>(i + static_cast<std::size_t>(EntryStep::Logged));
         const QRect item = items[i].translated(foot.topLeft());
-        const EntryMark mark{step, step != EntryStep::Written && step != EntryStep::Removed};
+        const EntryMark mark{step, step != EntryStep::Logged && step != EntryStep::Removed};
         CellGlyphs::paintShape(p, mark, QRectF(item.x(), item.center().y() - 6, 13, 13), m_theme);
         p.setPen(m_theme.muted);
         p.drawText(item.adjusted(LegendShapeWidth, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip, GridText::step(step));

@@ -11,7 +11,7 @@
 namespace qs::app {
 
 /// The visible columns of an epoch.
-struct EpochHead {
+struct EpochHeader {
     Epoch epoch;
     QRect rect;
     QString label;       ///< "epoch 2", "2" or empty, whichever fits. The last heading may extend past its columns.
@@ -27,7 +27,7 @@ public:
                 const QFont& font)
         : m_index(index), m_logIndex(logIndex), m_grid(grid), m_theme(theme), m_font(font) {}
 
-    std::vector<EpochHead> epochHeads() const;
+    std::vector<EpochHeader> epochHeaders() const;
     /// Paints the background, the column headers and the cells, and leaves the painter clipped to the cells.
     void paintColumns(QPainter& p, CellGlyphs& glyphs) const;
     /// Frames the current cell and shades its column.
@@ -39,11 +39,11 @@ public:
 
 private:
     /// Session creation is painted fainter than a write.
-    bool isQuiet(trace::TxnRef txn) const { return opensSession(txn, m_index.tables()); }
+    bool isDimmed(trace::TxnRef txn) const { return opensSession(txn, m_index.tables()); }
     trace::TxnRef txnAt(std::size_t column) const { return m_logIndex.columns()[column]; }
     void paintRows(QPainter& p) const;
     void paintEpochs(QPainter& p) const;
-    void paintHead(QPainter& p) const;
+    void paintColumnHeaders(QPainter& p) const;
     void paintCells(QPainter& p, CellGlyphs& glyphs) const;
     void paintCorner(QPainter& p) const;
 

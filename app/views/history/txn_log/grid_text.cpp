@@ -12,7 +12,7 @@ QString GridText::step(EntryStep step) {
     switch (step) {
         case EntryStep::Absent:
             break;
-        case EntryStep::Written:
+        case EntryStep::Logged:
             return tr("logged");
         case EntryStep::Durable:
             return tr("durable");
@@ -30,20 +30,20 @@ QString GridText::step(EntryStep step) {
 
 QString GridText::title(trace::TxnRef txn) const {
     const tree::Txn& content = *m_records.tables().txn(txn);
-    return tr("%1: %2").arg(spelt(content.zxid), TxnText::describe(content.body));
+    return tr("%1: %2").arg(toQString(content.zxid), TxnText::describe(content.body));
 }
 
 /// The time of the record `seq` since the proposal of `txn`; if the trace has no earlier proposal, since the start of
 /// the run.
-QString GridText::since(std::uint64_t seq, trace::TxnRef txn) const {
+QString GridText::timeSinceProposal(std::uint64_t seq, trace::TxnRef txn) const {
     const VirtualTime at = m_records.at(seq).at;
     const std::uint64_t proposed = m_records.proposedAt(txn);
-    if (proposed == 0 || proposed > seq) return tr("at %1").arg(spelt(at));
+    if (proposed == 0 || proposed > seq) return tr("at %1").arg(toQString(at));
     const double ms = static_cast<double>((at - m_records.at(proposed).at).us) / 1000.0;
     return tr("+%1 ms").arg(QString::number(ms, 'f', ms < 10 ? 1 : 0));
 }
 
-QString GridText::removal(std::uint64_t seq) const {
+QString GridText::removalReason(std::uint64_t seq) const {
     const trace::Record& r = m_records.at(seq);
     if (const auto* e = trace::as<trace::Persisted>(r)) {
         return e->what == trace::DurableKind::Truncation ? tr("truncated (not in the leader's history)")
@@ -53,30 +53,30 @@ QString GridText::removal(std::uint64_t seq) const {
     return tr("lost in a crash before it was synced");
 }
 
-QList<GridText::Line> GridText::story(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const {
+QList<GridText::Line> GridText::history(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const {
     const EntryHistory seqs = m_logIndex.seqs(seq, row, txn);
     QList<Line> lines;
     const auto add = [&](std::uint64_t recordSeq, const QString& what) {
-        if (recordSeq != 0) lines.append({tr("%1 %2").arg(what, since(recordSeq, txn)), recordSeq});
+        if (recordSeq != 0) lines.append({tr("%1 %2").arg(what, timeSinceProposal(recordSeq, txn)), recordSeq});
     };
-    add(seqs.written, tr("appended to the log"));
+    add(seqs.logged, tr("appended to the log"));
     const auto* durable = seqs.durable == 0 ? nullptr : trace::as<trace::Persisted>(m_records.at(seqs.durable));
     const bool snapshot = durable && durable->what == trace::DurableKind::Snapshot;
     add(seqs.durable, snapshot ? tr("persisted in a snapshot") : tr("synced to disk"));
     add(seqs.acked, tr("ACK received by the leader"));
     add(seqs.committed, tr("committed by the leader"));
     add(seqs.applied, tr("applied to the data tree"));
-    if (seqs.removed != 0) add(seqs.removed, removal(seqs.removed));
+    if (seqs.removed != 0) add(seqs.removed, removalReason(seqs.removed));
     std::stable_sort(lines.begin(), lines.end(), [](const Line& a, const Line& b) { return a.seq < b.seq; });
     return lines;
 }
 
-QString GridText::explain(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const {
+QString GridText::toolTip(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const {
     const auto node = m_logIndex.replicas()[row].value;
     QStringList lines{title(txn)};
     if (opensSession(txn, m_records.tables()))
         lines << tr("A client opened a session. This is logged as a transaction but does not change any znode.");
-    const QList<Line> events = story(seq, row, txn);
+    const QList<Line> events = history(seq, row, txn);
     const bool here = std::any_of(events.begin(), events.end(),
                                   [&](const Line& line) { return line.seq != m_logIndex.committedAt(txn, seq); });
     lines << (here ? tr("On node %1:").arg(node) : tr("Node %1 does not have this transaction.").arg(node));

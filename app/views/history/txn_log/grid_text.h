@@ -25,13 +25,13 @@ public:
     QString title(trace::TxnRef txn) const;
     /// The events up to the record `seq` that brought the transaction to its present state on the replica of `row`, in
     /// order, each with the time since the proposal: "durable on its disk +12 ms". May be empty.
-    QList<Line> story(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const;
-    /// Text of the tooltip of a cell: title(), whether the replica of `row` has the transaction, and story().
-    QString explain(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const;
+    QList<Line> history(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const;
+    /// Text of the tooltip of a cell: title(), whether the replica of `row` has the transaction, and history().
+    QString toolTip(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const;
 
 private:
-    QString since(std::uint64_t seq, trace::TxnRef txn) const;
-    QString removal(std::uint64_t seq) const;
+    QString timeSinceProposal(std::uint64_t seq, trace::TxnRef txn) const;
+    QString removalReason(std::uint64_t seq) const;
 
     const TxnLogIndex& m_logIndex;
     const RecordStore& m_records;

@@ -14,7 +14,7 @@ public:
     void extend(const trace::Tables& tables);
     /// True if the history that ends with `of` contains `txn`; TxnRef 0 is in every history. Takes one step for each
     /// branch between `of` and `txn`. Requires: extend() has read both.
-    bool holds(trace::TxnRef of, trace::TxnRef txn) const;
+    bool contains(trace::TxnRef head, trace::TxnRef txn) const;
 
 private:
     struct Position {
@@ -22,7 +22,7 @@ private:
         std::uint32_t depth = 0;
     };
     std::vector<Position> m_positions{Position{}};  ///< place of each transaction, by TxnRef::index
-    std::vector<bool> m_continued{false};  ///< by TxnRef::index: the transaction is not the last one of its branch
+    std::vector<bool> m_hasSuccessor{false};  ///< by TxnRef::index: the transaction is not the last one of its branch
     /// By branch: the transaction after which the branch begins.
     std::vector<trace::TxnRef> m_forkedAt{trace::TxnRef{}};
 };

@@ -44,21 +44,21 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
            "event, and + or - to zoom."));
     viewport()->setMouseTracking(true);
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
-    m_more.setSingleShot(true);
-    connect(&m_more, &QTimer::timeout, this, &LogGrid::onUpdated);
+    m_catchUpTimer.setSingleShot(true);
+    connect(&m_catchUpTimer, &QTimer::timeout, this, &LogGrid::onUpdated);
     connect(&index, &TraceIndex::updated, this, &LogGrid::onUpdated);
     connect(&index, &TraceIndex::cursorChanged, this, &LogGrid::onCursorMoved);
-    connect(&state, &ViewState::changed, this, &LogGrid::followState);
+    connect(&state, &ViewState::changed, this, &LogGrid::syncSelection);
     connect(&state, &ViewState::cursorChanged, this, [this] {
         if (!m_state.cursor()) m_txn = {};  // the chosen cell belonged to the past that was looked at
     });
-    remeasure();
+    updateMetrics();
     onUpdated();
 }
 
 void LogGrid::setTheme(const Theme& theme) {
     m_theme = theme;
-    remeasure();
+    updateMetrics();
 }
 
 void LogGrid::paintEvent(QPaintEvent*) {
@@ -71,13 +71,13 @@ void LogGrid::paintEvent(QPaintEvent*) {
     if (!m_logIndex.columns().empty()) return;
     p.setPen(m_theme.muted);
     constexpr int TextInset = 8;
-    p.drawText(geometryNow().body().adjusted(TextInset, 0, -TextInset, 0), Qt::AlignCenter | Qt::TextWordWrap,
+    p.drawText(gridGeometry().body().adjusted(TextInset, 0, -TextInset, 0), Qt::AlignCenter | Qt::TextWordWrap,
                tr("No transactions yet. Each one will appear as a column."));
 }
 
 // --- Sizes and scrolling -------------------------------------------------------------------------------------------
 
-GridGeometry LogGrid::geometryNow() const {
+GridGeometry LogGrid::gridGeometry() const {
     return {m_metrics,
             viewport()->size(),
             m_logIndex.replicas().size(),
@@ -86,18 +86,18 @@ GridGeometry LogGrid::geometryNow() const {
             verticalScrollBar()->value()};
 }
 
-void LogGrid::remeasure() {
+void LogGrid::updateMetrics() {
     const QFontMetrics metrics(font());
     const int width = CellWidths[static_cast<std::size_t>(m_zoom)];
     m_metrics.cellWidth = width != 0 ? width : CellGlyphs::labeledCellWidth(font());
     m_metrics.rowHeight = metrics.height() + 10;
-    m_metrics.head = 2 * metrics.height() + 10;
-    m_metrics.gutter = 0;
+    m_metrics.headerHeight = 2 * metrics.height() + 10;
+    m_metrics.gutterWidth = 0;
     for (const QString& role : allRoleLabels())
-        m_metrics.gutter = std::max(m_metrics.gutter, roundedWidth(metrics, QStringLiteral("63  ") + role));
+        m_metrics.gutterWidth = std::max(m_metrics.gutterWidth, roundedWidth(metrics, QStringLiteral("63  ") + role));
     m_glyphs.reset(m_theme, font(), devicePixelRatioF(), {m_metrics.cellWidth, m_metrics.rowHeight});
-    layOutLegend();
-    refreshBars();
+    updateLegendLayout();
+    updateScrollBars();
     updateGeometry();
     viewport()->update();
 }
@@ -105,18 +105,19 @@ void LogGrid::remeasure() {
 /// The least size has room for the roles of three replicas, and for some cells.
 QSize LogGrid::minimumSizeHint() const {
     const int rows = 3 * m_metrics.rowHeight;
-    const int height = m_metrics.head + rows + m_metrics.foot + horizontalScrollBar()->sizeHint().height();
-    return {m_metrics.gutter + rows, height};
+    const int height =
+        m_metrics.headerHeight + rows + m_metrics.footerHeight + horizontalScrollBar()->sizeHint().height();
+    return {m_metrics.gutterWidth + rows, height};
 }
 
 /// Stands the steps in columns of one width, in as few lines as the view has room for.
-void LogGrid::layOutLegend() {
-    constexpr int Steps = static_cast<int>(EntryStep::Removed) - static_cast<int>(EntryStep::Written) + 1;
+void LogGrid::updateLegendLayout() {
+    constexpr int Steps = static_cast<int>(EntryStep::Removed) - static_cast<int>(EntryStep::Logged) + 1;
     const QFontMetrics metrics(font());
     const int line = metrics.height() + 6;
     int widest = 0;
     for (int i = 0; i < Steps; ++i) {
-        const auto step = static_cast<EntryStep>(i + static_cast<int>(EntryStep::Written));
+        const auto step = static_cast<EntryStep>(i + static_cast<int>(EntryStep::Logged));
         widest = std::max(widest, metrics.horizontalAdvance(GridText::step(step)));
     }
     const int pitch = GridPainter::LegendShapeWidth + widest + LegendGap;
@@ -126,23 +127,23 @@ void LogGrid::layOutLegend() {
     m_legend.clear();
     for (int i = 0; i < Steps; ++i)
         m_legend.emplace_back(LegendMargin + i % columns * pitch, 2 + i / columns * line, pitch - LegendGap, line);
-    m_metrics.foot = 2 + lines * line + 2;
+    m_metrics.footerHeight = 2 + lines * line + 2;
 }
 
-void LogGrid::refreshBars() {
-    const GridGeometry grid = geometryNow();
+void LogGrid::updateScrollBars() {
+    const GridGeometry grid = gridGeometry();
     horizontalScrollBar()->setRange(0, grid.maxScrollX());
     horizontalScrollBar()->setPageStep(std::max(1, grid.body().width()));
     horizontalScrollBar()->setSingleStep(std::max(16, m_metrics.cellWidth));
     verticalScrollBar()->setRange(0, grid.maxScrollY());
     verticalScrollBar()->setPageStep(std::max(1, grid.body().height()));
     verticalScrollBar()->setSingleStep(m_metrics.rowHeight);
-    if (m_follow) showNewest();
+    if (m_follow) followLatest();
 }
 
-void LogGrid::showNewest() {
+void LogGrid::followLatest() {
     const std::size_t known = m_logIndex.columnsKnownAt(shownSeq());
-    GridGeometry grid = geometryNow();
+    GridGeometry grid = gridGeometry();
     const int end = static_cast<int>(known) * m_metrics.cellWidth;
     horizontalScrollBar()->setValue(std::clamp(end - grid.body().width(), 0, grid.maxScrollX()));
     m_follow = true;
@@ -151,17 +152,17 @@ void LogGrid::showNewest() {
 void LogGrid::zoomBy(int steps, int x) {
     const int zoom = std::clamp(m_zoom + steps, 0, static_cast<int>(CellWidths.size()) - 1);
     if (zoom == m_zoom) return;
-    const GridGeometry before = geometryNow();
+    const GridGeometry before = gridGeometry();
     const bool followed = m_follow;
     m_zoom = zoom;
     m_follow = false;
-    remeasure();
+    updateMetrics();
     horizontalScrollBar()->setValue(scrollAfterZoom(before, m_metrics.cellWidth, x));
-    if (followed) showNewest();
+    if (followed) followLatest();
 }
 
 void LogGrid::scrollContentsBy(int, int) {
-    const GridGeometry grid = geometryNow();
+    const GridGeometry grid = gridGeometry();
     const int newest = static_cast<int>(m_logIndex.columnsKnownAt(shownSeq())) * m_metrics.cellWidth;
     m_follow = grid.scrollX >= std::min(newest - grid.body().width(), grid.maxScrollX());
     viewport()->update();
@@ -169,30 +170,30 @@ void LogGrid::scrollContentsBy(int, int) {
 
 void LogGrid::resizeEvent(QResizeEvent* event) {
     QAbstractScrollArea::resizeEvent(event);
-    layOutLegend();
-    refreshBars();
+    updateLegendLayout();
+    updateScrollBars();
 }
 
 void LogGrid::changeEvent(QEvent* event) {
-    if (event->type() == QEvent::FontChange) remeasure();
+    if (event->type() == QEvent::FontChange) updateMetrics();
     QAbstractScrollArea::changeEvent(event);
 }
 
 // --- Shown moment --------------------------------------------------------------------------------------------------
 
 void LogGrid::onUpdated() {
-    if (!m_logIndex.follow()) m_more.start();
-    refreshBars();
+    if (!m_logIndex.readNewRecords()) m_catchUpTimer.start();
+    updateScrollBars();
     viewport()->update();
 }
 
 void LogGrid::onCursorMoved() {
-    if (m_follow || !m_index.isLive()) showNewest();
+    if (m_follow || !m_index.isLive()) followLatest();
     viewport()->update();
 }
 
 /// Makes the cell of the selected record the current one, if the record is about a transaction in a log.
-void LogGrid::followState() {
+void LogGrid::syncSelection() {
     const quint64 seq = m_state.selectedRecord();
     viewport()->update();
     if (!m_index.records().contains(seq)) return;
@@ -216,7 +217,7 @@ std::optional<GridCell> LogGrid::currentCell() const {
 
 std::uint64_t LogGrid::recordOf(GridCell cell) const {
     const EntryHistory f = m_logIndex.seqs(shownSeq(), cell.row, txnAt(cell.column));
-    const std::uint64_t own = std::max({f.written, f.durable, f.acked, f.applied, f.removed});
+    const std::uint64_t own = std::max({f.logged, f.durable, f.acked, f.applied, f.removed});
     return f.applied > f.removed || f.removed == 0 ? own : f.removed;
 }
 
@@ -225,14 +226,14 @@ std::uint64_t LogGrid::recordOf(GridCell cell) const {
 void LogGrid::setCurrent(GridCell cell) {
     m_row = cell.row;
     m_txn = txnAt(cell.column);
-    const QPoint scroll = geometryNow().scrolledTo(cell);
+    const QPoint scroll = gridGeometry().scrolledTo(cell);
     horizontalScrollBar()->setValue(scroll.x());
     verticalScrollBar()->setValue(scroll.y());
-    setAccessibleDescription(GridText(m_logIndex, m_index.records()).explain(shownSeq(), m_row, m_txn));
+    setAccessibleDescription(GridText(m_logIndex, m_index.records()).toolTip(shownSeq(), m_row, m_txn));
     viewport()->update();
 }
 
-void LogGrid::step(int rows, int columns) {
+void LogGrid::moveCurrent(int rows, int columns) {
     const auto cell = currentCell();
     if (!cell) {
         const std::size_t known = m_logIndex.columnsKnownAt(shownSeq());
@@ -263,14 +264,14 @@ void LogGrid::goTo(std::uint64_t seq) {
 }
 
 void LogGrid::mousePressEvent(QMouseEvent* event) {
-    const auto cell = geometryNow().cellAt(event->position().toPoint());
+    const auto cell = gridGeometry().cellAt(event->position().toPoint());
     if (!cell) return;
     setCurrent(*cell);
     if (event->button() == Qt::LeftButton) selectCurrent();
 }
 
 void LogGrid::mouseDoubleClickEvent(QMouseEvent* event) {
-    const auto cell = geometryNow().cellAt(event->position().toPoint());
+    const auto cell = gridGeometry().cellAt(event->position().toPoint());
     if (cell) goTo(recordOf(*cell));
 }
 
@@ -288,25 +289,25 @@ void LogGrid::wheelEvent(QWheelEvent* event) {
 }
 
 void LogGrid::keyPressEvent(QKeyEvent* event) {
-    const auto page = static_cast<int>(geometryNow().body().width() / m_metrics.cellWidth);
+    const auto page = static_cast<int>(gridGeometry().body().width() / m_metrics.cellWidth);
     const int middle = viewport()->width() / 2;
     switch (event->key()) {
         case Qt::Key_Left:
-            return step(0, -1);
+            return moveCurrent(0, -1);
         case Qt::Key_Right:
-            return step(0, 1);
+            return moveCurrent(0, 1);
         case Qt::Key_Up:
-            return step(-1, 0);
+            return moveCurrent(-1, 0);
         case Qt::Key_Down:
-            return step(1, 0);
+            return moveCurrent(1, 0);
         case Qt::Key_PageUp:
-            return step(0, -page);
+            return moveCurrent(0, -page);
         case Qt::Key_PageDown:
-            return step(0, page);
+            return moveCurrent(0, page);
         case Qt::Key_Home:
             return horizontalScrollBar()->setValue(0);
         case Qt::Key_End:
-            return showNewest();
+            return followLatest();
         case Qt::Key_Plus:
         case Qt::Key_Equal:
             return zoomBy(1, middle);
@@ -324,15 +325,15 @@ void LogGrid::keyPressEvent(QKeyEvent* event) {
 void LogGrid::fillMenu(QMenu& menu, GridCell cell) {
     const GridText gridText(m_logIndex, m_index.records());
     menu.addSection(buttonText(gridText.title(txnAt(cell.column))));
-    for (const GridText::Line& line : gridText.story(shownSeq(), cell.row, txnAt(cell.column)))
+    for (const GridText::Line& line : gridText.history(shownSeq(), cell.row, txnAt(cell.column)))
         menu.addAction(tr("Go to: %1").arg(line.text), this, [this, seq = line.seq] { goTo(seq); });
     menu.addSeparator();
-    QAction* newest = menu.addAction(tr("Follow latest"), QKeySequence(Qt::Key_End), this, &LogGrid::showNewest);
+    QAction* newest = menu.addAction(tr("Follow latest"), QKeySequence(Qt::Key_End), this, &LogGrid::followLatest);
     newest->setEnabled(!m_follow);
 }
 
 void LogGrid::contextMenuEvent(QContextMenuEvent* event) {
-    const GridGeometry grid = geometryNow();
+    const GridGeometry grid = gridGeometry();
     const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
     const auto cell = byKey ? currentCell() : grid.cellAt(event->pos());
     if (!cell) return;
@@ -346,10 +347,10 @@ void LogGrid::contextMenuEvent(QContextMenuEvent* event) {
 bool LogGrid::viewportEvent(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QAbstractScrollArea::viewportEvent(event);
     const auto* help = static_cast<QHelpEvent*>(event);
-    const GridGeometry grid = geometryNow();
+    const GridGeometry grid = gridGeometry();
     if (const auto cell = grid.cellAt(help->pos())) {
         const GridText gridText(m_logIndex, m_index.records());
-        QToolTip::showText(help->globalPos(), gridText.explain(shownSeq(), cell->row, txnAt(cell->column)), viewport(),
+        QToolTip::showText(help->globalPos(), gridText.toolTip(shownSeq(), cell->row, txnAt(cell->column)), viewport(),
                            grid.cellRect(*cell));
     } else {
         QToolTip::hideText();

@@ -23,13 +23,13 @@ public:
 
     void setTheme(const Theme& theme);
     const TxnLogIndex& logIndex() const { return m_logIndex; }
-    GridGeometry geometryNow() const;
+    GridGeometry gridGeometry() const;
     /// True if the grid scrolls with the newest transaction of the shown moment.
-    bool follows() const { return m_follow; }
+    bool isFollowing() const { return m_follow; }
     /// Makes the cells wider (+1) or narrower (-1). The content at pixel `x` of the viewport keeps its place, unless
-    /// follows() is true: then the newest transaction stays in view.
+    /// isFollowing() is true: then the newest transaction stays in view.
     void zoomBy(int steps, int x);
-    std::vector<EpochHead> epochHeads() const { return gridPainter().epochHeads(); }
+    std::vector<EpochHeader> epochHeaders() const { return gridPainter().epochHeaders(); }
     /// The cell that the keyboard acts on; none until a cell is chosen.
     std::optional<GridCell> currentCell() const;
 
@@ -53,13 +53,13 @@ protected:
 private:
     void onUpdated();
     void onCursorMoved();
-    void followState();
-    void remeasure();
-    void layOutLegend();
-    void refreshBars();
-    void showNewest();
+    void syncSelection();
+    void updateMetrics();
+    void updateLegendLayout();
+    void updateScrollBars();
+    void followLatest();
     void setCurrent(GridCell cell);
-    void step(int rows, int columns);
+    void moveCurrent(int rows, int columns);
     void selectCurrent();
     void goTo(std::uint64_t seq);
     void fillMenu(QMenu& menu, GridCell cell);
@@ -68,12 +68,12 @@ private:
     std::uint64_t recordOf(GridCell cell) const;
     trace::TxnRef txnAt(std::size_t column) const { return m_logIndex.columns()[column]; }
     std::uint64_t shownSeq() const { return m_index.shown().seq(); }
-    GridPainter gridPainter() const { return {m_index, m_logIndex, geometryNow(), m_theme, font()}; }
+    GridPainter gridPainter() const { return {m_index, m_logIndex, gridGeometry(), m_theme, font()}; }
 
     const TraceIndex& m_index;
     ViewState& m_state;
     TxnLogIndex m_logIndex;
-    QTimer m_more;  ///< calls onUpdated() again while m_logIndex has records left to read
+    QTimer m_catchUpTimer;  ///< calls onUpdated() again while m_logIndex has records left to read
     Theme m_theme = lightTheme();
     CellGlyphs m_glyphs;
     GridMetrics m_metrics;

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/model/store/slice.h"
+#include "app/model/store/time_slice.h"
 #include "engine/base/overload.h"
 
 namespace qs::app {
@@ -11,7 +11,7 @@ using trace::TxnRef;
 
 namespace {
 
-std::uint32_t ifBy(std::uint32_t eventSeq, std::uint64_t seq) {
+std::uint32_t ifReached(std::uint32_t eventSeq, std::uint64_t seq) {
     return eventSeq <= seq ? eventSeq : 0;
 }
 
@@ -27,15 +27,15 @@ TxnLogIndex::TxnLogIndex(const RecordStore& records, const IntervalIndex& interv
     m_rows.resize(m_replicas.size());
 }
 
-bool TxnLogIndex::follow() {
+bool TxnLogIndex::readNewRecords() {
     const std::size_t txns = m_records.tables().txnCount();
     m_branches.extend(m_records.tables());
     m_seen.resize(txns);
     m_committed.resize(txns);
     for (Replica& row : m_rows)
-        row.lives.resize(txns);
-    const Slice slice;
-    while (m_read < m_records.size() && !slice.isOver())
+        row.lifetimes.resize(txns);
+    const TimeSlice slice;
+    while (m_read < m_records.size() && !slice.hasExpired())
         apply(m_records.at(++m_read));
     return m_read == m_records.size();
 }
@@ -151,14 +151,14 @@ void TxnLogIndex::applyToDisk(Replica& row, const trace::Record& r) {
     } else if (const auto* persisted = trace::as<trace::Persisted>(r)) {
         if (persisted->what == trace::DurableKind::Txn) persist(row, persisted->txn, seq);
         if (persisted->what == trace::DurableKind::Truncation) truncate(row, persisted->zxid, seq);
-        if (persisted->what == trace::DurableKind::Snapshot) install(row, persisted->txn, seq);
+        if (persisted->what == trace::DurableKind::Snapshot) installSnapshot(row, persisted->txn, seq);
     } else if (trace::as<trace::DiskLost>(r)) {
         loseAll(row, seq);
     } else if (trace::as<trace::DiskRead>(r)) {
-        row.reading = true;
-    } else if (trace::as<trace::TreeReset>(r) && row.reading) {
+        row.isRecovering = true;
+    } else if (trace::as<trace::TreeReset>(r) && row.isRecovering) {
         // All transactions found on disk are reported by now. A written transaction that is not among them is lost.
-        row.reading = false;
+        row.isRecovering = false;
         loseUnsynced(row, seq);
     }
 }
@@ -166,70 +166,70 @@ void TxnLogIndex::applyToDisk(Replica& row, const trace::Record& r) {
 void TxnLogIndex::applyToTree(Replica& row, const trace::Record& r) {
     const auto seq = static_cast<std::uint32_t>(r.seq);
     if (const auto* e = trace::as<trace::Applied>(r)) {
-        moveTree(row, e->txn, seq, false);
+        setLastApplied(row, e->txn, seq, false);
     } else if (const auto* reset = trace::as<trace::TreeReset>(r)) {
-        moveTree(row, reset->txn, seq, true);
+        setLastApplied(row, reset->txn, seq, true);
     } else if (trace::as<trace::NodeKilled>(r)) {
-        moveTree(row, {}, seq, true);
+        setLastApplied(row, {}, seq, true);
     }
 }
 
 /// The newest life of the transaction in the log of the replica. If that life has ended, a new one begins.
-TxnLogIndex::Life& TxnLogIndex::liveAgain(Replica& row, TxnRef txn, std::uint32_t seq) {
+TxnLogIndex::Lifetime& TxnLogIndex::currentLifetime(Replica& row, TxnRef txn, std::uint32_t seq) {
     addColumn(txn, seq);
-    Life& life = row.lives.at(txn.index);
-    if (life.removed != 0) {
-        row.earlier[txn].push_back(life);
-        life = {};
+    Lifetime& lifetime = row.lifetimes.at(txn.index);
+    if (lifetime.removed != 0) {
+        row.earlier[txn].push_back(lifetime);
+        lifetime = {};
     }
-    return life;
+    return lifetime;
 }
 
 void TxnLogIndex::write(Replica& row, TxnRef txn, std::uint32_t seq) {
-    Life& life = liveAgain(row, txn, seq);
-    if (life.isOn()) return;
-    life.written = seq;
+    Lifetime& lifetime = currentLifetime(row, txn, seq);
+    if (lifetime.isInLog()) return;
+    lifetime.logged = seq;
     row.unsynced.push_back(txn);
 }
 
 void TxnLogIndex::persist(Replica& row, TxnRef txn, std::uint32_t seq) {
-    Life& life = liveAgain(row, txn, seq);
-    if (life.durable == 0) life.durable = seq;
+    Lifetime& lifetime = currentLifetime(row, txn, seq);
+    if (lifetime.durable == 0) lifetime.durable = seq;
     const auto it = std::find(row.unsynced.begin(), row.unsynced.end(), txn);
     if (it != row.unsynced.end()) row.unsynced.erase(it);
 }
 
 void TxnLogIndex::truncate(Replica& row, Zxid to, std::uint32_t seq) {
     for (auto it = m_columns.rbegin(); it != m_columns.rend() && m_records.tables().zxid(*it) > to; ++it) {
-        Life& life = row.lives[it->index];
-        if (life.isOn() && life.durable != 0) life.removed = seq;
+        Lifetime& lifetime = row.lifetimes[it->index];
+        if (lifetime.isInLog() && lifetime.durable != 0) lifetime.removed = seq;
     }
 }
 
-void TxnLogIndex::install(Replica& row, TxnRef snapshot, std::uint32_t seq) {
+void TxnLogIndex::installSnapshot(Replica& row, TxnRef snapshot, std::uint32_t seq) {
     addHistory({}, snapshot, seq);
     for (const TxnRef txn : m_columns) {
-        if (m_branches.holds(snapshot, txn)) {
+        if (m_branches.contains(snapshot, txn)) {
             persist(row, txn, seq);
-        } else if (Life& life = row.lives[txn.index]; life.isOn() && life.durable != 0) {
-            life.removed = seq;
+        } else if (Lifetime& lifetime = row.lifetimes[txn.index]; lifetime.isInLog() && lifetime.durable != 0) {
+            lifetime.removed = seq;
         }
     }
 }
 
 void TxnLogIndex::loseUnsynced(Replica& row, std::uint32_t seq) {
     for (const TxnRef txn : row.unsynced)
-        row.lives[txn.index].removed = seq;
+        row.lifetimes[txn.index].removed = seq;
     row.unsynced.clear();
 }
 
 void TxnLogIndex::loseAll(Replica& row, std::uint32_t seq) {
-    for (Life& life : row.lives)
-        if (life.isOn()) life.removed = seq;
+    for (Lifetime& lifetime : row.lifetimes)
+        if (lifetime.isInLog()) lifetime.removed = seq;
     row.unsynced.clear();
 }
 
-void TxnLogIndex::moveTree(Replica& row, TxnRef txn, std::uint32_t seq, bool jump) {
+void TxnLogIndex::setLastApplied(Replica& row, TxnRef txn, std::uint32_t seq, bool jump) {
     const TxnRef last = row.tree.empty() ? TxnRef{} : row.tree.back().txn;
     if (jump || m_records.tables().previous(txn) != last) row.jumps.push_back(row.tree.size());
     row.tree.push_back({seq, txn});
@@ -239,8 +239,8 @@ void TxnLogIndex::acknowledge(const trace::Record& r, const trace::ProposalAcked
     Replica* row = replica(e.by);
     const TxnRef txn = proposalOf(r.node, e.zxid);
     if (!row || !txn) return;
-    Life& life = row->lives[txn.index];
-    if (life.begin() != 0 && life.acked == 0) life.acked = static_cast<std::uint32_t>(r.seq);
+    Lifetime& lifetime = row->lifetimes[txn.index];
+    if (lifetime.begin() != 0 && lifetime.acked == 0) lifetime.acked = static_cast<std::uint32_t>(r.seq);
 }
 
 /// Marks a history as committed, because the establishment of an epoch commits the whole history of its leader.
@@ -254,7 +254,7 @@ void TxnLogIndex::commitHistory(TxnRef txn, std::uint32_t seq) {
 // --- Answers -------------------------------------------------------------------------------------------------------
 
 std::uint64_t TxnLogIndex::committedAt(TxnRef txn, std::uint64_t seq) const {
-    return ifBy(m_committed.at(txn.index), seq);
+    return ifReached(m_committed.at(txn.index), seq);
 }
 
 TxnLogIndex::CursorState TxnLogIndex::stateAt(std::uint64_t seq) const {
@@ -267,20 +267,21 @@ TxnLogIndex::CursorState TxnLogIndex::stateAt(std::uint64_t seq) const {
     return out;
 }
 
-TxnLogIndex::Life TxnLogIndex::lifeAt(const Replica& row, TxnRef txn, std::uint64_t seq) const {
-    Life life = row.lives.at(txn.index);
-    if (life.begin() == 0 || life.begin() > seq) {
-        life = {};
+TxnLogIndex::Lifetime TxnLogIndex::lifetimeAt(const Replica& row, TxnRef txn, std::uint64_t seq) const {
+    Lifetime lifetime = row.lifetimes.at(txn.index);
+    if (lifetime.begin() == 0 || lifetime.begin() > seq) {
+        lifetime = {};
         const auto it = row.earlier.find(txn);
-        if (it == row.earlier.end()) return life;
-        for (const Life& each : it->second)
-            if (each.begin() <= seq) life = each;
+        if (it == row.earlier.end()) return lifetime;
+        for (const Lifetime& each : it->second)
+            if (each.begin() <= seq) lifetime = each;
     }
-    return {ifBy(life.written, seq), ifBy(life.durable, seq), ifBy(life.acked, seq), ifBy(life.removed, seq)};
+    return {ifReached(lifetime.logged, seq), ifReached(lifetime.durable, seq), ifReached(lifetime.acked, seq),
+            ifReached(lifetime.removed, seq)};
 }
 
 /// Whether the replica itself has committed the transaction, as a leader, and its process still runs.
-bool TxnLogIndex::knowsCommit(std::size_t row, TxnRef txn, std::uint64_t seq) const {
+bool TxnLogIndex::hasCommitted(std::size_t row, TxnRef txn, std::uint64_t seq) const {
     const std::uint64_t committed = committedAt(txn, seq);
     if (committed == 0 || m_records.at(committed).node != m_replicas[row]) return false;
     const FaultSpan* crash = m_intervals.lastFault(FaultKind::Dead, m_replicas[row], {}, seq);
@@ -288,14 +289,14 @@ bool TxnLogIndex::knowsCommit(std::size_t row, TxnRef txn, std::uint64_t seq) co
 }
 
 EntryMark TxnLogIndex::mark(const CursorState& state, std::size_t row, TxnRef txn) const {
-    const Life life = lifeAt(m_rows[row], txn, state.seq);
-    const bool durable = life.durable != 0 && life.removed == 0;
-    if (state.applied[row] && m_branches.holds(state.applied[row], txn)) return {EntryStep::Applied, durable};
-    if (life.removed != 0) return {EntryStep::Removed, false};
-    if (life.begin() == 0) return {};
-    if (!durable) return {EntryStep::Written, false};
-    if (knowsCommit(row, txn, state.seq)) return {EntryStep::Committed, true};
-    return {life.acked != 0 ? EntryStep::Acked : EntryStep::Durable, true};
+    const Lifetime lifetime = lifetimeAt(m_rows[row], txn, state.seq);
+    const bool durable = lifetime.durable != 0 && lifetime.removed == 0;
+    if (state.applied[row] && m_branches.contains(state.applied[row], txn)) return {EntryStep::Applied, durable};
+    if (lifetime.removed != 0) return {EntryStep::Removed, false};
+    if (lifetime.begin() == 0) return {};
+    if (!durable) return {EntryStep::Logged, false};
+    if (hasCommitted(row, txn, state.seq)) return {EntryStep::Committed, true};
+    return {lifetime.acked != 0 ? EntryStep::Acked : EntryStep::Durable, true};
 }
 
 /// Seq of the record that brought the transaction into the tree that the replica has at `seq`: the last replacement of
@@ -303,17 +304,18 @@ EntryMark TxnLogIndex::mark(const CursorState& state, std::size_t row, TxnRef tx
 std::uint64_t TxnLogIndex::appliedSince(const Replica& row, TxnRef txn, std::uint64_t seq) const {
     const auto after =
         std::partition_point(row.tree.begin(), row.tree.end(), [&](const Position& p) { return p.seq <= seq; });
-    if (after == row.tree.begin() || !m_branches.holds(std::prev(after)->txn, txn)) return 0;
+    if (after == row.tree.begin() || !m_branches.contains(std::prev(after)->txn, txn)) return 0;
     const auto last = static_cast<std::size_t>(after - row.tree.begin()) - 1;
     const auto jump = std::upper_bound(row.jumps.begin(), row.jumps.end(), last);
     const auto from = row.tree.begin() + static_cast<std::ptrdiff_t>(jump == row.jumps.begin() ? 0 : *std::prev(jump));
-    return std::partition_point(from, after, [&](const Position& p) { return !m_branches.holds(p.txn, txn); })->seq;
+    return std::partition_point(from, after, [&](const Position& p) { return !m_branches.contains(p.txn, txn); })->seq;
 }
 
 EntryHistory TxnLogIndex::seqs(std::uint64_t seq, std::size_t row, TxnRef txn) const {
-    const Life life = lifeAt(m_rows[row], txn, seq);
-    return {life.written, life.durable, life.acked, committedAt(txn, seq), appliedSince(m_rows[row], txn, seq),
-            life.removed};
+    const Lifetime lifetime = lifetimeAt(m_rows[row], txn, seq);
+    return {
+        lifetime.logged, lifetime.durable, lifetime.acked, committedAt(txn, seq), appliedSince(m_rows[row], txn, seq),
+        lifetime.removed};
 }
 
 }  // namespace qs::app

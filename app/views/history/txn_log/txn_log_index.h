@@ -17,7 +17,7 @@ namespace qs::app {
 /// State of a transaction on a replica.
 enum class EntryStep : std::uint8_t {
     Absent,
-    Written,    ///< in the log, not durable yet
+    Logged,     ///< in the log, not durable yet
     Durable,    ///< synced to disk, or part of a snapshot
     Acked,      ///< durable, and the leader has counted the ack
     Committed,  ///< durable on the leader that has committed it. A learner knows no sooner than it applies it
@@ -33,7 +33,7 @@ struct EntryMark {
 
 /// The changes of a transaction on a replica, each as the seq of its record; 0: none up to the requested moment.
 struct EntryHistory {
-    std::uint64_t written = 0;
+    std::uint64_t logged = 0;
     std::uint64_t durable = 0;
     std::uint64_t acked = 0;
     std::uint64_t committed = 0;  ///< seq of the record by which any leader committed the transaction
@@ -46,7 +46,7 @@ public:
     TxnLogIndex(const RecordStore& records, const IntervalIndex& intervals, const trace::EnsembleSettings& setting);
 
     /// Reads new records, for a few milliseconds at most. Returns true if it has read the last one.
-    bool follow();
+    bool readNewRecords();
 
     /// The rows: voters, then observers.
     const std::vector<NodeId>& replicas() const { return m_replicas; }
@@ -77,25 +77,25 @@ private:
     /// One life of a transaction in the log of a replica, from writing to removal. A removed transaction that is
     /// written again begins a new life. The fields are seqs of records; 0: not yet. `written` stays 0 for a transaction
     /// that came with a snapshot, or that a starting process first found on its disk.
-    struct Life {
-        std::uint32_t written = 0;
+    struct Lifetime {
+        std::uint32_t logged = 0;
         std::uint32_t durable = 0;
         std::uint32_t acked = 0;
         std::uint32_t removed = 0;
-        std::uint32_t begin() const { return written ? written : durable; }
-        bool isOn() const { return begin() != 0 && removed == 0; }
+        std::uint32_t begin() const { return logged ? logged : durable; }
+        bool isInLog() const { return begin() != 0 && removed == 0; }
     };
     struct Position {
         std::uint32_t seq;
         trace::TxnRef txn;
     };
     struct Replica {
-        std::vector<Life> lives;                             ///< newest life of each transaction, by TxnRef::index
-        std::map<trace::TxnRef, std::vector<Life>> earlier;  ///< lives before the newest one, oldest first
-        std::vector<trace::TxnRef> unsynced;                 ///< transactions that are written and not durable
-        std::vector<Position> tree;                          ///< last applied transaction, from each `seq` on
+        std::vector<Lifetime> lifetimes;                         ///< newest life of each transaction, by TxnRef::index
+        std::map<trace::TxnRef, std::vector<Lifetime>> earlier;  ///< lives before the newest one, oldest first
+        std::vector<trace::TxnRef> unsynced;                     ///< transactions that are written and not durable
+        std::vector<Position> tree;                              ///< last applied transaction, from each `seq` on
         std::vector<std::size_t> jumps;  ///< indices in `tree` whose transaction does not follow the previous one
-        bool reading = false;            ///< the starting process reports the transactions found on its disk
+        bool isRecovering = false;       ///< the starting process reports the transactions found on its disk
     };
 
     void apply(const trace::Record& r) override;
@@ -104,20 +104,20 @@ private:
     void write(Replica& replica, trace::TxnRef txn, std::uint32_t seq);
     void persist(Replica& replica, trace::TxnRef txn, std::uint32_t seq);
     void truncate(Replica& replica, Zxid to, std::uint32_t seq);
-    void install(Replica& replica, trace::TxnRef snapshot, std::uint32_t seq);
+    void installSnapshot(Replica& replica, trace::TxnRef snapshot, std::uint32_t seq);
     void loseUnsynced(Replica& replica, std::uint32_t seq);
     void loseAll(Replica& replica, std::uint32_t seq);
-    void moveTree(Replica& replica, trace::TxnRef txn, std::uint32_t seq, bool jump);
+    void setLastApplied(Replica& replica, trace::TxnRef txn, std::uint32_t seq, bool jump);
     void acknowledge(const trace::Record& r, const trace::ProposalAcked& e);
     void commitHistory(trace::TxnRef upTo, std::uint32_t seq);
     void addColumn(trace::TxnRef txn, std::uint32_t seq);
     void addHistory(trace::TxnRef after, trace::TxnRef upTo, std::uint32_t seq);
-    Life& liveAgain(Replica& replica, trace::TxnRef txn, std::uint32_t seq);
+    Lifetime& currentLifetime(Replica& replica, trace::TxnRef txn, std::uint32_t seq);
     bool isBefore(trace::TxnRef a, trace::TxnRef b) const;
     trace::TxnRef proposalOf(NodeId leader, Zxid zxid) const;
     Replica* replica(NodeId id);
-    bool knowsCommit(std::size_t row, trace::TxnRef txn, std::uint64_t seq) const;
-    Life lifeAt(const Replica& replica, trace::TxnRef txn, std::uint64_t seq) const;
+    bool hasCommitted(std::size_t row, trace::TxnRef txn, std::uint64_t seq) const;
+    Lifetime lifetimeAt(const Replica& replica, trace::TxnRef txn, std::uint64_t seq) const;
     std::uint64_t appliedSince(const Replica& replica, trace::TxnRef txn, std::uint64_t seq) const;
 
     const RecordStore& m_records;

@@ -12,10 +12,10 @@
 #include <array>
 
 #include "app/common/plain_text.h"
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
-#include "app/views/znodes/editor/discard_question.h"
+#include "app/views/znodes/editor/discard_prompt.h"
 #include "engine/zookeeper/tree/acl.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
@@ -42,7 +42,7 @@ bool isHashed(const std::string& id) {
 }
 
 /// Whether the server can take the entry.
-bool isWhole(const tree::Acl& entry) {
+bool hasValidIdentity(const tree::Acl& entry) {
     return entry.scheme == "digest" ? isHashed(entry.id) : entry.scheme == "auth" || !entry.id.empty();
 }
 
@@ -69,30 +69,37 @@ void addIdentity(QStringList& identities, const std::string& userAndPassword) {
 AclDialog::AclDialog(const std::string& path, const tree::Znode& znode, QStringList identities, QWidget* parent)
     : RequestDialog(parent),
       m_path(path),
-      m_before(tree::formatAcl(*znode.acl)),
+      m_originalAcl(tree::formatAcl(*znode.acl)),
       m_aversion(znode.aversion),
       m_czxid(znode.czxid),
       m_table(named(new QTableWidget(0, FirstPerm + static_cast<int>(Perms.size()), this), u"aclTable"_s)),
       m_user(named(new QLineEdit(this), u"aclUser"_s)),
       m_password(named(new QLineEdit(this), u"aclPassword"_s)),
       m_identities(std::move(identities)),
-      m_who(named(new Label(this), u"aclWho"_s)),
+      m_signInStatus(named(new Label(this), u"aclWho"_s)),
       m_signOut(named(new QPushButton(tr("Sign ou&t"), this), u"aclSignOut"_s)),
       m_hint(named(wrappingLabel(this), u"aclHint"_s)),
-      m_refusal(named(wrappingLabel(this), u"aclRefusal"_s)),
-      m_below(named(new QCheckBox(this), u"aclBelow"_s)) {
+      m_errorLabel(named(wrappingLabel(this), u"aclRefusal"_s)),
+      m_recursive(named(new QCheckBox(this), u"aclBelow"_s)) {
     setWindowTitle(tr("ACL of %1").arg(abbreviated(QString::fromStdString(path))));
-    m_refusal->hide();
-    m_below->hide();
-    connect(m_below, &QCheckBox::toggled, this, &AclDialog::validate);
+    m_errorLabel->hide();
+    m_recursive->hide();
+    connect(m_recursive, &QCheckBox::toggled, this, &AclDialog::validate);
     auto* note = wrappingLabel(tr("An ACL applies only to this znode and is not inherited. Deleting this znode "
                                   "requires the Delete permission on its parent."),
                                this);
     note->setForegroundRole(QPalette::PlaceholderText);
     auto* buttons = dialogButtons(this);
     m_save = named(buttons->addButton(tr("&Save"), QDialogButtonBox::AcceptRole), u"aclSave"_s);
-    vbox(this,
-         {m_refusal, {makeTable(), 1}, makePresets(), m_hint, note, m_below, makeIdentity(), makeUsers(), buttons});
+    vbox(this, {m_errorLabel,
+                {makeTable(), 1},
+                makePresets(),
+                m_hint,
+                note,
+                m_recursive,
+                makeIdentity(),
+                makeUsers(),
+                buttons});
     connect(m_table, &QTableWidget::itemChanged, this, [this](QTableWidgetItem* item) {
         hashPassword(item->row());
         validate();
@@ -137,7 +144,7 @@ QWidget* AclDialog::makePresets() {
         auto* preset = button(title, QString::fromLatin1(acl), QString::fromLatin1(acl));
         connect(preset, &QPushButton::clicked, this, [this, text = std::string(acl)] {
             if (const auto parsed = tree::parseAcl(text))
-                setEntries(parsed->front().scheme == "auth" ? onlyMe() : *parsed);
+                setEntries(parsed->front().scheme == "auth" ? creatorOnlyAcl() : *parsed);
         });
     }
     return bar;
@@ -155,11 +162,11 @@ QWidget* AclDialog::makeIdentity() {
     auto* add = named(new QPushButton(tr("Add to A&CL"), bar), u"aclAddUser"_s);
     add->setToolTip(tr("The ACL stores a hash of the password"));
     auto* signIn = named(new QPushButton(tr("S&ign in"), bar), u"aclSignIn"_s);
-    signIn->setToolTip(tr("Send your requests as this user: %1").arg(WindowClient::text(authRequest("USER:PASSWORD"))));
+    signIn->setToolTip(tr("Send your requests as this user: %1").arg(GuiClient::text(authRequest("USER:PASSWORD"))));
     hbox(bar, NoMargins, {label, m_user, second, m_password, add, signIn});
     const auto refresh = [this, add, signIn] {
-        add->setEnabled(canProve());
-        signIn->setEnabled(canProve());
+        add->setEnabled(hasCredentials());
+        signIn->setEnabled(hasCredentials());
     };
     for (QPushButton* button : {add, signIn})
         button->setAutoDefault(false);
@@ -176,7 +183,7 @@ QWidget* AclDialog::makeUsers() {
     auto* bar = new QWidget(this);
     m_signOut->setAutoDefault(false);
     m_signOut->setToolTip(tr("Close your session and delete its ephemeral znodes"));
-    hbox(bar, NoMargins, {{m_who, 1}, m_signOut});
+    hbox(bar, NoMargins, {{m_signInStatus, 1}, m_signOut});
     connect(m_signOut, &QPushButton::clicked, this, [this] {
         m_identities.clear();
         emit signOutRequested();
@@ -188,14 +195,15 @@ QWidget* AclDialog::makeUsers() {
 }
 
 void AclDialog::showUsers() {
-    m_who->setText(m_identities.isEmpty() ? tr("Not signed in.")
-                                          : tr("You are signed in as %1.").arg(usersOf(m_identities).join(u", "_s)));
+    m_signInStatus->setText(m_identities.isEmpty()
+                                ? tr("Not signed in.")
+                                : tr("You are signed in as %1.").arg(usersOf(m_identities).join(u", "_s)));
     m_signOut->setEnabled(!m_identities.isEmpty());
 }
 
 /// The servers replace the scheme auth by every identity of the session, also by one with a mistyped password. If a
 /// user has signed in with several passwords, the entries therefore name the last one of each user.
-std::vector<tree::Acl> AclDialog::onlyMe() const {
+std::vector<tree::Acl> AclDialog::creatorOnlyAcl() const {
     const QStringList users = usersOf(m_identities);
     if (users.size() == m_identities.size()) return {{tree::AllPerms, "auth", ""}};
     std::vector<tree::Acl> out;
@@ -211,25 +219,25 @@ std::vector<tree::Acl> AclDialog::onlyMe() const {
 bool AclDialog::eventFilter(QObject* watched, QEvent* event) {
     const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
     if (key != Qt::Key_Return && key != Qt::Key_Enter) return QDialog::eventFilter(watched, event);
-    if (canProve()) signIn();
+    if (hasCredentials()) signIn();
     return true;
 }
 
 /// Whether a user and a password are typed. Each use empties the password, so that a double click counts once.
-bool AclDialog::canProve() const {
+bool AclDialog::hasCredentials() const {
     return !m_user->text().isEmpty() && !m_user->text().contains(u':') && !m_password->text().isEmpty();
 }
 
-std::string AclDialog::typedUser() const {
+std::string AclDialog::typedCredentials() const {
     return (m_user->text() + u':' + m_password->text()).toStdString();
 }
 
 /// A server accepts every password, and compares its hash with the ACL later. So the answer comes from the ACL.
 void AclDialog::signIn() {
     const std::string user = m_user->text().toStdString();
-    const std::string typed = typedUser();
+    const std::string typed = typedCredentials();
     const std::string hashed = tree::digestIdentity(typed);
-    emit identityGiven(typed);
+    emit signInRequested(typed);
     m_password->clear();
     const std::vector<tree::Acl> all = entries();
     const auto names = [&](const tree::Acl& entry) {
@@ -251,7 +259,7 @@ void AclDialog::signIn() {
 
 /// A user whom the ACL names gets the new password there, and keeps his permissions.
 void AclDialog::addUser() {
-    const std::string id = tree::digestIdentity(typedUser());
+    const std::string id = tree::digestIdentity(typedCredentials());
     const std::string begin = m_user->text().toStdString() + ":";
     const std::vector<tree::Acl> all = entries();
     const auto known = std::ranges::find_if(
@@ -325,7 +333,7 @@ bool AclDialog::locksOut() const {
 }
 
 /// A warning about who gets in with the edited ACL, or else its text.
-QString AclDialog::outcome() const {
+QString AclDialog::hintText() const {
     const std::vector<tree::Acl> all = entries();
     const bool hasAuth = std::ranges::find(all, "auth", &tree::Acl::scheme) != all.end();
     const auto world = std::ranges::find(all, "world", &tree::Acl::scheme);
@@ -348,20 +356,20 @@ QString AclDialog::outcome() const {
 }
 
 void AclDialog::accept() {
-    QStringList dangers;
+    QStringList warnings;
     if (locksOut())
-        dangers << tr(
+        warnings << tr(
             "Only the users listed in the ACL will have access to this znode, and you are not signed in as one of "
             "them. A mistyped password cannot be corrected later.");
-    if (isForAllBelow())
-        dangers << tr(
+    if (isRecursive())
+        warnings << tr(
             "This replaces the ACL of %n descendant(s), even where it is stricter. Znodes are updated one at a time, "
             "stopping at the first error. This cannot be undone.",
-            nullptr, m_belowCount);
-    if (dangers.isEmpty()) return QDialog::accept();
+            nullptr, m_descendantCount);
+    if (warnings.isEmpty()) return QDialog::accept();
     auto* box =
         new QMessageBox(QMessageBox::Question, locksOut() ? tr("Lock yourself out?") : tr("Replace ACLs recursively?"),
-                        dangers.join(u"\n\n"_s), QMessageBox::Save | QMessageBox::Cancel, this);
+                        warnings.join(u"\n\n"_s), QMessageBox::Save | QMessageBox::Cancel, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
     box->setDefaultButton(QMessageBox::Cancel);
     connect(box, &QDialog::finished, this, [this](int button) {
@@ -371,7 +379,7 @@ void AclDialog::accept() {
 }
 
 void AclDialog::reject() {
-    if (acl() == m_before && m_password->text().isEmpty()) return QDialog::reject();
+    if (acl() == m_originalAcl && m_password->text().isEmpty()) return QDialog::reject();
     askToDiscard(*this, tr("Discard your changes to the ACL?"), tr("The ACL will not be changed."),
                  [this] { QDialog::reject(); });
 }
@@ -384,32 +392,32 @@ command::ClientRequest AclDialog::request() const {
     return setAclRequest(m_path, acl(), m_aversion);
 }
 
-void AclDialog::sayRefused(const QString& why, bool isKnown, const tree::Znode* present) {
-    QString message = (isKnown ? tr("\u26a0 Not saved: %1.") : tr("\u26a0 May not have been saved: %1.")).arg(why);
-    if (present && (present->aversion != m_aversion || present->czxid != m_czxid)) {
-        m_czxid = present->czxid;
-        m_aversion = present->aversion;
-        m_before = tree::formatAcl(*present->acl);
+void AclDialog::showFailure(const QString& reason, bool isKnown, const tree::Znode* current) {
+    QString message = (isKnown ? tr("\u26a0 Not saved: %1.") : tr("\u26a0 May not have been saved: %1.")).arg(reason);
+    if (current && (current->aversion != m_aversion || current->czxid != m_czxid)) {
+        m_czxid = current->czxid;
+        m_aversion = current->aversion;
+        m_originalAcl = tree::formatAcl(*current->acl);
         message = tr("%1 Saving again will replace the current ACL: %2")
-                      .arg(message, QString::fromStdString(m_before).replace(u',', u", "_s));
+                      .arg(message, QString::fromStdString(m_originalAcl).replace(u',', u", "_s));
     }
-    m_refusal->setText(message);
-    m_refusal->show();
+    m_errorLabel->setText(message);
+    m_errorLabel->show();
     validate();
 }
 
-QString AclDialog::whyNotFor(const tree::Znode* present) const {
-    return present && present->czxid != m_czxid ? tr("the znode has since been deleted and recreated") : QString();
+QString AclDialog::checkSameZnode(const tree::Znode* current) const {
+    return current && current->czxid != m_czxid ? tr("the znode has since been deleted and recreated") : QString();
 }
 
-void AclDialog::offerAllBelow(int count) {
-    m_belowCount = count;
-    m_below->setText(tr("Apply to the whole su&btree (%n descendant(s))", nullptr, count));
-    m_below->show();
+void AclDialog::enableRecursiveOption(int count) {
+    m_descendantCount = count;
+    m_recursive->setText(tr("Apply to the whole su&btree (%n descendant(s))", nullptr, count));
+    m_recursive->show();
 }
 
-bool AclDialog::isForAllBelow() const {
-    return m_below->isChecked();
+bool AclDialog::isRecursive() const {
+    return m_recursive->isChecked();
 }
 
 void AclDialog::removeSelected() {
@@ -423,9 +431,9 @@ void AclDialog::validate() {
     const auto parsed = tree::parseAcl(text);
     const std::vector<tree::Acl> all = entries();
     const bool good = !all.empty() && parsed && *parsed == all;
-    const bool isComplete = std::ranges::all_of(all, isWhole) && m_password->text().isEmpty();
-    m_save->setEnabled(good && isComplete && (text != m_before || isForAllBelow()));
-    m_save->setToolTip(good && isComplete ? WindowClient::text(request()) : QString());
+    const bool isComplete = std::ranges::all_of(all, hasValidIdentity) && m_password->text().isEmpty();
+    m_save->setEnabled(good && isComplete && (text != m_originalAcl || isRecursive()));
+    m_save->setToolTip(good && isComplete ? GuiClient::text(request()) : QString());
     if (m_table->rowCount() == 0) {
         m_hint->setText(tr("An ACL needs at least one entry."));
     } else if (!good) {
@@ -436,7 +444,7 @@ void AclDialog::validate() {
     } else if (!isComplete) {
         m_hint->setText(tr("An entry has no identity. Enter an address for ip, or a user and password for digest."));
     } else {
-        m_hint->setText(outcome());
+        m_hint->setText(hintText());
     }
 }
 

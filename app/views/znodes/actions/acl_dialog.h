@@ -31,17 +31,17 @@ public:
     std::string acl() const;
     command::ClientRequest request() const override;
     /// The next request is made against the present ACL, which the dialog names.
-    void sayRefused(const QString& why, bool isKnown, const tree::Znode* present) override;
+    void showFailure(const QString& reason, bool isKnown, const tree::Znode* current) override;
     /// The reason to refuse the request, if `present` is not the znode whose ACL was read; else empty. The servers
     /// compare the version of the ACL alone, and a new znode can have the same.
-    QString whyNotFor(const tree::Znode* present) const;
+    QString checkSameZnode(const tree::Znode* current) const;
     /// Lets the user ask for the same ACL for the `count` znodes below this one.
-    void offerAllBelow(int count);
-    bool isForAllBelow() const;
+    void enableRecursiveOption(int count);
+    bool isRecursive() const;
 
 signals:
     /// The user asks to authenticate the window's client with these credentials, in the form "user:password".
-    void identityGiven(const std::string& userAndPassword);
+    void signInRequested(const std::string& userAndPassword);
     /// The window's client is to be nobody any more.
     void signOutRequested();
 
@@ -63,30 +63,30 @@ private:
     void addEntry(const tree::Acl& entry);
     std::vector<tree::Acl> entries() const;
     void removeSelected();
-    std::string typedUser() const;
-    bool canProve() const;
+    std::string typedCredentials() const;
+    bool hasCredentials() const;
     void signIn();
     void addUser();
     void hashPassword(int row);
-    std::vector<tree::Acl> onlyMe() const;
+    std::vector<tree::Acl> creatorOnlyAcl() const;
     bool locksOut() const;
-    QString outcome() const;
+    QString hintText() const;
     void validate();
 
     std::string m_path;
-    std::string m_before;
+    std::string m_originalAcl;
     std::int32_t m_aversion;
     Zxid m_czxid;
     QTableWidget* m_table;
     QLineEdit* m_user;
     QLineEdit* m_password;
     QStringList m_identities;
-    QLabel* m_who;
+    QLabel* m_signInStatus;
     QPushButton* m_signOut;
     QLabel* m_hint;
-    QLabel* m_refusal;
-    QCheckBox* m_below;
-    int m_belowCount = 0;
+    QLabel* m_errorLabel;
+    QCheckBox* m_recursive;
+    int m_descendantCount = 0;
     QPushButton* m_save = nullptr;
 };
 

@@ -15,7 +15,7 @@
 #include "app/ui/widgets/long_line_edit.h"
 #include "app/views/znodes/actions/subtree.h"
 #include "app/views/znodes/editor/data_format.h"
-#include "app/views/znodes/editor/discard_question.h"
+#include "app/views/znodes/editor/discard_prompt.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::app {
@@ -96,7 +96,7 @@ std::string CreateZnodeDialog::path() const {
 }
 
 std::optional<std::string> CreateZnodeDialog::data() const {
-    return bytesOfText(m_data->text(), {m_hex->isChecked() ? DataFormat::Hex : DataFormat::Text}, {});
+    return fromDisplayText(m_data->text(), {m_hex->isChecked() ? DataFormat::Hex : DataFormat::Text}, {});
 }
 
 std::optional<std::string> CreateZnodeDialog::acl() const {
@@ -109,19 +109,20 @@ command::ClientRequest CreateZnodeDialog::request() const {
     return createRequest(path(), data().value_or(std::string()), mode(), m_ttl->value(), acl().value_or(std::string()));
 }
 
-QString CreateZnodeDialog::problem() const {
+QString CreateZnodeDialog::validationError() const {
     // A sequential name may be empty: the number alone becomes the name.
-    const std::string judged = sequential() ? path() + "0000000000" : path();
+    const std::string checkedPath = sequential() ? path() + "0000000000" : path();
     if (m_name->text().isEmpty() && !sequential()) return tr("Enter a name.");
-    if (const char* bad = tree::validatePath(judged)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
+    if (const char* bad = tree::validatePath(checkedPath)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
     if (!data()) return tr("Invalid hex data. Use pairs of the digits 0-9 and a-f.");
     if (!acl()) return tr("Invalid ACL. Use comma-separated entries such as world:anyone:r or auth::cdrwa.");
     return {};
 }
 
-void CreateZnodeDialog::sayRefused(const QString& why, bool isKnown, const tree::Znode*) {
+void CreateZnodeDialog::showFailure(const QString& reason, bool isKnown, const tree::Znode*) {
     m_later->show();
-    m_hint->setText((isKnown ? tr("\u26a0 Not created: %1.") : tr("\u26a0 May not have been created: %1.")).arg(why));
+    m_hint->setText(
+        (isKnown ? tr("\u26a0 Not created: %1.") : tr("\u26a0 May not have been created: %1.")).arg(reason));
 }
 
 void CreateZnodeDialog::reject() {
@@ -132,12 +133,12 @@ void CreateZnodeDialog::reject() {
 
 void CreateZnodeDialog::validate() {
     m_ttl->setEnabled(mode() == CreateMode::Ttl || mode() == CreateMode::TtlSequential);
-    const QString wrong = problem();
-    m_create->setEnabled(wrong.isEmpty());
-    const QString command = wrong.isEmpty() ? WindowClient::text(request()) : QString();
+    const QString error = validationError();
+    m_create->setEnabled(error.isEmpty());
+    const QString command = error.isEmpty() ? GuiClient::text(request()) : QString();
     m_create->setToolTip(command);
-    if (!wrong.isEmpty()) {
-        m_hint->setText(wrong);
+    if (!error.isEmpty()) {
+        m_hint->setText(error);
     } else {
         m_hint->setText(
             sequential()

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "app/views/znodes/actions/pending_dialogs.h"
 
 class QCheckBox;
@@ -28,13 +28,13 @@ public:
     std::string path() const;
     bool sequential() const;
     command::ClientRequest request() const override;
-    void sayRefused(const QString& why, bool isKnown, const tree::Znode* present) override;
+    void showFailure(const QString& reason, bool isKnown, const tree::Znode* current) override;
     void reject() override;
 
 private:
     void fillModes();
     void validate();
-    QString problem() const;
+    QString validationError() const;
     CreateMode mode() const;
     std::optional<std::string> data() const;
     /// Canonical text of the ACL; empty: the open ACL; nullopt: the input is not an ACL.

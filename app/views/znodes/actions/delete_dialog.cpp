@@ -4,7 +4,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/label.h"
 
@@ -55,7 +55,7 @@ DeleteDialog::DeleteDialog(const QStringList& paths, const WritePlan& plan, QWid
     }
     auto* buttons = dialogButtons(this);
     m_delete = named(buttons->addButton(tr("&Delete"), QDialogButtonBox::AcceptRole), u"deleteConfirm"_s);
-    m_delete->setToolTip(WindowClient::text(plan.requests.front()));
+    m_delete->setToolTip(GuiClient::text(plan.requests.front()));
     m_delete->setAutoDefault(false);
     // Enter below a typed number is meant for it, and does nothing as long as that is wrong.
     buttons->button(QDialogButtonBox::Cancel)->setAutoDefault(!m_typed);

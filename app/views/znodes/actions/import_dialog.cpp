@@ -44,14 +44,14 @@ ImportDialog::ImportDialog(SubtreeFile file, const std::string& target, const tr
 }
 
 ImportDialog::~ImportDialog() {
-    freeAside(std::move(m_file));
+    destroyAsync(std::move(m_file));
 }
 
 std::string ImportDialog::target() const {
     return m_target->text().trimmed().toStdString();
 }
 
-QString ImportDialog::problem() const {
+QString ImportDialog::validationError() const {
     const std::string path = target();
     if (const char* bad = tree::validatePath(path)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
     if (ownedByServer(path)) return tr("/zookeeper is reserved for the server.");
@@ -64,10 +64,10 @@ QString ImportDialog::problem() const {
 
 void ImportDialog::replan() {
     m_plan.clear();
-    const auto ephemerals = m_ephemerals->isChecked() ? EphemeralPolicy::MakePersistent : EphemeralPolicy::LeaveOut;
+    const auto ephemerals = m_ephemerals->isChecked() ? EphemeralPolicy::MakePersistent : EphemeralPolicy::Skip;
     const ImportPolicy policy{m_overwrite->isChecked(), ephemerals};
-    if (problem().isEmpty()) {
-        m_plan.make(m_file->znodes.size() > ManyZnodes, [file = m_file, to = target(), tree = m_tree, policy] {
+    if (validationError().isEmpty()) {
+        m_plan.submit(m_file->znodes.size() > LargeSubtreeSize, [file = m_file, to = target(), tree = m_tree, policy] {
             return createPlan(file->znodes, to, tree, policy);
         });
     }
@@ -75,15 +75,15 @@ void ImportDialog::replan() {
 }
 
 void ImportDialog::showPlan() {
-    const QString wrong = problem();
+    const QString error = validationError();
     const std::optional<WritePlan>& plan = m_plan.result();
     m_import->setEnabled(plan && !plan->requests.empty());
-    if (!plan) return m_summary->setText(wrong.isEmpty() ? tr("Scanning znodes…") : wrong);
+    if (!plan) return m_summary->setText(error.isEmpty() ? tr("Scanning znodes…") : error);
     m_summary->setText(tr("Creates %1, overwrites %2 and skips %3, using %n request(s). Stops at the first error.",
                           nullptr, static_cast<int>(plan->requests.size()))
                            .arg(plan->creates)
                            .arg(plan->sets)
-                           .arg(plan->leftOut));
+                           .arg(plan->skipped));
 }
 
 }  // namespace qs::app

@@ -5,7 +5,7 @@
 #include <QDialog>
 
 #include "app/views/znodes/actions/subtree_file.h"
-#include "app/views/znodes/editor/latest_aside.h"
+#include "app/views/znodes/editor/latest_async_result.h"
 
 class QCheckBox;
 class QLabel;
@@ -29,11 +29,11 @@ public:
 private:
     void replan();
     void showPlan();
-    QString problem() const;
+    QString validationError() const;
 
     std::shared_ptr<const SubtreeFile> m_file;
     tree::Tree m_tree;
-    LatestAside<WritePlan> m_plan{[this] { showPlan(); }};
+    LatestAsyncResult<WritePlan> m_plan{[this] { showPlan(); }};
     QLineEdit* m_target;
     QCheckBox* m_overwrite;
     QCheckBox* m_ephemerals;

@@ -10,7 +10,7 @@
 
 namespace qs::app {
 
-void RequestDialog::comeBack() {
+void RequestDialog::reopenUnfocused() {
     open();
     setFocus();
 }
@@ -21,7 +21,7 @@ void RequestDialog::keyPressEvent(QKeyEvent* event) {
 
 PendingDialogs::PendingDialogs(QWidget& panel) : m_panel(panel), m_input(panel) {}
 
-void PendingDialogs::keep(RequestDialog* dialog) {
+void PendingDialogs::track(RequestDialog* dialog) {
     connect(dialog, &QDialog::rejected, this, [this, dialog] {
         dialog->deleteLater();
         forget(dialog);
@@ -37,37 +37,37 @@ void PendingDialogs::keep(RequestDialog* dialog) {
     });
 }
 
-void PendingDialogs::takeFrom(PendingDialogs& before) {
-    for (Entry& entry : std::exchange(before.m_entries, {})) {
-        entry.dialog->disconnect(&before);
+void PendingDialogs::takeFrom(PendingDialogs& other) {
+    for (Entry& entry : std::exchange(other.m_entries, {})) {
+        entry.dialog->disconnect(&other);
         entry.dialog->setParent(&m_panel, entry.dialog->windowFlags());
-        keep(entry.dialog);
+        track(entry.dialog);
         m_entries.push_back(std::move(entry));
     }
     emit changed();
 }
 
-void PendingDialogs::handleResponse(const command::ClientRequest& request, const QString& why, bool isKnown,
-                                    const tree::Znode* present) {
+void PendingDialogs::handleResponse(const command::ClientRequest& request, const QString& reason, bool isKnown,
+                                    const tree::Znode* current) {
     const auto entry = std::ranges::find_if(m_entries, [&request](const Entry& each) {
         return !each.hasResponse && each.sent.verb == request.verb && each.sent.path == request.path;
     });
     if (entry == m_entries.end()) return;
     RequestDialog* dialog = entry->dialog;
     entry->hasResponse = true;
-    if (why.isEmpty()) {
+    if (reason.isEmpty()) {
         if (dialog->request() != entry->sent) return;  // it was opened again, and holds newer text
         dialog->hide();
         dialog->deleteLater();
         forget(dialog);
-        return emit carriedOut(*dialog);
+        return emit succeeded(*dialog);
     }
-    dialog->sayRefused(why, isKnown, present);
+    dialog->showFailure(reason, isKnown, current);
     if (dialog != m_entries.back().dialog) return;
     // The answer can come before the dialog has closed.
     QTimer::singleShot(0, this, [this, dialog = QPointer(dialog)] {
-        if (dialog && !dialog->isVisible() && m_input.isQuiet() && !QApplication::activeModalWidget())
-            dialog->comeBack();
+        if (dialog && !dialog->isVisible() && m_input.isIdle() && !QApplication::activeModalWidget())
+            dialog->reopenUnfocused();
     });
 }
 
@@ -81,8 +81,8 @@ std::vector<std::string> PendingDialogs::paths() const {
 bool PendingDialogs::reopen(const std::string& path) {
     const auto entry = std::ranges::find_if(m_entries, [&path](const Entry& each) { return each.sent.path == path; });
     if (entry == m_entries.end()) return false;
-    if (!entry->hasResponse) entry->dialog->sayRefused(tr("no response yet"), false, nullptr);
-    entry->dialog->comeBack();
+    if (!entry->hasResponse) entry->dialog->showFailure(tr("no response yet"), false, nullptr);
+    entry->dialog->reopenUnfocused();
     return true;
 }
 

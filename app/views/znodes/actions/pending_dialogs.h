@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "app/views/znodes/actions/input_watch.h"
+#include "app/views/znodes/actions/input_monitor.h"
 #include "engine/trace/command/command.h"
 #include "engine/zookeeper/tree/tree.h"
 
@@ -21,10 +21,10 @@ public:
     virtual command::ClientRequest request() const = 0;
     /// `why`: reason of the refusal, or if not `isKnown`, that the outcome is unknown. `present`: the znode with its
     /// present ACL; null: not known.
-    virtual void sayRefused(const QString& why, bool isKnown, const tree::Znode* present) = 0;
+    virtual void showFailure(const QString& reason, bool isKnown, const tree::Znode* current) = 0;
     /// Opens the dialog with the keyboard in none of its fields. Keys that were meant for something else, like a second
     /// Enter, then do nothing.
-    void comeBack();
+    void reopenUnfocused();
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -37,13 +37,13 @@ public:
     explicit PendingDialogs(QWidget& panel);
 
     /// Takes a new dialog, and deletes it when it is rejected or its request is carried out.
-    void keep(RequestDialog* dialog);
+    void track(RequestDialog* dialog);
     /// Takes over the dialogs of a panel that is about to be deleted.
-    void takeFrom(PendingDialogs& before);
-    /// Takes the answer to a request; the arguments are those of sayRefused(). `why` is empty if it was carried out.
+    void takeFrom(PendingDialogs& other);
+    /// Takes the answer to a request; the arguments are those of showFailure(). `why` is empty if it was carried out.
     /// Does nothing unless a dialog waits for that request.
-    void handleResponse(const command::ClientRequest& request, const QString& why, bool isKnown = true,
-                        const tree::Znode* present = nullptr);
+    void handleResponse(const command::ClientRequest& request, const QString& reason, bool isKnown = true,
+                        const tree::Znode* current = nullptr);
 
     /// The znodes of the dialogs that wait for an answer or for the user.
     std::vector<std::string> paths() const;
@@ -53,7 +53,7 @@ public:
 signals:
     /// A dialog was accepted: its request is to be sent.
     void submitted(const qs::app::RequestDialog& dialog);
-    void carriedOut(const qs::app::RequestDialog& dialog);
+    void succeeded(const qs::app::RequestDialog& dialog);
     /// paths() has changed.
     void changed();
 
@@ -68,7 +68,7 @@ private:
 
     QWidget& m_panel;
     std::vector<Entry> m_entries;  ///< the dialogs that were accepted, in that order
-    InputWatch m_input;            ///< since the last of them was accepted
+    InputMonitor m_input;          ///< since the last of them was accepted
 };
 
 }  // namespace qs::app

@@ -4,7 +4,7 @@
 #include <set>
 #include <string_view>
 
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
 namespace qs::app {
@@ -19,13 +19,13 @@ namespace {
 constexpr std::size_t MaxMultiOps = 500;
 constexpr std::size_t MaxMultiBytes = 500'000;
 
-bool isBelowOneOf(const std::set<std::string, std::less<>>& paths, std::string_view path) {
+bool hasAncestorIn(const std::set<std::string, std::less<>>& paths, std::string_view path) {
     for (auto end = path.rfind('/'); end != std::string_view::npos && end > 0; end = path.rfind('/', end - 1))
         if (paths.contains(path.substr(0, end))) return true;
     return false;
 }
 
-bool isOpen(const SubtreeZnode& znode) {
+bool hasOpenAcl(const SubtreeZnode& znode) {
     return *znode.acl == *tree::openAcl();
 }
 
@@ -59,7 +59,7 @@ public:
 private:
     void flush() {
         if (m_multi.parts.empty()) return;
-        m_multi.client = WindowClient::ClientName;
+        m_multi.client = GuiClient::ClientName;
         m_multi.verb = ClientVerb::Multi;
         m_requests.push_back(std::exchange(m_multi, {}));
         m_bytes = 0;
@@ -74,15 +74,15 @@ void collect(const tree::Tree& tree, const std::string& root, const std::string&
     const tree::Znode* znode = tree.find(path);
     if (!znode || path == "/zookeeper") return;
     const std::string below = path == root ? std::string() : path.substr(root == "/" ? 0 : root.size());
-    const bool mortal = znode->kind == tree::ZnodeKind::Ttl;
-    out.push_back({below, znode->data, znode->acl, znode->kind, mortal ? znode->ttlMs() : 0, znode->version});
+    const bool hasTtl = znode->kind == tree::ZnodeKind::Ttl;
+    out.push_back({below, znode->data, znode->acl, znode->kind, hasTtl ? znode->ttlMs() : 0, znode->version});
     if (znode->childCount == 0) return;
     for (const std::string& name : tree.children(path)) {
         collect(tree, root, childPath(path, name), out);
     }
 }
 
-std::string under(const std::string& target, const std::string& below) {
+std::string resolvePath(const std::string& target, const std::string& below) {
     if (below.empty()) return target;
     return target == "/" ? below : target + below;
 }
@@ -105,8 +105,8 @@ bool ownedByServer(const std::string& path) {
     return path == "/zookeeper" || path.starts_with("/zookeeper/");
 }
 
-bool hasManyBelow(const tree::Tree& tree, const std::string& path) {
-    return static_cast<std::size_t>(tree.descendantCount(path)) > ManyZnodes;
+bool isLargeSubtree(const tree::Tree& tree, const std::string& path) {
+    return static_cast<std::size_t>(tree.descendantCount(path)) > LargeSubtreeSize;
 }
 
 std::vector<SubtreeZnode> subtreeOf(const tree::Tree& tree, const std::string& path) {
@@ -120,20 +120,20 @@ WritePlan createPlan(const std::vector<SubtreeZnode>& znodes, const std::string&
     WritePlan plan;
     Planner planner;
     for (const SubtreeZnode& znode : znodes) {
-        const std::string path = under(target, znode.path);
-        const tree::Znode* there = tree.find(path);
+        const std::string path = resolvePath(target, znode.path);
+        const tree::Znode* existing = tree.find(path);
         const bool ephemeral = znode.kind == tree::ZnodeKind::Ephemeral;
-        if (there && policy.overwrite && *there->data != *znode.data) {
-            planner.add(part(ClientVerb::Set, path, std::string(*znode.data), there->version));
+        if (existing && policy.overwrite && *existing->data != *znode.data) {
+            planner.add(part(ClientVerb::Set, path, std::string(*znode.data), existing->version));
             ++plan.sets;
-        } else if (there || (ephemeral && policy.ephemerals == EphemeralPolicy::LeaveOut)) {
-            ++plan.leftOut;
+        } else if (existing || (ephemeral && policy.ephemerals == EphemeralPolicy::Skip)) {
+            ++plan.skipped;
         } else {
             const CreateMode mode = modeOf(znode.kind);
-            if (mode == CreateMode::Persistent && isOpen(znode)) {
+            if (mode == CreateMode::Persistent && hasOpenAcl(znode)) {
                 planner.add(part(ClientVerb::Create, path, std::string(*znode.data), -1));
             } else {
-                const std::string acl = isOpen(znode) ? std::string() : tree::formatAcl(*znode.acl);
+                const std::string acl = hasOpenAcl(znode) ? std::string() : tree::formatAcl(*znode.acl);
                 planner.add(createRequest(path, std::string(*znode.data), mode, znode.ttlMs, acl));
             }
             ++plan.creates;
@@ -145,11 +145,11 @@ WritePlan createPlan(const std::vector<SubtreeZnode>& znodes, const std::string&
 
 WritePlan deletePlan(const tree::Tree& tree, const std::vector<std::string>& paths) {
     std::vector<SubtreeZnode> all;  // parents first, with whole paths
-    const std::set<std::string, std::less<>> chosen(paths.begin(), paths.end());
-    for (const std::string& path : chosen) {
-        if (isBelowOneOf(chosen, path)) continue;
+    const std::set<std::string, std::less<>> selected(paths.begin(), paths.end());
+    for (const std::string& path : selected) {
+        if (hasAncestorIn(selected, path)) continue;
         for (SubtreeZnode& znode : subtreeOf(tree, path)) {
-            znode.path = under(path, znode.path);
+            znode.path = resolvePath(path, znode.path);
             all.push_back(std::move(znode));
         }
     }
@@ -166,11 +166,12 @@ WritePlan deletePlan(const tree::Tree& tree, const std::vector<std::string>& pat
     return plan;
 }
 
-std::vector<ClientRequest> aclRequestsBelow(const tree::Tree& tree, const std::string& path, const std::string& acl) {
+std::vector<ClientRequest> recursiveAclRequests(const tree::Tree& tree, const std::string& path,
+                                                const std::string& acl) {
     std::vector<ClientRequest> out;
     const std::vector<SubtreeZnode> znodes = subtreeOf(tree, path);
     for (auto znode = znodes.rbegin(); znode != znodes.rend() && !znode->path.empty(); ++znode) {
-        const std::string below = under(path, znode->path);
+        const std::string below = resolvePath(path, znode->path);
         if (tree::formatAcl(*znode->acl) != acl) out.push_back(setAclRequest(below, acl, tree.find(below)->aversion));
     }
     return out;
@@ -178,16 +179,16 @@ std::vector<ClientRequest> aclRequestsBelow(const tree::Tree& tree, const std::s
 
 WritePlan movePlan(const tree::Tree& tree, const std::string& path, const std::string& target) {
     const std::vector<SubtreeZnode> znodes = subtreeOf(tree, path);
-    const auto movable = [](const SubtreeZnode& z) { return isOpen(z) && z.kind == tree::ZnodeKind::Persistent; };
+    const auto movable = [](const SubtreeZnode& z) { return hasOpenAcl(z) && z.kind == tree::ZnodeKind::Persistent; };
     if (znodes.size() * 2 > MaxMultiOps || !std::all_of(znodes.begin(), znodes.end(), movable)) return {};
     WritePlan plan;
     Planner planner;
     for (const SubtreeZnode& znode : znodes) {
-        planner.add(part(ClientVerb::Create, under(target, znode.path), std::string(*znode.data), -1));
+        planner.add(part(ClientVerb::Create, resolvePath(target, znode.path), std::string(*znode.data), -1));
         ++plan.creates;
     }
     for (auto znode = znodes.rbegin(); znode != znodes.rend(); ++znode) {
-        planner.add(part(ClientVerb::Delete, under(path, znode->path), {}, znode->version));
+        planner.add(part(ClientVerb::Delete, resolvePath(path, znode->path), {}, znode->version));
         ++plan.deletes;
     }
     plan.requests = planner.take();

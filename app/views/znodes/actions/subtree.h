@@ -27,25 +27,25 @@ struct SubtreeZnode {
 };
 
 /// Number of znodes above which a copy or a plan takes longer than a key may take.
-inline constexpr std::size_t ManyZnodes = 5'000;
-/// Whether more than ManyZnodes are below the path. Takes no walk over the children of a znode.
-bool hasManyBelow(const tree::Tree& tree, const std::string& path);
+inline constexpr std::size_t LargeSubtreeSize = 5'000;
+/// Whether more than LargeSubtreeSize are below the path. Takes no walk over the children of a znode.
+bool isLargeSubtree(const tree::Tree& tree, const std::string& path);
 
 /// The znode at `path` and its descendants, parents first; empty if there is no such znode. /zookeeper is left out, as
 /// it belongs to the server.
 std::vector<SubtreeZnode> subtreeOf(const tree::Tree& tree, const std::string& path);
 
-enum class EphemeralPolicy { LeaveOut, MakePersistent };
+enum class EphemeralPolicy { Skip, MakePersistent };
 struct ImportPolicy {
     bool overwrite = false;  ///< the import replaces the data of znodes that exist
-    EphemeralPolicy ephemerals = EphemeralPolicy::LeaveOut;
+    EphemeralPolicy ephemerals = EphemeralPolicy::Skip;
 };
 struct WritePlan {
     std::vector<command::ClientRequest> requests;
     int creates = 0;  ///< number of znodes that the plan creates
     int sets = 0;     ///< number of znodes whose data the plan sets
     int deletes = 0;  ///< number of znodes that the plan deletes
-    int leftOut = 0;  ///< number of znodes not written, because they exist already or are ephemerals
+    int skipped = 0;  ///< number of znodes not written, because they exist already or are ephemerals
     /// Whether the plan is one request, which takes effect as a whole or not at all.
     bool atomic() const { return requests.size() == 1; }
 };
@@ -57,8 +57,8 @@ WritePlan createPlan(const std::vector<SubtreeZnode>& znodes, const std::string&
 /// still the one in `tree`.
 WritePlan deletePlan(const tree::Tree& tree, const std::vector<std::string>& paths);
 /// Requests that give all znodes below `path` this ACL, children first, each if its ACL is still the one in `tree`.
-std::vector<command::ClientRequest> aclRequestsBelow(const tree::Tree& tree, const std::string& path,
-                                                     const std::string& acl);
+std::vector<command::ClientRequest> recursiveAclRequests(const tree::Tree& tree, const std::string& path,
+                                                         const std::string& acl);
 /// Plan that creates the subtree of `path` at `target` and deletes the old one, in one multi. The plan has no request
 /// if the subtree is too large for one multi, or has a znode that is not persistent or has another ACL than the open
 /// one.

@@ -105,7 +105,7 @@ private:
     std::string m_problem;
 };
 
-Error badAt(qsizetype index, const std::string& text) {
+Error znodeError(qsizetype index, const std::string& text) {
     return {"znodes[" + std::to_string(index) + "]", text};
 }
 
@@ -117,13 +117,13 @@ Result<std::vector<SubtreeZnode>> readZnodes(const QJsonArray& array) {
     for (qsizetype i = 0; i < array.size(); ++i) {
         ZnodeReader reader(array[i]);
         SubtreeZnode znode = reader.read();
-        if (!reader.problem().empty()) return badAt(i, reader.problem());
-        if (i == 0 && !znode.path.empty()) return badAt(i, "the first znode must be the root, with path \"\"");
+        if (!reader.problem().empty()) return znodeError(i, reader.problem());
+        if (i == 0 && !znode.path.empty()) return znodeError(i, "the first znode must be the root, with path \"\"");
         const auto slash = znode.path.rfind('/');
         if (i > 0 && (slash == std::string::npos || !seen.contains(znode.path.substr(0, slash)))) {
-            return badAt(i, "the parent must be listed before its children");
+            return znodeError(i, "the parent must be listed before its children");
         }
-        if (!seen.insert(znode.path).second) return badAt(i, "duplicate path");
+        if (!seen.insert(znode.path).second) return znodeError(i, "duplicate path");
         out.push_back(std::move(znode));
     }
     return out;

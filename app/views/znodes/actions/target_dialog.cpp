@@ -6,7 +6,7 @@
 #include <QPushButton>
 
 #include "app/common/plain_text.h"
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "app/ui/widgets/builders.h"
 
 namespace qs::app {
@@ -25,8 +25,8 @@ TargetDialog::TargetDialog(Purpose purpose, const std::string& path, const tree:
     setWindowTitle(moves ? tr("Move %1").arg(abbreviated(from)) : tr("Duplicate %1").arg(abbreviated(from)));
     m_target->setText(moves ? from : from + u"-copy"_s);
     auto* buttons = dialogButtons(this);
-    m_go = named(buttons->addButton(moves ? tr("&Move") : tr("&Duplicate"), QDialogButtonBox::AcceptRole),
-                 u"targetConfirm"_s);
+    m_confirmButton = named(buttons->addButton(moves ? tr("&Move") : tr("&Duplicate"), QDialogButtonBox::AcceptRole),
+                            u"targetConfirm"_s);
     auto* form = new QFormLayout(this);
     form->addRow(tr("New &path"), m_target);
     form->addRow(QString(), m_hint);
@@ -40,7 +40,7 @@ std::string TargetDialog::target() const {
     return m_target->text().trimmed().toStdString();
 }
 
-QString TargetDialog::problem() const {
+QString TargetDialog::validationError() const {
     const std::string path = target();
     if (const char* bad = tree::validatePath(path)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));
     if (m_tree.find(path)) return tr("This znode already exists.");
@@ -52,8 +52,8 @@ QString TargetDialog::problem() const {
 void TargetDialog::replan() {
     m_plan.clear();
     const bool moves = m_purpose == Purpose::Move;
-    if (problem().isEmpty()) {
-        m_plan.make(hasManyBelow(m_tree, m_path), [moves, tree = m_tree, path = m_path, to = target()] {
+    if (validationError().isEmpty()) {
+        m_plan.submit(isLargeSubtree(m_tree, m_path), [moves, tree = m_tree, path = m_path, to = target()] {
             return moves ? movePlan(tree, path, to)
                          : createPlan(subtreeOf(tree, path), to, tree, {false, EphemeralPolicy::MakePersistent});
         });
@@ -62,12 +62,12 @@ void TargetDialog::replan() {
 }
 
 void TargetDialog::showPlan() {
-    const QString wrong = problem();
+    const QString error = validationError();
     const bool moves = m_purpose == Purpose::Move;
     const std::optional<WritePlan>& plan = m_plan.result();
-    m_go->setEnabled(plan && !plan->requests.empty());
+    m_confirmButton->setEnabled(plan && !plan->requests.empty());
     if (!plan) {
-        m_hint->setText(wrong.isEmpty() ? tr("Scanning znodes…") : wrong);
+        m_hint->setText(error.isEmpty() ? tr("Scanning znodes…") : error);
     } else if (plan->requests.empty()) {
         m_hint->setText(
             tr("This subtree cannot be moved atomically. A move supports at most 250 znodes, and no ephemeral, "
@@ -77,7 +77,7 @@ void TargetDialog::showPlan() {
             moves ? tr("%n znode(s) will be moved atomically in one multi, with new zxids and versions.", nullptr,
                        plan->creates)
                   : tr("%n znode(s) will be created. Ephemeral znodes become persistent.", nullptr, plan->creates));
-        m_go->setToolTip(WindowClient::text(plan->requests.front()));
+        m_confirmButton->setToolTip(GuiClient::text(plan->requests.front()));
     }
 }
 

@@ -5,7 +5,7 @@
 #include <QDialog>
 
 #include "app/views/znodes/actions/subtree.h"
-#include "app/views/znodes/editor/latest_aside.h"
+#include "app/views/znodes/editor/latest_async_result.h"
 
 class QLabel;
 class QLineEdit;
@@ -27,15 +27,15 @@ public:
 private:
     void replan();
     void showPlan();
-    QString problem() const;
+    QString validationError() const;
 
     Purpose m_purpose;
     std::string m_path;
     tree::Tree m_tree;
-    LatestAside<WritePlan> m_plan{[this] { showPlan(); }};
+    LatestAsyncResult<WritePlan> m_plan{[this] { showPlan(); }};
     QLineEdit* m_target;
     QLabel* m_hint;
-    QPushButton* m_go = nullptr;
+    QPushButton* m_confirmButton = nullptr;
 };
 
 }  // namespace qs::app

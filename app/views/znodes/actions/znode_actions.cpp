@@ -17,8 +17,8 @@
 #include "app/views/znodes/actions/import_dialog.h"
 #include "app/views/znodes/actions/subtree_file.h"
 #include "app/views/znodes/actions/target_dialog.h"
-#include "app/views/znodes/editor/await_aside.h"
 #include "app/views/znodes/editor/data_format.h"
+#include "app/views/znodes/editor/run_with_progress.h"
 #include "engine/base/io/read_file.h"
 
 namespace qs::app {
@@ -30,7 +30,7 @@ namespace {
 /// Largest file that importFrom() takes, as it reads the file as a whole.
 constexpr std::size_t MaxFileBytes = std::size_t{256} * 1024 * 1024;
 const QString SubtreeMime = u"application/x-quorumscope-znodes"_s;
-constexpr qsizetype LongFileBytes =
+constexpr qsizetype LargeFileBytes =
     qsizetype{256} * 1024;  ///< size above which reading a file takes longer than a key may take
 
 /// The content of an exported file, and its number of znodes.
@@ -41,19 +41,19 @@ std::pair<QByteArray, int> exportOf(const tree::Tree& tree, const std::string& p
 
 }  // namespace
 
-ZnodeActions::ZnodeActions(WindowClient& client, const RequestTracker& requests, WriteRun& run,
+ZnodeActions::ZnodeActions(GuiClient& client, const RequestTracker& requests, WriteBatch& batch,
                            std::function<const tree::Tree&()> tree, QWidget* window)
     : QObject(window),
       m_client(client),
       m_requests(requests),
-      m_run(run),
+      m_batch(batch),
       m_tree(std::move(tree)),
       m_window(window),
       m_dialogs(*window) {
     makeActions();
     connect(&m_dialogs, &PendingDialogs::submitted, this, &ZnodeActions::send);
-    connect(&m_dialogs, &PendingDialogs::carriedOut, this, &ZnodeActions::finishAcl);
-    connect(&m_run, &WriteRun::changed, this, &ZnodeActions::refresh);
+    connect(&m_dialogs, &PendingDialogs::succeeded, this, &ZnodeActions::finishAcl);
+    connect(&m_batch, &WriteBatch::changed, this, &ZnodeActions::refresh);
     refresh();
 }
 
@@ -81,7 +81,7 @@ void ZnodeActions::makeActions() {
     m_move->setShortcutContext(Qt::WidgetWithChildrenShortcut);
     addSeparator();
     m_copyPath = add(tr("Copy &path"), u"znodeCopyPath"_s, QKeySequence::Copy,
-                     [this] { QGuiApplication::clipboard()->setText(highlighted().join(u'\n')); });
+                     [this] { QGuiApplication::clipboard()->setText(selectedPaths().join(u'\n')); });
     m_copyPath->setShortcutContext(Qt::WidgetWithChildrenShortcut);
     m_readActions << add(tr("&Copy data"), u"znodeCopyData"_s, {}, [this] { copyData(); });
     m_readActions << add(tr("Copy su&btree"), u"znodeCopyTree"_s, {}, [this] { copySubtree(); });
@@ -95,7 +95,7 @@ void ZnodeActions::makeActions() {
     m_acl = add(tr("&ACL…"), u"znodeAcl"_s, {}, [this] { editAcl(); });
     m_history = add(tr("&History"), u"znodeHistoryAction"_s, {}, [this] { emit historyRequested(); });
     addSeparator();
-    m_delete = add(tr("&Delete…"), u"znodeDelete"_s, QKeySequence::Delete, [this] { deleteChosen(); });
+    m_delete = add(tr("&Delete…"), u"znodeDelete"_s, QKeySequence::Delete, [this] { deleteSelected(); });
     m_delete->setIconText(tr("Delete"));
     m_delete->setShortcutContext(Qt::WidgetWithChildrenShortcut);
     addSeparator();
@@ -114,11 +114,11 @@ void ZnodeActions::makeWatchMenu() {
     for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
         QAction* one = m_watchMenu.addAction(u"&%1  %2"_s.arg(++number).arg(watchTypeText(kind)), this,
                                              [this, kind] { emit watchRequested(kind); });
-        one->setToolTip(WindowClient::text(watchRequest("PATH", kind)));
+        one->setToolTip(GuiClient::text(watchRequest("PATH", kind)));
     }
     m_watchMenu.addSeparator();
     QAction* stop = m_watchMenu.addAction(tr("&Stop watching"), this, [this] { emit unwatchRequested(); });
-    stop->setToolTip(WindowClient::text(unwatchRequest("PATH")));
+    stop->setToolTip(GuiClient::text(unwatchRequest("PATH")));
     m_all.append(m_watchMenu.menuAction());
 }
 
@@ -143,109 +143,110 @@ void ZnodeActions::setSavable(bool savable) {
     refresh();
 }
 
-void ZnodeActions::setReadOnly(const QString& why) {
-    m_readOnly = why;
+void ZnodeActions::setReadOnly(const QString& reason) {
+    m_readOnly = reason;
     refresh();
 }
 
-void ZnodeActions::setPossible(QAction* action, bool possible, const QString& tip) {
-    const bool waits = m_run.running();
-    action->setEnabled(possible && m_readOnly.isEmpty() && !waits);
-    action->setToolTip(!m_readOnly.isEmpty() ? m_readOnly : waits ? tr("Busy: %1").arg(m_run.title()) : tip);
+void ZnodeActions::updateWriteAction(QAction* action, bool possible, const QString& tip) {
+    const bool isBusy = m_batch.isRunning();
+    action->setEnabled(possible && m_readOnly.isEmpty() && !isBusy);
+    action->setToolTip(!m_readOnly.isEmpty() ? m_readOnly : isBusy ? tr("Busy: %1").arg(m_batch.title()) : tip);
 }
 
 void ZnodeActions::refresh() {
     const tree::Znode* node = znode();
-    const bool here = node != nullptr;
-    const bool free = here && !ownedByServer(m_path);
-    const bool notRoot = free && m_path != "/";
+    const bool exists = node != nullptr;
+    const bool isUserZnode = exists && !ownedByServer(m_path);
+    const bool notRoot = isUserZnode && m_path != "/";
     const std::string path = m_path.empty() ? "PATH" : m_path;
     const std::string child = childPath(path, "NAME");
     const std::int32_t version = node ? node->version : -1;
-    setPossible(
-        m_create, free && node->kind != tree::ZnodeKind::Ephemeral,
-        tr("New child (Ctrl+N): %1").arg(WindowClient::text(createRequest(child, "DATA", CreateMode::Persistent))));
-    setPossible(m_save, m_savable, tr("Save (Ctrl+S): %1").arg(WindowClient::text(setRequest(path, "DATA", version))));
-    setPossible(m_duplicate, notRoot, tr("client you: multi create …"));
-    setPossible(m_move, notRoot, tr("client you: multi create …; delete …"));
-    setPossible(m_import, here, tr("client you: multi create …"));
-    setPossible(m_pasteTree, free, tr("Paste znodes copied from this or another ensemble"));
-    setPossible(m_fromFile, here, tr("Load the file into the editor for review before saving"));
-    setPossible(m_acl, here, WindowClient::text(setAclRequest(path, "ACL", node ? node->aversion : -1)));
-    setPossible(m_watchMenu.menuAction(), here, tr("Set a watch to be notified of changes"));
-    setPossible(m_delete, canDelete(), tr("Delete (Del): %1").arg(WindowClient::text(deleteRequest(path, version))));
-    m_copyPath->setEnabled(chosen());
-    m_history->setEnabled(chosen());
+    updateWriteAction(
+        m_create, isUserZnode && node->kind != tree::ZnodeKind::Ephemeral,
+        tr("New child (Ctrl+N): %1").arg(GuiClient::text(createRequest(child, "DATA", CreateMode::Persistent))));
+    updateWriteAction(m_save, m_savable,
+                      tr("Save (Ctrl+S): %1").arg(GuiClient::text(setRequest(path, "DATA", version))));
+    updateWriteAction(m_duplicate, notRoot, tr("client you: multi create …"));
+    updateWriteAction(m_move, notRoot, tr("client you: multi create …; delete …"));
+    updateWriteAction(m_import, exists, tr("client you: multi create …"));
+    updateWriteAction(m_pasteTree, isUserZnode, tr("Paste znodes copied from this or another ensemble"));
+    updateWriteAction(m_fromFile, exists, tr("Load the file into the editor for review before saving"));
+    updateWriteAction(m_acl, exists, GuiClient::text(setAclRequest(path, "ACL", node ? node->aversion : -1)));
+    updateWriteAction(m_watchMenu.menuAction(), exists, tr("Set a watch to be notified of changes"));
+    updateWriteAction(m_delete, canDelete(), tr("Delete (Del): %1").arg(GuiClient::text(deleteRequest(path, version))));
+    m_copyPath->setEnabled(hasSelection());
+    m_history->setEnabled(hasSelection());
     for (QAction* action : m_readActions)
-        action->setEnabled(here);
+        action->setEnabled(exists);
 }
 
 void ZnodeActions::createChild() {
     auto* dialog = new CreateZnodeDialog(m_path, m_window);
-    m_dialogs.keep(dialog);
+    m_dialogs.track(dialog);
     dialog->exec();
 }
 
 void ZnodeActions::send(const RequestDialog& dialog) {
     const command::ClientRequest request = dialog.request();
     if (const auto* access = qobject_cast<const AclDialog*>(&dialog)) {
-        const tree::Znode* present = m_tree().find(request.path);
-        const QString why = access->whyNotFor(present);
-        if (!why.isEmpty()) return m_dialogs.handleResponse(request, why, true, present);
+        const tree::Znode* current = m_tree().find(request.path);
+        const QString reason = access->checkSameZnode(current);
+        if (!reason.isEmpty()) return m_dialogs.handleResponse(request, reason, true, current);
     }
-    if (request.verb == command::ClientVerb::Create && !request.sequential) emit awaited(request.path);
+    if (request.verb == command::ClientVerb::Create && !request.sequential) emit aboutToCreate(request.path);
     m_client.send(request);
 }
 
-QStringList ZnodeActions::highlighted() const {
+QStringList ZnodeActions::selectedPaths() const {
     QStringList out;
     for (const std::string& path : m_paths)
         out << QString::fromStdString(path);
     return out;
 }
 
-void ZnodeActions::deleteChosen() {
+void ZnodeActions::deleteSelected() {
     if (!canDelete()) return;
-    const QStringList paths = highlighted();
-    const auto isLarge = [this](const std::string& path) { return hasManyBelow(m_tree(), path); };
-    auto plan = awaitAside(m_window, m_paths.size() > ManyZnodes || std::ranges::any_of(m_paths, isLarge),
-                           [tree = m_tree(), all = m_paths] { return deletePlan(tree, all); });
+    const QStringList paths = selectedPaths();
+    const auto isLarge = [this](const std::string& path) { return isLargeSubtree(m_tree(), path); };
+    auto plan = runWithProgress(m_window, m_paths.size() > LargeSubtreeSize || std::ranges::any_of(m_paths, isLarge),
+                                [tree = m_tree(), all = m_paths] { return deletePlan(tree, all); });
     if (!plan) return;
     DeleteDialog dialog(paths, *plan, m_window);
-    if (dialog.exec() != QDialog::Accepted) return freeAside(std::move(plan));
-    m_run.start(tr("Deleting %1").arg(paths.join(u", "_s)), std::move(plan->requests));
+    if (dialog.exec() != QDialog::Accepted) return destroyAsync(std::move(plan));
+    m_batch.start(tr("Deleting %1").arg(paths.join(u", "_s)), std::move(plan->requests));
 }
 
 void ZnodeActions::duplicate() {
     TargetDialog dialog(TargetDialog::Purpose::Duplicate, m_path, m_tree(), m_window);
     if (dialog.exec() != QDialog::Accepted) return;
-    emit awaited(dialog.target());
-    m_run.start(tr("Duplicating %1").arg(QString::fromStdString(m_path)), dialog.takePlan().requests);
+    emit aboutToCreate(dialog.target());
+    m_batch.start(tr("Duplicating %1").arg(QString::fromStdString(m_path)), dialog.takePlan().requests);
 }
 
 void ZnodeActions::move() {
     TargetDialog dialog(TargetDialog::Purpose::Move, m_path, m_tree(), m_window);
     if (dialog.exec() != QDialog::Accepted) return;
-    emit awaited(dialog.target());
+    emit aboutToCreate(dialog.target());
     connect(
-        &m_run, &WriteRun::finished, this,
+        &m_batch, &WriteBatch::finished, this,
         [this, from = m_path, to = dialog.target()](bool ok) {
             if (ok) emit moved(from, to);
         },
         Qt::SingleShotConnection);
-    m_run.start(tr("Moving %1").arg(QString::fromStdString(m_path)), dialog.takePlan().requests);
+    m_batch.start(tr("Moving %1").arg(QString::fromStdString(m_path)), dialog.takePlan().requests);
 }
 
 QStringList ZnodeActions::identities() const {
-    return m_signedIn == windowClient(m_requests) ? m_identities : QStringList();
+    return m_signedIn == guiClientName(m_requests) ? m_identities : QStringList();
 }
 
-void ZnodeActions::takeOver(ZnodeActions& before) {
-    m_identities = before.m_identities;
-    m_signedIn = before.m_signedIn;
-    m_dialogs.takeFrom(before.m_dialogs);
+void ZnodeActions::takeOver(ZnodeActions& other) {
+    m_identities = other.m_identities;
+    m_signedIn = other.m_signedIn;
+    m_dialogs.takeFrom(other.m_dialogs);
     for (const AclDialog* dialog : m_window->findChildren<AclDialog*>())
-        connectUsers(*dialog);
+        connectAuthSignals(*dialog);
 }
 
 void ZnodeActions::editAcl() {
@@ -254,16 +255,16 @@ void ZnodeActions::editAcl() {
     auto* dialog = new AclDialog(m_path, *node, identities(), m_window);
     const int ofServer = m_path == "/" ? 1 + m_tree().descendantCount("/zookeeper") : 0;
     const int below = ownedByServer(m_path) ? 0 : m_tree().descendantCount(m_path) - ofServer;
-    if (below > 0) dialog->offerAllBelow(below);
-    connectUsers(*dialog);
-    m_dialogs.keep(dialog);
+    if (below > 0) dialog->enableRecursiveOption(below);
+    connectAuthSignals(*dialog);
+    m_dialogs.track(dialog);
     dialog->exec();
 }
 
-void ZnodeActions::connectUsers(const AclDialog& dialog) {
-    connect(&dialog, &AclDialog::identityGiven, this, [this](const std::string& who) {
+void ZnodeActions::connectAuthSignals(const AclDialog& dialog) {
+    connect(&dialog, &AclDialog::signInRequested, this, [this](const std::string& who) {
         m_identities = identities();
-        m_signedIn = windowClient(m_requests);
+        m_signedIn = guiClientName(m_requests);
         addIdentity(m_identities, who);
         m_client.send(authRequest(who));
     });
@@ -278,18 +279,19 @@ void ZnodeActions::finishAcl(const RequestDialog& dialog) {
     const auto* access = qobject_cast<const AclDialog*>(&dialog);
     if (!access) return;
     const std::string path = access->request().path;
-    if (!access->isForAllBelow()) return emit said(tr("Saved the ACL of %1.").arg(QString::fromStdString(path)));
-    m_aclsBelow.make(hasManyBelow(m_tree(), path), [path, tree = m_tree(), acl = access->acl()] {
-        return std::pair(path, aclRequestsBelow(tree, path, acl));
+    if (!access->isRecursive()) return emit statusMessage(tr("Saved the ACL of %1.").arg(QString::fromStdString(path)));
+    m_recursiveAcl.submit(isLargeSubtree(m_tree(), path), [path, tree = m_tree(), acl = access->acl()] {
+        return std::pair(path, recursiveAclRequests(tree, path, acl));
     });
 }
 
-void ZnodeActions::setAclsBelow() {
-    auto [path, requests] = m_aclsBelow.take();
+void ZnodeActions::applyRecursiveAcl() {
+    auto [path, requests] = m_recursiveAcl.take();
     const QString title = tr("Setting ACLs under %1").arg(QString::fromStdString(path));
-    if (m_run.running())
-        return emit said(tr("%1: not started because another operation is in progress (%2)").arg(title, m_run.title()));
-    m_run.start(title, std::move(requests));
+    if (m_batch.isRunning())
+        return emit statusMessage(
+            tr("%1: not started because another operation is in progress (%2)").arg(title, m_batch.title()));
+    m_batch.start(title, std::move(requests));
 }
 
 /// Copies the data as text, or as hex if it is binary. The clipboard also gets the raw bytes.
@@ -300,10 +302,10 @@ void ZnodeActions::copyData() {
     auto* mime = new QMimeData;
     mime->setData(u"application/octet-stream"_s, QByteArray::fromStdString(bytes));
     const bool text = isEditableText(bytes);
-    mime->setText(text ? QString::fromStdString(bytes) : shownText(bytes, {DataFormat::Hex}));
+    mime->setText(text ? QString::fromStdString(bytes) : toDisplayText(bytes, {DataFormat::Hex}));
     QGuiApplication::clipboard()->setMimeData(mime);
-    emit said(text ? tr("Copied the data of %1 to the clipboard.").arg(QString::fromStdString(m_path))
-                   : tr("Copied the data of %1 to the clipboard as hex.").arg(QString::fromStdString(m_path)));
+    emit statusMessage(text ? tr("Copied the data of %1 to the clipboard.").arg(QString::fromStdString(m_path))
+                            : tr("Copied the data of %1 to the clipboard as hex.").arg(QString::fromStdString(m_path)));
 }
 
 void ZnodeActions::writeDataFile() {
@@ -317,7 +319,7 @@ void ZnodeActions::writeDataFile() {
     const std::string_view bytes = *node->data;
     if (const QString problem = saveFile(file, bytes); !problem.isEmpty())
         return void(QMessageBox::warning(m_window, tr("Save failed"), problem));
-    emit said(tr("%n byte(s) saved to %1.", nullptr, static_cast<int>(bytes.size())).arg(file));
+    emit statusMessage(tr("%n byte(s) saved to %1.", nullptr, static_cast<int>(bytes.size())).arg(file));
 }
 
 void ZnodeActions::readDataFile() {
@@ -326,25 +328,25 @@ void ZnodeActions::readDataFile() {
     constexpr std::size_t MaxDataFileBytes =
         std::size_t{16} * 1024 * 1024;  // more than a znode can hold; the editor names the limit
     const auto data = io::readFile(file.toStdString(), MaxDataFileBytes);
-    if (data) return emit dataRead(*data);
+    if (data) return emit dataImported(*data);
     QMessageBox::warning(m_window, tr("Could not read file"), QString::fromStdString(data.error().message()));
 }
 
 /// Puts the content of an exported file on the clipboard, from which the window of another ensemble can take it.
 void ZnodeActions::copySubtree() {
-    const auto copy = awaitAside(m_window, hasManyBelow(m_tree(), m_path),
-                                 [tree = m_tree(), path = m_path] { return exportOf(tree, path); });
+    const auto copy = runWithProgress(m_window, isLargeSubtree(m_tree(), m_path),
+                                      [tree = m_tree(), path = m_path] { return exportOf(tree, path); });
     if (!copy || copy->second == 0) return;
     auto* mime = new QMimeData;
     mime->setData(SubtreeMime, copy->first);
     QGuiApplication::clipboard()->setMimeData(mime);
-    emit said(tr("Copied %n znode(s) to the clipboard for pasting into any ensemble.", nullptr, copy->second));
+    emit statusMessage(tr("Copied %n znode(s) to the clipboard for pasting into any ensemble.", nullptr, copy->second));
 }
 
 void ZnodeActions::pasteSubtree() {
     const QMimeData* mime = QGuiApplication::clipboard()->mimeData();
     const QByteArray bytes = mime ? mime->data(SubtreeMime) : QByteArray();
-    auto read = awaitAside(m_window, bytes.size() > LongFileBytes, [bytes] { return readSubtree(bytes); });
+    auto read = runWithProgress(m_window, bytes.size() > LargeFileBytes, [bytes] { return readSubtree(bytes); });
     if (!read) return;
     auto& subtree = *read;
     if (!subtree) {
@@ -367,14 +369,15 @@ void ZnodeActions::promptExport() {
 }
 
 void ZnodeActions::exportTo(const QString& file) {
-    const bool isLong = hasManyBelow(m_tree(), m_path);
+    const bool isLong = isLargeSubtree(m_tree(), m_path);
     const auto content =
-        awaitAside(m_window, isLong, [tree = m_tree(), path = m_path] { return exportOf(tree, path); });
+        runWithProgress(m_window, isLong, [tree = m_tree(), path = m_path] { return exportOf(tree, path); });
     if (!content) return;
-    const auto problem = awaitAside(m_window, isLong, [file, bytes = content->first] { return saveFile(file, bytes); });
-    if (!problem) return emit said(tr("Export canceled, but %1 may still be written.").arg(file));
+    const auto problem =
+        runWithProgress(m_window, isLong, [file, bytes = content->first] { return saveFile(file, bytes); });
+    if (!problem) return emit statusMessage(tr("Export canceled, but %1 may still be written.").arg(file));
     if (!problem->isEmpty()) return void(QMessageBox::warning(m_window, tr("Export failed"), *problem));
-    emit said(tr("%n znode(s) exported to %1.", nullptr, content->second).arg(file));
+    emit statusMessage(tr("%n znode(s) exported to %1.", nullptr, content->second).arg(file));
 }
 
 void ZnodeActions::promptImport() {
@@ -384,7 +387,7 @@ void ZnodeActions::promptImport() {
 }
 
 void ZnodeActions::importFrom(const QString& file) {
-    auto read = awaitAside(m_window, QFileInfo(file).size() > LongFileBytes, [file]() -> Result<SubtreeFile> {
+    auto read = runWithProgress(m_window, QFileInfo(file).size() > LargeFileBytes, [file]() -> Result<SubtreeFile> {
         const auto bytes = io::readFile(file.toStdString(), MaxFileBytes);
         if (!bytes) return Error{{}, bytes.error().text};
         return readSubtree(QByteArray::fromRawData(bytes->data(), static_cast<qsizetype>(bytes->size())));
@@ -392,8 +395,8 @@ void ZnodeActions::importFrom(const QString& file) {
     if (!read) return;
     auto& subtree = *read;
     if (!subtree) {
-        const QString why = QString::fromStdString(subtree.error().message());
-        QMessageBox::warning(m_window, tr("Import failed"), tr("%1: %2").arg(file, why));
+        const QString reason = QString::fromStdString(subtree.error().message());
+        QMessageBox::warning(m_window, tr("Import failed"), tr("%1: %2").arg(file, reason));
         return;
     }
     const std::string target = subtree->root;
@@ -403,8 +406,8 @@ void ZnodeActions::importFrom(const QString& file) {
 void ZnodeActions::importInto(const std::string& target, SubtreeFile subtree) {
     ImportDialog dialog(std::move(subtree), target, m_tree(), m_window);
     if (dialog.exec() != QDialog::Accepted) return;
-    emit awaited(dialog.target());
-    m_run.start(tr("Importing into %1").arg(QString::fromStdString(dialog.target())), dialog.takePlan().requests);
+    emit aboutToCreate(dialog.target());
+    m_batch.start(tr("Importing into %1").arg(QString::fromStdString(dialog.target())), dialog.takePlan().requests);
 }
 
 }  // namespace qs::app

@@ -10,11 +10,11 @@
 #include <string>
 #include <vector>
 
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "app/views/znodes/actions/pending_dialogs.h"
 #include "app/views/znodes/actions/subtree_file.h"
-#include "app/views/znodes/actions/write_run.h"
-#include "app/views/znodes/editor/latest_aside.h"
+#include "app/views/znodes/actions/write_batch.h"
+#include "app/views/znodes/editor/latest_async_result.h"
 #include "engine/zookeeper/tree/tree.h"
 
 namespace qs::app {
@@ -25,7 +25,7 @@ class ZnodeActions : public QObject {
     Q_OBJECT
 public:
     /// `tree` returns the tree that is shown at the time of the call. Dialogs open over `window`.
-    ZnodeActions(WindowClient& client, const RequestTracker& requests, WriteRun& run,
+    ZnodeActions(GuiClient& client, const RequestTracker& requests, WriteBatch& batch,
                  std::function<const tree::Tree&()> tree, QWidget* window);
 
     /// `path`: the chosen znode; empty: none is chosen. `all`: those that are highlighted, which can be deleted
@@ -35,9 +35,9 @@ public:
     /// The dialogs for a new znode or an ACL that wait for an answer, or for the user.
     PendingDialogs& dialogs() { return m_dialogs; }
     /// Takes over the dialogs, and the users who have signed in, of actions that are about to be deleted.
-    void takeOver(ZnodeActions& before);
+    void takeOver(ZnodeActions& other);
     /// `why`: reason that nothing can be written, as a sentence; empty: writing is possible.
-    void setReadOnly(const QString& why);
+    void setReadOnly(const QString& reason);
 
     QAction* create() const { return m_create; }
     /// All actions and separators, in the order of the menus.
@@ -57,13 +57,13 @@ signals:
     void searchRequested();
     void comparisonRequested();
     /// A request that creates `path` is about to be sent; the znode should be selected as soon as it appears.
-    void awaited(const std::string& path);
+    void aboutToCreate(const std::string& path);
     /// The znode `from`, with all below it, now stands at `to`.
     void moved(const std::string& from, const std::string& to);
     /// The user has chosen a file with data for the chosen znode.
-    void dataRead(const std::string& bytes);
+    void dataImported(const std::string& bytes);
     /// One sentence for the status line.
-    void said(const QString& sentence);
+    void statusMessage(const QString& message);
 
 private:
     QAction* add(const QString& text, const QString& name, const QKeySequence& keys, std::function<void()> f);
@@ -71,21 +71,21 @@ private:
     void makeActions();
     void makeWatchMenu();
     const tree::Znode* znode() const;
-    bool chosen() const { return !m_path.empty(); }
+    bool hasSelection() const { return !m_path.empty(); }
     bool canDelete() const;
-    QStringList highlighted() const;
+    QStringList selectedPaths() const;
     void refresh();
-    void setPossible(QAction* action, bool possible, const QString& tip);
+    void updateWriteAction(QAction* action, bool possible, const QString& tip);
 
     void createChild();
-    void deleteChosen();
+    void deleteSelected();
     void duplicate();
     void move();
     void editAcl();
-    void connectUsers(const AclDialog& dialog);
+    void connectAuthSignals(const AclDialog& dialog);
     void send(const RequestDialog& dialog);
     void finishAcl(const RequestDialog& dialog);
-    void setAclsBelow();
+    void applyRecursiveAcl();
     void copyData();
     void writeDataFile();
     void readDataFile();
@@ -97,14 +97,15 @@ private:
 
     QStringList identities() const;
 
-    WindowClient& m_client;
+    GuiClient& m_client;
     const RequestTracker& m_requests;
-    WriteRun& m_run;
+    WriteBatch& m_batch;
     std::function<const tree::Tree&()> m_tree;
     QWidget* m_window;
     PendingDialogs m_dialogs;
     /// A path, and the requests that give its ACL to the znodes below it.
-    LatestAside<std::pair<std::string, std::vector<command::ClientRequest>>> m_aclsBelow{[this] { setAclsBelow(); }};
+    LatestAsyncResult<std::pair<std::string, std::vector<command::ClientRequest>>> m_recursiveAcl{
+        [this] { applyRecursiveAcl(); }};
     QStringList m_identities;  ///< those of the client m_signedIn, as addIdentity() lists them
     std::string m_signedIn;    ///< a client of the window; its users go with its session
     std::string m_path;

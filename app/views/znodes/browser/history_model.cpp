@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/model/store/slice.h"
+#include "app/model/store/time_slice.h"
 #include "app/model/store/znode_text.h"
 #include "app/views/znodes/editor/data_format.h"
 #include "engine/base/overload.h"
@@ -11,25 +11,25 @@ namespace qs::app {
 
 namespace {
 
-/// Number of transactions that grows() looks back for m_head. If m_head is farther back, the model walks the whole
-/// history again.
+/// Number of transactions that extendsHistory() looks back for m_head. If m_head is farther back, the model walks the
+/// whole history again.
 constexpr int MaxIncrementalTxns = 10'000;
 
-class Changes {
+class ChangeCollector {
 public:
-    explicit Changes(const std::string& path) : m_path(path) {}
+    explicit ChangeCollector(const std::string& path) : m_path(path) {}
 
     void operator()(const tree::CreateTxn& t) {
-        using enum ZnodeChange::What;
+        using enum ZnodeChange::Kind;
         if (t.path == m_path) add({Created, t.data, {}, 0, false});
         if (isChild(t.path)) add({ChildCreated, nullptr, std::string(tree::baseName(t.path)), 0, false});
     }
     void operator()(const tree::DeleteTxn& t) { removed(t.path, false); }
     void operator()(const tree::SetDataTxn& t) {
-        if (t.path == m_path) add({ZnodeChange::What::DataSet, t.data, {}, t.version, false});
+        if (t.path == m_path) add({ZnodeChange::Kind::DataSet, t.data, {}, t.version, false});
     }
     void operator()(const tree::SetAclTxn& t) {
-        if (t.path == m_path) add({ZnodeChange::What::AclSet, nullptr, {}, t.version, false});
+        if (t.path == m_path) add({ZnodeChange::Kind::AclSet, nullptr, {}, t.version, false});
     }
     void operator()(const tree::CloseSessionTxn& t) {
         for (const std::string& path : t.paths)
@@ -51,7 +51,7 @@ private:
     void add(ZnodeChange change) { m_out.push_back(std::move(change)); }
     bool isChild(const std::string& path) const { return path != "/" && tree::parentPath(path) == m_path; }
     void removed(const std::string& path, bool sessionEnded) {
-        using enum ZnodeChange::What;
+        using enum ZnodeChange::Kind;
         if (path == m_path) add({Deleted, nullptr, {}, 0, sessionEnded});
         if (isChild(path)) add({ChildDeleted, nullptr, std::string(tree::baseName(path)), 0, sessionEnded});
     }
@@ -60,14 +60,14 @@ private:
     std::vector<ZnodeChange> m_out;
 };
 
-bool isOfChild(const ZnodeChange& change) {
-    return change.what == ZnodeChange::What::ChildCreated || change.what == ZnodeChange::What::ChildDeleted;
+bool isChildChange(const ZnodeChange& change) {
+    return change.kind == ZnodeChange::Kind::ChildCreated || change.kind == ZnodeChange::Kind::ChildDeleted;
 }
 
 }  // namespace
 
 std::vector<ZnodeChange> changesOf(const tree::Txn& txn, const std::string& path) {
-    Changes changes(path);
+    ChangeCollector changes(path);
     std::visit(changes, txn.body);
     return changes.take();
 }
@@ -78,9 +78,9 @@ HistoryModel::HistoryModel(const trace::Tables& tables, QObject* parent)
     connect(&m_timer, &QTimer::timeout, this, &HistoryModel::step);
 }
 
-void HistoryModel::show(const std::string& path, trace::TxnRef head) {
+void HistoryModel::setSource(const std::string& path, trace::TxnRef head) {
     if (path == m_path && head == m_head) return;
-    if (path == m_path && !walking() && grows(head)) {
+    if (path == m_path && !isScanning() && extendsHistory(head)) {
         m_end = m_head;
         m_head = m_at = head;
         m_insertAt = 0;
@@ -92,9 +92,9 @@ void HistoryModel::show(const std::string& path, trace::TxnRef head) {
     restart();
 }
 
-void HistoryModel::setWithChildren(bool with) {
-    if (with == m_withChildren) return;
-    m_withChildren = with;
+void HistoryModel::setIncludeChildren(bool include) {
+    if (include == m_includeChildren) return;
+    m_includeChildren = include;
     restart();
 }
 
@@ -109,7 +109,7 @@ void HistoryModel::restart() {
 }
 
 /// Whether `head` continues the listed history: m_head is at most MaxIncrementalTxns transactions before it.
-bool HistoryModel::grows(trace::TxnRef head) const {
+bool HistoryModel::extendsHistory(trace::TxnRef head) const {
     trace::TxnRef at = head;
     for (int i = 0; i < MaxIncrementalTxns && at; ++i) {
         if (at == m_head) return true;
@@ -119,12 +119,12 @@ bool HistoryModel::grows(trace::TxnRef head) const {
 }
 
 void HistoryModel::step() {
-    const Slice slice;
+    const TimeSlice slice;
     std::vector<Row> found;
-    while (m_at != m_end && m_at && !slice.isOver()) {
+    while (m_at != m_end && m_at && !slice.hasExpired()) {
         auto changes = changesOf(*m_tables.txn(m_at), m_path);
         for (auto change = changes.rbegin(); change != changes.rend(); ++change) {
-            if (m_withChildren || !isOfChild(*change)) found.push_back({m_at, std::move(*change)});
+            if (m_includeChildren || !isChildChange(*change)) found.push_back({m_at, std::move(*change)});
         }
         m_at = m_tables.previous(m_at);
     }
@@ -147,18 +147,18 @@ int HistoryModel::rowOf(Zxid zxid) const {
 }
 
 QString HistoryModel::describe(const ZnodeChange& change) const {
-    switch (change.what) {
-        case ZnodeChange::What::Created:
+    switch (change.kind) {
+        case ZnodeChange::Kind::Created:
             return tr("created");
-        case ZnodeChange::What::DataSet:
+        case ZnodeChange::Kind::DataSet:
             return tr("version %1").arg(change.version);
-        case ZnodeChange::What::AclSet:
+        case ZnodeChange::Kind::AclSet:
             return tr("ACL set, version %1").arg(change.version);
-        case ZnodeChange::What::Deleted:
+        case ZnodeChange::Kind::Deleted:
             return change.sessionEnded ? tr("deleted (session ended)") : tr("deleted");
-        case ZnodeChange::What::ChildCreated:
+        case ZnodeChange::Kind::ChildCreated:
             return tr("child %1 created").arg(QString::fromStdString(change.child));
-        case ZnodeChange::What::ChildDeleted:
+        case ZnodeChange::Kind::ChildDeleted:
             return change.sessionEnded
                        ? tr("child %1 deleted (session ended)").arg(QString::fromStdString(change.child))
                        : tr("child %1 deleted").arg(QString::fromStdString(change.child));
@@ -178,13 +178,13 @@ QVariant HistoryModel::data(const QModelIndex& index, int role) const {
     switch (static_cast<Column>(index.column())) {
         case ZxidColumn:
             return toText(m_tables.zxid(row.txn));
-        case When:
-            return instantText(m_tables.txn(row.txn)->timeMs, false);
-        case What:
+        case Time:
+            return timestampText(m_tables.txn(row.txn)->timeMs, false);
+        case Change:
             return describe(row.change);
         case Value:
             return previewOf(row.change.data);
-        case By:
+        case Author:
             return actor(row);
     }
     return {};

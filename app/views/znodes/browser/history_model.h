@@ -15,8 +15,8 @@ namespace qs::app {
 
 /// One transaction's effect on one znode.
 struct ZnodeChange {
-    enum class What { Created, DataSet, AclSet, Deleted, ChildCreated, ChildDeleted };
-    What what = What::Created;
+    enum class Kind { Created, DataSet, AclSet, Deleted, ChildCreated, ChildDeleted };
+    Kind kind = Kind::Created;
     tree::Data data;            ///< Created, DataSet: the data that was written
     std::string child;          ///< ChildCreated, ChildDeleted: name of the child
     std::int32_t version = 0;   ///< DataSet, AclSet: the new version
@@ -28,17 +28,17 @@ std::vector<ZnodeChange> changesOf(const tree::Txn& txn, const std::string& path
 class HistoryModel : public TableModel {
     Q_OBJECT
 public:
-    enum Column { ZxidColumn, When, What, Value, By };
+    enum Column { ZxidColumn, Time, Change, Value, Author };
 
     explicit HistoryModel(const trace::Tables& tables, QObject* parent = nullptr);
 
     /// `head`: last transaction that the replica has applied. An empty `path` gives no rows.
-    void show(const std::string& path, trace::TxnRef head);
+    void setSource(const std::string& path, trace::TxnRef head);
     /// `with`: creations and deletions of children are listed, too.
-    void setWithChildren(bool with);
+    void setIncludeChildren(bool include);
     /// `names` gives the text of the column By for a session. It is called as long as the model lives.
-    void setNames(std::function<QString(SessionId)> names) { m_names = std::move(names); }
-    bool walking() const { return m_timer.isActive(); }
+    void setNameLookup(std::function<QString(SessionId)> names) { m_names = std::move(names); }
+    bool isScanning() const { return m_timer.isActive(); }
 
     trace::TxnRef txnAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).txn; }
     const ZnodeChange& changeAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).change; }
@@ -59,7 +59,7 @@ private:
 
     void restart();
     void step();
-    bool grows(trace::TxnRef head) const;
+    bool extendsHistory(trace::TxnRef head) const;
     QString describe(const ZnodeChange& change) const;
     QString actor(const Row& row) const;
 
@@ -70,7 +70,7 @@ private:
     trace::TxnRef m_end;   ///< transaction at which the walk ends, as the rows cover the history up to it; 0: none
     trace::TxnRef m_at;    ///< next transaction to look at
     int m_insertAt = 0;    ///< row at which the next change found is inserted
-    bool m_withChildren = false;
+    bool m_includeChildren = false;
     std::vector<Row> m_rows;
     QTimer m_timer;
 };

@@ -5,7 +5,7 @@
 #include <QPushButton>
 #include <QTreeView>
 
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "app/ui/widgets/builders.h"
 
 namespace qs::app {
@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// A list that asks for little height, so that the buttons below it stay in sight in a page that scrolls.
-class LowList : public QTreeView {
+class CompactTreeView : public QTreeView {
 public:
     using QTreeView::QTreeView;
     QSize sizeHint() const override { return minimumSizeHint(); }
@@ -30,14 +30,14 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientInfo& clients, Vie
       m_state(state),
       m_model(new HistoryModel(index.tables(), this)),
       m_summary(named(wrappingLabel(this), u"historyWords"_s)),
-      m_view(named(new LowList(this), u"znodeHistory"_s)),
+      m_view(named(new CompactTreeView(this), u"znodeHistory"_s)),
       m_children(named(new QCheckBox(tr("Show &children"), this), u"historyChildren"_s)),
       m_compare(named(new QPushButton(tr("Compare…"), this), u"historyCompare"_s)),
-      m_take(named(new QPushButton(tr("&Edit"), this), u"historyTake"_s)),
-      m_go(named(new QPushButton(tr("G&o to write"), this), u"historyGo"_s)) {
-    m_model->setNames([this](SessionId session) {
-        return isWindowClient(m_clients.requests.clientOf(session)) ? tr("you")
-                                                                    : shortSessionName(session, m_clients.requests);
+      m_editButton(named(new QPushButton(tr("&Edit"), this), u"historyTake"_s)),
+      m_goToButton(named(new QPushButton(tr("G&o to write"), this), u"historyGo"_s)) {
+    m_model->setNameLookup([this](SessionId session) {
+        return isGuiClient(m_clients.requests.clientOf(session)) ? tr("you")
+                                                                 : shortSessionName(session, m_clients.requests);
     });
     m_view->setAccessibleName(tr("Znode history"));
     m_view->setModel(m_model);
@@ -45,71 +45,71 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientInfo& clients, Vie
     m_view->setUniformRowHeights(true);
     m_view->header()->resizeSection(HistoryModel::ZxidColumn, 56);
     // The time goes last, as a narrow panel shows only the first columns.
-    m_view->header()->moveSection(m_view->header()->visualIndex(HistoryModel::When), HistoryModel::By);
+    m_view->header()->moveSection(m_view->header()->visualIndex(HistoryModel::Time), HistoryModel::Author);
     m_compare->setToolTip(tr("Compare this version's data with the current data"));
-    m_take->setToolTip(tr("Load this version's data into the editor to view or restore it"));
-    m_go->setToolTip(tr("Go to the proposal of this write (Enter)"));
+    m_editButton->setToolTip(tr("Load this version's data into the editor to view or restore it"));
+    m_goToButton->setToolTip(tr("Go to the proposal of this write (Enter)"));
     auto* head = hbox({{m_summary, 1}, m_children});
-    auto* bar = hbox({Spacer{1}, m_compare, m_take, m_go});
+    auto* bar = hbox({Spacer{1}, m_compare, m_editButton, m_goToButton});
     vbox(this, {0, 4, 0, 0}, {head, {m_view, 1}, bar})->setSpacing(2);
-    connect(m_children, &QCheckBox::toggled, m_model, &HistoryModel::setWithChildren);
-    connect(m_model, &HistoryModel::progressed, this, &HistoryView::showState);
+    connect(m_children, &QCheckBox::toggled, m_model, &HistoryModel::setIncludeChildren);
+    connect(m_model, &HistoryModel::progressed, this, &HistoryView::updateControls);
     connect(m_view, &QTreeView::activated, this, &HistoryView::goToProposal);
-    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &HistoryView::showState);
-    connect(m_go, &QPushButton::clicked, this, &HistoryView::goToProposal);
+    connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &HistoryView::updateControls);
+    connect(m_goToButton, &QPushButton::clicked, this, &HistoryView::goToProposal);
     connect(m_compare, &QPushButton::clicked, this, [this] {
-        const tree::Data* chosen = chosenData();
-        if (!chosen) return;
+        const tree::Data* selected = selectedData();
+        if (!selected) return;
         const QModelIndex row = m_view->currentIndex();
         const QString zxid = row.siblingAtColumn(HistoryModel::ZxidColumn).data().toString();
         emit comparisonRequested(tr("Version %1 (zxid %2)").arg(m_model->changeAt(row.row()).version).arg(zxid),
-                                 std::string(**chosen));
+                                 std::string(**selected));
     });
-    connect(m_take, &QPushButton::clicked, this, [this] {
-        if (const tree::Data* chosen = chosenData()) emit dataTaken(std::string(**chosen));
+    connect(m_editButton, &QPushButton::clicked, this, [this] {
+        if (const tree::Data* selected = selectedData()) emit editRequested(std::string(**selected));
     });
-    showState();
+    updateControls();
 }
 
 void HistoryView::refresh(const std::string& path, trace::TxnRef head) {
     m_path = path;
-    m_model->show(path, head);
-    showState();
+    m_model->setSource(path, head);
+    updateControls();
 }
 
-void HistoryView::select(Zxid zxid, bool ofChild) {
-    if (ofChild) m_children->setChecked(true);
-    m_wanted = zxid;
-    showState();
+void HistoryView::select(Zxid zxid, bool isChildChange) {
+    if (isChildChange) m_children->setChecked(true);
+    m_pendingZxid = zxid;
+    updateControls();
 }
 
-void HistoryView::showState() {
+void HistoryView::updateControls() {
     const int rows = m_model->rowCount();
     if (m_path.empty()) {
         m_summary->setText(tr("Select a znode to see its history."));
-    } else if (m_model->walking()) {
+    } else if (m_model->isScanning()) {
         m_summary->setText(tr("%n change(s) so far…", nullptr, rows));
     } else {
         m_summary->setText(rows == 0 ? tr("No changes in this run.") : tr("%n change(s)", nullptr, rows));
     }
-    const int wanted = m_wanted == Zxid{} ? -1 : m_model->rowOf(m_wanted);
+    const int wanted = m_pendingZxid == Zxid{} ? -1 : m_model->rowOf(m_pendingZxid);
     if (wanted >= 0) {
-        m_wanted = {};
+        m_pendingZxid = {};
         m_view->setCurrentIndex(m_model->index(wanted, 0));
         goToProposal();
-    } else if (!m_model->walking()) {
-        m_wanted = {};
+    } else if (!m_model->isScanning()) {
+        m_pendingZxid = {};
     }
-    m_go->setEnabled(m_view->currentIndex().isValid());
-    m_compare->setEnabled(chosenData() != nullptr);
-    m_take->setEnabled(chosenData() != nullptr);
+    m_goToButton->setEnabled(m_view->currentIndex().isValid());
+    m_compare->setEnabled(selectedData() != nullptr);
+    m_editButton->setEnabled(selectedData() != nullptr);
 }
 
-const tree::Data* HistoryView::chosenData() const {
+const tree::Data* HistoryView::selectedData() const {
     const QModelIndex row = m_view->currentIndex();
     if (!row.isValid()) return nullptr;
     const ZnodeChange& change = m_model->changeAt(row.row());
-    const bool wrote = change.what == ZnodeChange::What::Created || change.what == ZnodeChange::What::DataSet;
+    const bool wrote = change.kind == ZnodeChange::Kind::Created || change.kind == ZnodeChange::Kind::DataSet;
     return wrote ? &change.data : nullptr;
 }
 

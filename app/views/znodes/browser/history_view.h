@@ -23,19 +23,19 @@ public:
 
     void refresh(const std::string& path, trace::TxnRef head);
     /// Selects the change that the transaction `zxid` made, and its proposal, as soon as the change is listed.
-    /// `ofChild`: it is a change of a child, so changes of children are listed from now on.
-    void select(Zxid zxid, bool ofChild);
+    /// `isChildChange`: it is a change of a child, so changes of children are listed from now on.
+    void select(Zxid zxid, bool isChildChange);
 
 signals:
     /// The user wants to look at data that was written before, and perhaps to write them again.
-    void dataTaken(const std::string& bytes);
+    void editRequested(const std::string& bytes);
     /// The user wants to see data that was written before beside the present data. `title`: which data those are.
     void comparisonRequested(const QString& title, const std::string& bytes);
 
 private:
-    void showState();
+    void updateControls();
     /// The data that the chosen change wrote; null: it wrote none.
-    const tree::Data* chosenData() const;
+    const tree::Data* selectedData() const;
     void goToProposal();
 
     const RecordStore& m_records;
@@ -46,10 +46,10 @@ private:
     QTreeView* m_view;
     QCheckBox* m_children;
     QPushButton* m_compare;
-    QPushButton* m_take;
-    QPushButton* m_go;
+    QPushButton* m_editButton;
+    QPushButton* m_goToButton;
     std::string m_path;
-    Zxid m_wanted;  ///< transaction whose change is selected as soon as it is listed; 0: none
+    Zxid m_pendingZxid;  ///< transaction whose change is selected as soon as it is listed; 0: none
 };
 
 }  // namespace qs::app

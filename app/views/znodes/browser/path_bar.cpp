@@ -31,7 +31,7 @@ PathBar::PathBar(std::function<const tree::Tree&()> tree, QWidget* parent)
         if (!path.startsWith(u'/')) path.prepend(u'/');
         while (path.size() > 1 && path.endsWith(u'/'))
             path.chop(1);
-        emit entered(path.toStdString());
+        emit pathEntered(path.toStdString());
     });
 }
 
@@ -41,8 +41,8 @@ void PathBar::showPath(const QString& path) {
     if (text() != path) setText(path);
 }
 
-void PathBar::refuse(const QString& why) {
-    QToolTip::showText(mapToGlobal(QPoint(0, height())), why, this);
+void PathBar::showError(const QString& message) {
+    QToolTip::showText(mapToGlobal(QPoint(0, height())), message, this);
     selectAll();
 }
 
@@ -50,10 +50,10 @@ void PathBar::refuse(const QString& why) {
 void PathBar::complete(const QString& typed) {
     const auto slash = typed.lastIndexOf(u'/');
     const std::string folder = slash <= 0 ? "/" : typed.left(slash).toStdString();
-    const std::string begin = typed.mid(slash + 1).toStdString();
+    const std::string prefix = typed.mid(slash + 1).toStdString();
     QStringList names;
     m_tree().forEachChild(folder, [&](std::string_view name, const tree::Znode&) {
-        if (name.starts_with(begin)) names.append(QString::fromStdString(childPath(folder, name)));
+        if (name.starts_with(prefix)) names.append(QString::fromStdString(childPath(folder, name)));
         return names.size() < MaxCompletions;
     });
     m_names.setStringList(names);
@@ -63,7 +63,7 @@ void PathBar::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Escape) {
         setText(m_shown);
         setModified(false);
-        emit left();
+        emit escapePressed();
         event->accept();
         return;
     }

@@ -19,11 +19,11 @@ public:
     /// Shows the path of the chosen znode, unless the user is typing a path.
     void showPath(const QString& path);
     /// Tells in a tooltip why the entered path cannot be chosen.
-    void refuse(const QString& why);
+    void showError(const QString& message);
 
 signals:
-    void entered(const std::string& path);
-    void left();
+    void pathEntered(const std::string& path);
+    void escapePressed();
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;

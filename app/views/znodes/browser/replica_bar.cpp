@@ -20,7 +20,7 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
       m_count(named(new Label(this), u"znodeDifferences"_s)),
       m_previous(toolButton(u"znodePreviousDifference"_s, u"\u25b2"_s, tr("Previous difference (Shift+F8)"), this)),
       m_next(toolButton(u"znodeNextDifference"_s, u"\u25bc"_s, tr("Next difference (F8)"), this)),
-      m_first(hbox({m_replica})) {
+      m_topRow(hbox({m_replica})) {
     m_replica->setAccessibleName(tr("Node to show"));
     m_replica->setToolTip(tr("Node to show"));
     m_other->setAccessibleName(tr("Node to compare with"));
@@ -30,10 +30,10 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
     m_other->setMinimumWidth(fontMetrics().averageCharWidth() * 8);  // a long count must not widen the panel
     m_previous->setAccessibleName(tr("Previous difference"));
     m_next->setAccessibleName(tr("Next difference"));
-    m_first->setSpacing(8);
-    vbox(this, NoMargins, {m_first, hbox({{m_other, 1}, m_count, m_previous, m_next})})->setSpacing(8);
-    connect(m_replica, &QComboBox::activated, this, &ReplicaBar::chosen);
-    connect(m_other, &QComboBox::activated, this, &ReplicaBar::chosen);
+    m_topRow->setSpacing(8);
+    vbox(this, NoMargins, {m_topRow, hbox({{m_other, 1}, m_count, m_previous, m_next})})->setSpacing(8);
+    connect(m_replica, &QComboBox::activated, this, &ReplicaBar::selectionChanged);
+    connect(m_other, &QComboBox::activated, this, &ReplicaBar::selectionChanged);
     m_other->hide();
     connect(m_next, &QToolButton::clicked, this, &ReplicaBar::nextRequested);
     connect(m_previous, &QToolButton::clicked, this, &ReplicaBar::previousRequested);
@@ -41,20 +41,20 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
     setDifferences(0, 0);
 }
 
-QString ReplicaBar::replicaLabel(const NodeView& node) const {
+QString ReplicaBar::replicaLabel(const NodeState& node) const {
     switch (node.alive ? node.zab.role : trace::Role::Down) {
         case trace::Role::Down:
             break;
         case trace::Role::Looking:
-            return tr("Node %1 (LOOKING)").arg(spelt(node.id));
+            return tr("Node %1 (LOOKING)").arg(toQString(node.id));
         case trace::Role::Leading:
-            return tr("Node %1 (leader)").arg(spelt(node.id));
+            return tr("Node %1 (leader)").arg(toQString(node.id));
         case trace::Role::Following:
-            return tr("Node %1 (follower)").arg(spelt(node.id));
+            return tr("Node %1 (follower)").arg(toQString(node.id));
         case trace::Role::Observing:
-            return tr("Node %1 (observer)").arg(spelt(node.id));
+            return tr("Node %1 (observer)").arg(toQString(node.id));
     }
-    return tr("Node %1 (crashed)").arg(spelt(node.id));
+    return tr("Node %1 (crashed)").arg(toQString(node.id));
 }
 
 void ReplicaBar::refresh() {
@@ -67,17 +67,17 @@ void ReplicaBar::refresh() {
         }
     }
     const NodeId leader = m_index.leader();
-    m_replica->setItemText(0, leader ? tr("Leader (node %1)").arg(spelt(leader)) : tr("Leader (none)"));
+    m_replica->setItemText(0, leader ? tr("Leader (node %1)").arg(toQString(leader)) : tr("Leader (none)"));
     for (int i = 1; i < m_replica->count(); ++i) {
-        const NodeView& node = m_index.node(NodeId{static_cast<std::uint8_t>(m_replica->itemData(i).toInt())});
+        const NodeState& node = m_index.node(NodeId{static_cast<std::uint8_t>(m_replica->itemData(i).toInt())});
         m_replica->setItemText(i, replicaLabel(node));
         m_other->setItemText(i, replicaLabel(node));
     }
 }
 
 NodeId ReplicaBar::replica() const {
-    const int chosen = m_replica->currentData().toInt();
-    return chosen == 0 ? m_index.leader() : NodeId{static_cast<std::uint8_t>(chosen)};
+    const int id = m_replica->currentData().toInt();
+    return id == 0 ? m_index.leader() : NodeId{static_cast<std::uint8_t>(id)};
 }
 
 NodeId ReplicaBar::other() const {

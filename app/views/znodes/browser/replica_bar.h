@@ -31,15 +31,15 @@ public:
     /// Offers the replicas to compare with. The choice is hidden while nothing is compared.
     void openComparison();
     /// Places the widget in the room beside the choice of the replica.
-    void addBeside(QWidget* widget) { m_first->addWidget(widget, 1); }
+    void addTrailingWidget(QWidget* widget) { m_topRow->addWidget(widget, 1); }
 
 signals:
-    void chosen();
+    void selectionChanged();
     void nextRequested();
     void previousRequested();
 
 private:
-    QString replicaLabel(const NodeView& node) const;
+    QString replicaLabel(const NodeState& node) const;
 
     const TraceIndex& m_index;
     QComboBox* m_replica;
@@ -47,7 +47,7 @@ private:
     QLabel* m_count;
     QToolButton* m_previous;
     QToolButton* m_next;
-    QHBoxLayout* m_first;  ///< the upper line
+    QHBoxLayout* m_topRow;  ///< the upper line
 };
 
 }  // namespace qs::app

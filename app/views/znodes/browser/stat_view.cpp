@@ -13,7 +13,7 @@ namespace qs::app {
 using namespace Qt::StringLiterals;
 
 StatView::StatView(QWidget* parent)
-    : SteadyScrollArea(parent),
+    : StableScrollArea(parent),
       m_empty(wrappingLabel(tr("Select a znode to see its stat."), this)),
       m_form(new QFormLayout),
       m_epoch(named(new QCheckBox(tr("Show Unix time in &ms"), this), u"statEpoch"_s)) {
@@ -23,8 +23,8 @@ StatView::StatView(QWidget* parent)
     auto* whole = new QWidget;
     vbox(whole, {4, 6, 4, 4}, {m_empty, m_form, m_epoch, Spacer{1}});
     setWidget(whole);
-    connect(m_epoch, &QCheckBox::toggled, this, &StatView::show);
-    show();
+    connect(m_epoch, &QCheckBox::toggled, this, &StatView::updateRows);
+    updateRows();
 }
 
 void StatView::setZnode(const std::string& path, const tree::Znode* znode, const QString& owner) {
@@ -35,16 +35,16 @@ void StatView::setZnode(const std::string& path, const tree::Znode* znode, const
     m_path = path;
     m_owner = owner;
     m_znode = znode ? std::optional(*znode) : std::nullopt;
-    show();
+    updateRows();
 }
 
-void StatView::show() {
+void StatView::updateRows() {
     const QList<StatLine> lines = m_znode ? statLines(*m_znode, m_epoch->isChecked(), m_owner) : QList<StatLine>();
     while (m_rows.size() < lines.size()) {
         auto* field = new WrappedLabel(this);
         field->setTextFormat(Qt::RichText);
         field->setTextInteractionFlags(Qt::TextBrowserInteraction);
-        connect(field, &QLabel::linkActivated, this, &StatView::follow);
+        connect(field, &QLabel::linkActivated, this, &StatView::openLink);
         auto* label = new Label(this);
         label->setForegroundRole(QPalette::PlaceholderText);
         label->setBuddy(field);
@@ -66,7 +66,7 @@ void StatView::show() {
     m_epoch->setVisible(!lines.isEmpty());
 }
 
-void StatView::follow(const QString& link) {
+void StatView::openLink(const QString& link) {
     const QString kind = link.section(u':', 0, 0);
     const QString value = link.section(u':', 1);
     if (!m_znode) return;

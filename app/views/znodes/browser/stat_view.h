@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "app/ui/widgets/steady_scroll_area.h"
+#include "app/ui/widgets/stable_scroll_area.h"
 #include "engine/zookeeper/tree/tree.h"
 
 class QCheckBox;
@@ -16,7 +16,7 @@ namespace qs::app {
 
 class WrappedLabel;
 
-class StatView : public SteadyScrollArea {
+class StatView : public StableScrollArea {
     Q_OBJECT
 public:
     explicit StatView(QWidget* parent = nullptr);
@@ -25,13 +25,13 @@ public:
     void setZnode(const std::string& path, const tree::Znode* znode, const QString& owner = {});
 
 signals:
-    /// `ofChild`: the transaction changed the children of the znode, and not the znode itself.
-    void zxidClicked(Zxid zxid, bool ofChild);
+    /// `isChildChange`: the transaction changed the children of the znode, and not the znode itself.
+    void zxidClicked(Zxid zxid, bool isChildChange);
     void sessionClicked(SessionId session);
 
 private:
-    void show();
-    void follow(const QString& link);
+    void updateRows();
+    void openLink(const QString& link);
 
     std::string m_path;
     std::optional<tree::Znode> m_znode;

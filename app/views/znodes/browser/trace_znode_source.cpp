@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/model/store/slice.h"
+#include "app/model/store/time_slice.h"
 #include "app/model/store/znode_text.h"
 #include "app/ui/style/icons.h"
 #include "app/views/znodes/actions/subtree.h"
@@ -49,11 +49,11 @@ public:
 
 private:
     void step() {
-        const Slice slice;
+        const TimeSlice slice;
         const std::size_t levels = tree::pathDepth(m_root);
         bool isPaused = false;
         m_tree.forEachFrom(std::exchange(m_next, {}), [&](std::string_view path, const tree::Znode& znode) {
-            isPaused = m_isStopped || slice.isOver();
+            isPaused = m_isStopped || slice.hasExpired();
             m_next = path;
             if (!isPaused && (levels == 0 || tree::ancestorAtDepth(path, levels) == m_root))
                 emit visited(m_next, znode);
@@ -78,7 +78,7 @@ TraceZnodeSource::TraceZnodeSource(QObject* parent) : ZnodeSource(parent) {
 
 void TraceZnodeSource::setTrees(const tree::Tree& tree, const std::optional<tree::Tree>& other) {
     const bool isUpdate = std::exchange(m_hasTree, true) && m_other.has_value() == other.has_value();
-    if (!isUpdate || !looksSame(m_tree, tree) || (other && !looksSame(*m_other, *other))) {
+    if (!isUpdate || !haveSameFingerprint(m_tree, tree) || (other && !haveSameFingerprint(*m_other, *other))) {
         const tree::Tree before = std::exchange(m_tree, tree);
         const std::optional<tree::Tree> otherBefore = std::exchange(m_other, other);
         if (!isUpdate) {
@@ -179,9 +179,9 @@ QVariant TraceZnodeSource::nameData(const std::string& path, int role) const {
 
 QString TraceZnodeSource::markText(const std::string& path) const {
     switch (m_comparison.diff().kindOf(path)) {
-        case DifferenceKind::OnlyHere:
+        case DifferenceKind::OnlyLeft:
             return tr("+ only on %1").arg(m_here);
-        case DifferenceKind::OnlyThere:
+        case DifferenceKind::OnlyRight:
             return tr("\u2212 only on %1").arg(m_there);
         case DifferenceKind::Data:
             return tr("\u2260 data");
@@ -192,7 +192,7 @@ QString TraceZnodeSource::markText(const std::string& path) const {
         case DifferenceKind::None:
             break;
     }
-    const int below = m_comparison.diff().below(path);
+    const int below = m_comparison.diff().countBelow(path);
     constexpr int Many = 1000;  // The column is too narrow for both a long number and the word.
     if (below >= Many) return QStringLiteral("\u2193 %1").arg(below);
     return below > 0 ? tr("\u2193 %n below", nullptr, below) : QString();
@@ -200,9 +200,9 @@ QString TraceZnodeSource::markText(const std::string& path) const {
 
 QColor TraceZnodeSource::markColor(const std::string& path) const {
     switch (m_comparison.diff().kindOf(path)) {
-        case DifferenceKind::OnlyHere:
+        case DifferenceKind::OnlyLeft:
             return m_theme.good;
-        case DifferenceKind::OnlyThere:
+        case DifferenceKind::OnlyRight:
             return m_theme.bad;
         case DifferenceKind::None:
             return m_theme.muted;

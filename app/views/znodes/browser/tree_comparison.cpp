@@ -3,14 +3,14 @@
 namespace qs::app {
 
 void TreeComparison::compare(const tree::Tree& left, const tree::Tree& right) {
-    if (m_latest && looksSame(m_latest->first, left) && looksSame(m_latest->second, right)) return;
+    if (m_latest && haveSameFingerprint(m_latest->first, left) && haveSameFingerprint(m_latest->second, right)) return;
     m_latest.emplace(left, right);
-    const bool isLong = left.size() + right.size() > MaxSynchronousZnodes && !looksSame(left, right);
-    m_diff.make(isLong, [left, right] { return TreeDiff(left, right); });
+    const bool isLong = left.size() + right.size() > MaxSynchronousZnodes && !haveSameFingerprint(left, right);
+    m_diff.submit(isLong, [left, right] { return TreeDiff(left, right); });
 }
 
 void TreeComparison::clear() {
-    const bool wasKnown = isKnown();
+    const bool wasKnown = hasResult();
     m_latest.reset();
     m_diff.clear();
     if (wasKnown) emit changed();
@@ -18,7 +18,7 @@ void TreeComparison::clear() {
 
 const TreeDiff& TreeComparison::diff() const {
     static const TreeDiff none;
-    return isKnown() ? *m_diff.result() : none;
+    return hasResult() ? *m_diff.result() : none;
 }
 
 }  // namespace qs::app

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "app/views/znodes/browser/tree_diff.h"
-#include "app/views/znodes/editor/latest_aside.h"
+#include "app/views/znodes/editor/latest_async_result.h"
 
 namespace qs::app {
 
@@ -22,8 +22,8 @@ public:
     /// Forgets the differences, also those that are being looked for.
     void clear();
     /// Whether any pair has been compared since clear().
-    bool isKnown() const { return m_diff.result().has_value(); }
-    /// Empty unless isKnown(). A path in it may be gone from the latest trees.
+    bool hasResult() const { return m_diff.result().has_value(); }
+    /// Empty unless hasResult(). A path in it may be gone from the latest trees.
     const TreeDiff& diff() const;
 
 signals:
@@ -31,7 +31,7 @@ signals:
 
 private:
     std::optional<std::pair<tree::Tree, tree::Tree>> m_latest;
-    LatestAside<TreeDiff> m_diff{[this] { emit changed(); }};
+    LatestAsyncResult<TreeDiff> m_diff{[this] { emit changed(); }};
 };
 
 }  // namespace qs::app

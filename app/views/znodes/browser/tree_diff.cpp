@@ -29,15 +29,15 @@ bool rowLess(std::string_view a, std::string_view b) {
     });
 }
 
-bool looksSame(const tree::Tree& a, const tree::Tree& b) {
+bool haveSameFingerprint(const tree::Tree& a, const tree::Tree& b) {
     return a.lastZxid() == b.lastZxid() && a.digest() == b.digest() && a.size() == b.size();
 }
 
 TreeDiff::TreeDiff(const tree::Tree& left, const tree::Tree& right) {
-    if (looksSame(left, right)) return;
+    if (haveSameFingerprint(left, right)) return;
     right.forEachDifference(left, [this](std::string_view path, const tree::Znode* here, const tree::Znode* there) {
-        const DifferenceKind kind = !there  ? DifferenceKind::OnlyHere
-                                    : !here ? DifferenceKind::OnlyThere
+        const DifferenceKind kind = !there  ? DifferenceKind::OnlyLeft
+                                    : !here ? DifferenceKind::OnlyRight
                                             : compare(*here, *there);
         if (kind != DifferenceKind::None) m_all.push_back({std::string(path), kind});
         return true;
@@ -45,19 +45,19 @@ TreeDiff::TreeDiff(const tree::Tree& left, const tree::Tree& right) {
     std::ranges::sort(m_all, rowLess, &Difference::path);
 }
 
-std::vector<Difference>::const_iterator TreeDiff::from(std::string_view path) const {
+std::vector<Difference>::const_iterator TreeDiff::lowerBound(std::string_view path) const {
     return std::ranges::lower_bound(m_all, path, rowLess, &Difference::path);
 }
 
 DifferenceKind TreeDiff::kindOf(std::string_view path) const {
-    const auto at = from(path);
+    const auto at = lowerBound(path);
     return at != m_all.end() && at->path == path ? at->kind : DifferenceKind::None;
 }
 
 /// In row order the znodes below a path follow it at once.
-int TreeDiff::below(std::string_view path) const {
+int TreeDiff::countBelow(std::string_view path) const {
     const std::string start = path == "/" ? "/" : std::string(path) + "/";
-    const auto first = from(path) + (kindOf(path) == DifferenceKind::None ? 0 : 1);
+    const auto first = lowerBound(path) + (kindOf(path) == DifferenceKind::None ? 0 : 1);
     const auto isBelow = [&start](const Difference& each) { return each.path.starts_with(start); };
     return static_cast<int>(std::partition_point(first, m_all.end(), isBelow) - first);
 }
@@ -65,10 +65,10 @@ int TreeDiff::below(std::string_view path) const {
 int TreeDiff::step(std::string_view path, bool forward) const {
     const int count = static_cast<int>(m_all.size());
     if (count == 0) return -1;
-    const auto at = from(path);
+    const auto at = lowerBound(path);
     int index = static_cast<int>(at - m_all.begin());
-    const bool onOne = at != m_all.end() && at->path == path;
-    if (forward && onOne) ++index;
+    const bool isAtDifference = at != m_all.end() && at->path == path;
+    if (forward && isAtDifference) ++index;
     if (!forward) --index;
     return (index + count) % count;
 }

@@ -12,8 +12,8 @@ namespace qs::app {
 
 enum class DifferenceKind {
     None,
-    OnlyHere,   ///< only the left tree has the znode
-    OnlyThere,  ///< only the right tree has the znode
+    OnlyLeft,   ///< only the left tree has the znode
+    OnlyRight,  ///< only the right tree has the znode
     Data,
     Acl,
     Stat,  ///< the data and the ACL are the same, but from other transactions
@@ -33,7 +33,7 @@ public:
     const std::vector<Difference>& all() const { return m_all; }
     DifferenceKind kindOf(std::string_view path) const;
     /// Number of differences below `path`, at any depth.
-    int below(std::string_view path) const;
+    int countBelow(std::string_view path) const;
     /// Index into all() of the first difference after `path` in row order. After the last difference comes the first
     /// one again. -1: there is none.
     int next(std::string_view path) const { return step(path, true); }
@@ -41,14 +41,14 @@ public:
 
 private:
     /// The first difference that is not before `path`.
-    std::vector<Difference>::const_iterator from(std::string_view path) const;
+    std::vector<Difference>::const_iterator lowerBound(std::string_view path) const;
     int step(std::string_view path, bool forward) const;
 
     std::vector<Difference> m_all;
 };
 
 /// Whether the trees have the same last transaction, digest and size. Takes no walk.
-bool looksSame(const tree::Tree& a, const tree::Tree& b);
+bool haveSameFingerprint(const tree::Tree& a, const tree::Tree& b);
 
 /// Order of paths as rows of a tree: a parent before its children, children by name.
 bool rowLess(std::string_view a, std::string_view b);

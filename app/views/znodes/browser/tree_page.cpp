@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <functional>
 
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/builders.h"
 #include "app/views/znodes/editor/find_bar.h"
 
@@ -20,44 +20,45 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int NameWidth = 175;      ///< in pixels, if the data stand beside the names
-constexpr int MarkWidth = 96;       ///< in pixels
-constexpr int WidthWithData = 320;  ///< least width of the page, to be scaled, in which names leave room for data
-constexpr int MinWidth = 220;       ///< in pixels: room for names at the fourth level
-constexpr int MinRows = 3;          ///< the header among them
+constexpr int NameWidth = 175;        ///< in pixels, if the data stand beside the names
+constexpr int MarkWidth = 96;         ///< in pixels
+constexpr int MinWidthForData = 320;  ///< least width of the page, to be scaled, in which names leave room for data
+constexpr int MinWidth = 220;         ///< in pixels: room for names at the fourth level
+constexpr int MinRows = 3;            ///< the header among them
 
 /// Most rows that one deed highlights. Qt goes through all highlighted cells at each change of the layout.
 constexpr int MaxSelectedRows = 1000;
 
 /// Requires: all rows have one height.
-class LimitedView : public QTreeView {
+class LimitedSelectionView : public QTreeView {
 public:
-    explicit LimitedView(std::function<void()> refused) : m_refused(std::move(refused)) {}
+    explicit LimitedSelectionView(std::function<void()> onLimitExceeded)
+        : m_onLimitExceeded(std::move(onLimitExceeded)) {}
 
     void selectAll() override {
         const int pixelsPerStep = verticalScrollMode() == ScrollPerItem ? rowPixels() : 1;
         const int height = verticalScrollBar()->maximum() * pixelsPerStep + viewport()->height();
-        isTooHigh(height) ? m_refused() : QTreeView::selectAll();
+        exceedsLimit(height) ? m_onLimitExceeded() : QTreeView::selectAll();
     }
 
 protected:
     void setSelection(const QRect& rect, QItemSelectionModel::SelectionFlags command) override {
-        if (!isTooHigh(rect.normalized().height())) return QTreeView::setSelection(rect, command);
+        if (!exceedsLimit(rect.normalized().height())) return QTreeView::setSelection(rect, command);
         selectionModel()->select(currentIndex(), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
-        m_refused();
+        m_onLimitExceeded();
     }
 
 private:
     int rowPixels() const { return std::max(1, rowHeight(model()->index(0, 0))); }
-    bool isTooHigh(int pixels) const { return pixels / rowPixels() > MaxSelectedRows; }
+    bool exceedsLimit(int pixels) const { return pixels / rowPixels() > MaxSelectedRows; }
 
-    std::function<void()> m_refused;
+    std::function<void()> m_onLimitExceeded;
 };
 
 }  // namespace
 
 TreePage::TreePage(QWidget* parent)
-    : ZnodeBrowser(new TraceZnodeSource, new LimitedView([this] { sayTooMany(); }), parent),
+    : ZnodeBrowser(new TraceZnodeSource, new LimitedSelectionView([this] { reportSelectionLimit(); }), parent),
       m_empty(wrappingLabel(m_stack)) {
     m_view->setObjectName(u"znodeTree"_s);
     m_view->setTextElideMode(Qt::ElideMiddle);
@@ -87,17 +88,17 @@ TreePage::TreePage(QWidget* parent)
     });
     connect(this, &ZnodeBrowser::findBarClosed, this, &TreePage::closeFind);
     connect(m_find, &FindBar::queryChanged, this, &TreePage::applyFilter);
-    connect(m_find, &FindBar::leftDown, this, &TreePage::focusFirstMatch);
+    connect(m_find, &FindBar::resultsRequested, this, &TreePage::focusFirstMatch);
     connect(m_model, &ZnodeTreeModel::pagesLoaded, this, [this] {
-        if (m_keepsInSight) showCurrent();
+        if (m_keepCurrentVisible) scrollToCurrent();
         showFilterCount();
     });
-    connect(m_view->verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_keepsInSight = false; });
+    connect(m_view->verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_keepCurrentVisible = false; });
 }
 
-void TreePage::sayTooMany() {
-    emit said(tr("You can select at most %1 znodes at a time. To include all children, select their parent.")
-                  .arg(MaxSelectedRows));
+void TreePage::reportSelectionLimit() {
+    emit statusMessage(tr("You can select at most %1 znodes at a time. To include all children, select their parent.")
+                           .arg(MaxSelectedRows));
 }
 
 void TreePage::resizeEvent(QResizeEvent* event) {
@@ -105,14 +106,14 @@ void TreePage::resizeEvent(QResizeEvent* event) {
     fitColumns();
     const int lost = event->oldSize().height() - height();
     const QRect row = lost > 0 ? m_view->visualRect(m_view->currentIndex()) : QRect();
-    const bool wasInSight = row.isValid() && row.top() >= 0 && row.top() < m_view->viewport()->height() + lost;
-    if (wasInSight) m_view->scrollTo(m_view->currentIndex());
+    const bool wasVisible = row.isValid() && row.top() >= 0 && row.top() < m_view->viewport()->height() + lost;
+    if (wasVisible) m_view->scrollTo(m_view->currentIndex());
 }
 
 /// Names come first where room is short: the data of the chosen znode stand below the tree in any case.
 void TreePage::fitColumns() {
     const bool comparing = source().comparing();
-    const bool hasData = width() >= scaled(WidthWithData) * (comparing ? 2 : 1);
+    const bool hasData = width() >= scaled(MinWidthForData) * (comparing ? 2 : 1);
     QHeaderView& header = *m_view->header();
     if (hasData && header.isSectionHidden(TraceZnodeSource::Content))
         header.resizeSection(TraceZnodeSource::Name, NameWidth);
@@ -120,9 +121,9 @@ void TreePage::fitColumns() {
     m_view->setColumnHidden(TraceZnodeSource::Content, !hasData);
     if (!comparing) return;
     header.resizeSection(TraceZnodeSource::Marked, scaled(MarkWidth));
-    const int room = width() - m_view->verticalScrollBar()->sizeHint().width() - 2 * m_view->frameWidth();
+    const int available = width() - m_view->verticalScrollBar()->sizeHint().width() - 2 * m_view->frameWidth();
     header.resizeSection(TraceZnodeSource::Name,
-                         (hasData ? room / 2 : room) - contentsMargins().right() - scaled(MarkWidth));
+                         (hasData ? available / 2 : available) - contentsMargins().right() - scaled(MarkWidth));
 }
 
 void TreePage::addActions(const QList<QAction*>& actions) {
@@ -139,9 +140,9 @@ void TreePage::setTrees(const tree::Tree& tree, const std::optional<tree::Tree>&
     showFilterCount();
 }
 
-void TreePage::clear(const QString& why) {
+void TreePage::clear(const QString& message) {
     source().clear();
-    m_empty->setText(why);
+    m_empty->setText(message);
     m_stack->setCurrentWidget(m_empty);
 }
 
@@ -150,7 +151,7 @@ std::string TreePage::path() const {
     return hit.isValid() ? m_search->pathOf(hit) : m_model->pathOf(m_view->currentIndex());
 }
 
-std::vector<std::string> TreePage::highlighted() const {
+std::vector<std::string> TreePage::selectedPaths() const {
     const bool isList = isShowingResults() && m_results->currentIndex().isValid();
     std::vector<std::string> out;
     const QModelIndexList rows = (isList ? m_results : m_view)->selectionModel()->selectedRows();
@@ -159,7 +160,7 @@ std::vector<std::string> TreePage::highlighted() const {
     return out;
 }
 
-void TreePage::chooseNone() {
+void TreePage::clearSelection() {
     m_view->setCurrentIndex({});
     m_view->clearSelection();
 }
@@ -174,16 +175,16 @@ bool TreePage::goTo(const std::string& path) {
     }
     if (!index.isValid()) return false;
     m_view->setCurrentIndex(index);
-    showCurrent();
+    scrollToCurrent();
     return true;
 }
 
-void TreePage::showCurrent() {
-    m_keepsInSight = m_model->isListing();
+void TreePage::scrollToCurrent() {
+    m_keepCurrentVisible = m_model->isLoadingPages();
     if (m_view->currentIndex().isValid()) m_view->scrollTo(m_view->currentIndex());
 }
 
-void TreePage::follow(const std::string& path) {
+void TreePage::selectIfVisible(const std::string& path) {
     if (path.empty() || path == this->path()) return;
     const QModelIndex index = m_model->loadPath(path);
     if (index.isValid()) m_view->setCurrentIndex(index);
@@ -225,12 +226,12 @@ void TreePage::showFilterCount() {
 }
 
 void TreePage::closeFind() {
-    const std::string chosen = path();
+    const std::string selected = path();
     m_model->setFilter({}, {});
     m_model->rowCount() > 0 ? showTree() : m_search->clear();
-    follow(chosen);
+    selectIfVisible(selected);
     m_view->setFocus();
-    showCurrent();
+    scrollToCurrent();
 }
 
 void TreePage::focusFirstMatch() {

@@ -20,7 +20,7 @@ public:
     TraceZnodeSource& source() const { return static_cast<TraceZnodeSource&>(m_model->source()); }
     void setTrees(const tree::Tree& tree, const std::optional<tree::Tree>& other);
     /// Removes all rows and shows the sentence `why` in their place.
-    void clear(const QString& why);
+    void clear(const QString& message);
     /// Adds the actions to the view's context menu, with their shortcuts.
     void addActions(const QList<QAction*>& actions);
 
@@ -28,41 +28,41 @@ public:
     /// none.
     std::string path() const;
     /// Paths of all highlighted znodes, in the order of the rows.
-    std::vector<std::string> highlighted() const;
+    std::vector<std::string> selectedPaths() const;
     /// Selects the row of `path` and expands the rows above it. Closes a filter or search that hides the row. False:
     /// there is no such znode.
     bool goTo(const std::string& path);
     /// Selects the row of `path`, unless the filter hides it. Filter and search stay open.
-    void follow(const std::string& path);
+    void selectIfVisible(const std::string& path);
     void openFilter();
     void goToDifference(bool forward);
     void focusTree();
     /// Chooses no znode.
-    void chooseNone();
+    void clearSelection();
 
 signals:
     void pathChanged();
     /// The user has pressed Enter in the tree, or double-clicked a row.
     void activated();
     /// One sentence for the status line.
-    void said(const QString& sentence);
+    void statusMessage(const QString& message);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void sayTooMany();
+    void reportSelectionLimit();
     void fitColumns();
     void applyFilter();
     void showFilterCount();
-    void showCurrent();
+    void scrollToCurrent();
     void closeFind();
     void focusFirstMatch();
     std::string folder() const;
 
     QLabel* m_empty;
-    std::string m_folder;         ///< path of the znode whose children are filtered
-    bool m_keepsInSight = false;  ///< the view follows the chosen row while the model lists rows above it
+    std::string m_folder;               ///< path of the znode whose children are filtered
+    bool m_keepCurrentVisible = false;  ///< the view follows the chosen row while the model lists rows above it
 };
 
 }  // namespace qs::app

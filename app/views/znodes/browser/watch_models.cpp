@@ -7,16 +7,16 @@ namespace qs::app {
 
 namespace {
 
-QString who(SessionId session, const RequestTracker& requests, int role) {
+QString clientText(SessionId session, const RequestTracker& requests, int role) {
     return role == Qt::ToolTipRole ? sessionName(session, requests) : shortSessionName(session, requests);
 }
 
 }  // namespace
 
-WatchHolders::WatchHolders(const TraceIndex& index, const ClientInfo& clients, QObject* parent)
+ActiveWatchModel::ActiveWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent)
     : TableModel({tr("Client"), tr("Server"), tr("Type")}, parent), m_index(index), m_clients(clients) {}
 
-void WatchHolders::refresh(const std::string& path) {
+void ActiveWatchModel::refresh(const std::string& path) {
     std::vector<Row> rows;
     const VirtualTime now = m_index.now();
     for (const auto& [id, client] : m_index.clients()) {
@@ -39,30 +39,30 @@ void WatchHolders::refresh(const std::string& path) {
     endResetModel();
 }
 
-QVariant WatchHolders::data(const QModelIndex& index, int role) const {
+QVariant ActiveWatchModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || (role != Qt::DisplayRole && role != Qt::ToolTipRole)) return {};
     const Row& row = m_rows.at(static_cast<std::size_t>(index.row()));
-    if (index.column() == Who) return who(row.session, m_clients.requests, role);
+    if (index.column() == Client) return clientText(row.session, m_clients.requests, role);
     if (index.column() == Server) return tr("node %1").arg(row.node.value);
-    if (row.above.empty()) return watchTypeText(row.kind, row.tables);
-    const QString above = QString::fromStdString(row.above);
+    if (row.ancestor.empty()) return watchTypeText(row.kind, row.tables);
+    const QString ancestor = QString::fromStdString(row.ancestor);
     const bool deletions = row.tables == tree::WatcherType::ChildWatches;
-    return deletions ? tr("deletions under %1").arg(above) : tr("recursive on %1").arg(above);
+    return deletions ? tr("deletions under %1").arg(ancestor) : tr("recursive on %1").arg(ancestor);
 }
 
-FiredWatches::FiredWatches(const TraceIndex& index, const ClientInfo& clients, QObject* parent)
+FiredWatchModel::FiredWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent)
     : TableModel({tr("Time"), tr("Event"), tr("Znode"), tr("Client")}, parent), m_index(index), m_clients(clients) {}
 
-bool FiredWatches::shown(const WatchEvent& event) const {
+bool FiredWatchModel::isShown(const WatchEvent& event) const {
     return event.at <= m_upTo && (m_onlyPath.empty() || m_index.tables().text(event.path) == m_onlyPath);
 }
 
-void FiredWatches::refresh(const std::string& onlyPath) {
+void FiredWatchModel::refresh(const std::string& onlyPath) {
     const std::vector<WatchEvent>& events = m_clients.sessions.fired();
     const VirtualTime now = m_index.now();
-    const bool anew = onlyPath != m_onlyPath || now < m_upTo;
+    const bool needsReset = onlyPath != m_onlyPath || now < m_upTo;
     m_upTo = now;
-    if (anew) {
+    if (needsReset) {
         beginResetModel();
         m_onlyPath = onlyPath;
         m_rows.clear();
@@ -70,33 +70,33 @@ void FiredWatches::refresh(const std::string& onlyPath) {
     }
     std::vector<std::uint32_t> fresh;
     for (; m_seen < events.size() && events[m_seen].at <= m_upTo; ++m_seen) {
-        if (shown(events[m_seen])) fresh.push_back(static_cast<std::uint32_t>(m_seen));
+        if (isShown(events[m_seen])) fresh.push_back(static_cast<std::uint32_t>(m_seen));
     }
-    if (!anew && !fresh.empty()) beginInsertRows({}, 0, static_cast<int>(fresh.size()) - 1);
+    if (!needsReset && !fresh.empty()) beginInsertRows({}, 0, static_cast<int>(fresh.size()) - 1);
     m_rows.insert(m_rows.end(), fresh.begin(), fresh.end());
-    if (anew) {
+    if (needsReset) {
         endResetModel();
     } else if (!fresh.empty()) {
         endInsertRows();
     }
 }
 
-const WatchEvent& FiredWatches::eventAt(int row) const {
+const WatchEvent& FiredWatchModel::eventAt(int row) const {
     return m_clients.sessions.fired().at(m_rows.at(m_rows.size() - 1 - static_cast<std::size_t>(row)));
 }
 
-QVariant FiredWatches::data(const QModelIndex& index, int role) const {
+QVariant FiredWatchModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || (role != Qt::DisplayRole && role != Qt::ToolTipRole)) return {};
     const WatchEvent& event = eventAt(index.row());
     switch (static_cast<Column>(index.column())) {
-        case When:
+        case Time:
             return tr("%1 s").arg(static_cast<double>(event.at.us) / 1e6, 0, 'f', 3);
         case Event:
-            return spelt(tree::toString(event.type));
+            return toQString(tree::toString(event.type));
         case Path:
             return QString::fromStdString(m_index.tables().text(event.path));
-        case Who:
-            return who(event.session, m_clients.requests, role);
+        case Client:
+            return clientText(event.session, m_clients.requests, role);
     }
     return {};
 }

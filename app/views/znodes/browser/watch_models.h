@@ -9,12 +9,12 @@
 
 namespace qs::app {
 
-class WatchHolders : public TableModel {
+class ActiveWatchModel : public TableModel {
     Q_OBJECT
 public:
-    enum Column { Who, Server, Kind };
+    enum Column { Client, Server, Kind };
 
-    WatchHolders(const TraceIndex& index, const ClientInfo& clients, QObject* parent = nullptr);
+    ActiveWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent = nullptr);
     /// Shows the watches on `path` and the recursive watches on its ancestors, at the moment that the index shows.
     void refresh(const std::string& path);
     /// Sequence number of the WatchSet record behind the row.
@@ -29,7 +29,7 @@ private:
         NodeId node;
         tree::WatchKind kind{};
         tree::WatcherType tables{};  ///< the server's tables that have the watch
-        std::string above;           ///< for a recursive watch on an ancestor: path of the ancestor
+        std::string ancestor;        ///< for a recursive watch on an ancestor: path of the ancestor
         std::uint64_t set = 0;
         bool operator==(const Row&) const = default;
     };
@@ -39,12 +39,12 @@ private:
 };
 
 /// Table of the watches that have fired, newest first.
-class FiredWatches : public TableModel {
+class FiredWatchModel : public TableModel {
     Q_OBJECT
 public:
-    enum Column { When, Event, Path, Who };
+    enum Column { Time, Event, Path, Client };
 
-    FiredWatches(const TraceIndex& index, const ClientInfo& clients, QObject* parent = nullptr);
+    FiredWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent = nullptr);
     /// Shows the watches that have fired up to the moment that the index shows. `onlyPath`: only those on this path;
     /// empty: all.
     void refresh(const std::string& onlyPath);
@@ -54,7 +54,7 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
 
 private:
-    bool shown(const WatchEvent& event) const;
+    bool isShown(const WatchEvent& event) const;
 
     const TraceIndex& m_index;
     const ClientInfo& m_clients;

@@ -13,21 +13,21 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-WatchView::WatchView(const TraceIndex& index, const ClientInfo& clients, ViewState& state, WindowClient& client,
+WatchView::WatchView(const TraceIndex& index, const ClientInfo& clients, ViewState& state, GuiClient& client,
                      QWidget* parent)
     : QWidget(parent),
       m_state(state),
       m_client(client),
-      m_holders(new WatchHolders(index, clients, this)),
-      m_fired(new FiredWatches(index, clients, this)),
-      m_nobody(named(wrappingLabel(this), u"watchNobody"_s)),
+      m_holders(new ActiveWatchModel(index, clients, this)),
+      m_fired(new FiredWatchModel(index, clients, this)),
+      m_placeholder(named(wrappingLabel(this), u"watchNobody"_s)),
       m_holdersView(makeTable(u"watchHolders"_s, tr("Watches on this znode"), m_holders)),
       m_kind(named(new QComboBox(this), u"watchKind"_s)),
-      m_arm(named(new QPushButton(tr("&Watch"), this), u"watchArm"_s)),
-      m_disarm(named(new QPushButton(tr("S&top"), this), u"watchDisarm"_s)),
+      m_addButton(named(new QPushButton(tr("&Watch"), this), u"watchArm"_s)),
+      m_removeButton(named(new QPushButton(tr("S&top"), this), u"watchDisarm"_s)),
       m_onlyThis(named(new QCheckBox(tr("Fired on this z&node only"), this), u"watchOnlyThis"_s)),
       m_firedView(makeTable(u"watchFired"_s, tr("Fired watches, newest first"), m_fired)) {
-    vbox(this, {0, 4, 0, 0}, {makeArming(), m_nobody, {m_holdersView, 1}, m_onlyThis, {m_firedView, 1}});
+    vbox(this, {0, 4, 0, 0}, {makeWatchControls(), m_placeholder, {m_holdersView, 1}, m_onlyThis, {m_firedView, 1}});
     connect(m_onlyThis, &QCheckBox::toggled, this, [this] { refresh(m_path); });
     connect(m_holdersView, &QTreeView::activated, this,
             [this](const QModelIndex& row) { m_state.selectRecord(m_holders->recordAt(row.row())); });
@@ -36,7 +36,7 @@ WatchView::WatchView(const TraceIndex& index, const ClientInfo& clients, ViewSta
     refresh({});
 }
 
-QWidget* WatchView::makeArming() {
+QWidget* WatchView::makeWatchControls() {
     using enum tree::WatchKind;
     m_kind->setAccessibleName(tr("Watch type"));
     for (const auto kind : {DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive}) {
@@ -45,11 +45,11 @@ QWidget* WatchView::makeArming() {
     m_kind->setMinimumContentsLength(5);
     m_kind->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     auto* bar = new QWidget(this);
-    hbox(bar, NoMargins, {{m_kind, 1}, m_arm, m_disarm})->setSpacing(4);
+    hbox(bar, NoMargins, {{m_kind, 1}, m_addButton, m_removeButton})->setSpacing(4);
     connect(m_kind, &QComboBox::currentIndexChanged, this, &WatchView::refreshButtons);
-    connect(m_arm, &QPushButton::clicked, this,
-            [this] { arm(static_cast<tree::WatchKind>(m_kind->currentData().toInt())); });
-    connect(m_disarm, &QPushButton::clicked, this, &WatchView::disarm);
+    connect(m_addButton, &QPushButton::clicked, this,
+            [this] { addWatch(static_cast<tree::WatchKind>(m_kind->currentData().toInt())); });
+    connect(m_removeButton, &QPushButton::clicked, this, &WatchView::removeWatches);
     return bar;
 }
 
@@ -66,11 +66,11 @@ QTreeView* WatchView::makeTable(const QString& name, const QString& description,
     return view;
 }
 
-void WatchView::arm(tree::WatchKind kind) {
+void WatchView::addWatch(tree::WatchKind kind) {
     if (!m_path.empty() && m_readOnly.isEmpty()) m_client.send(watchRequest(m_path, kind));
 }
 
-void WatchView::disarm() {
+void WatchView::removeWatches() {
     if (!m_path.empty() && m_readOnly.isEmpty()) m_client.send(unwatchRequest(m_path));
 }
 
@@ -78,16 +78,16 @@ void WatchView::refresh(const std::string& path) {
     m_path = path;
     m_holders->refresh(path);
     m_fired->refresh(m_onlyThis->isChecked() ? path : std::string());
-    const bool nobody = m_holders->rowCount() == 0;
-    m_nobody->setVisible(nobody);
-    m_holdersView->setVisible(!nobody);
-    m_nobody->setText(path.empty() ? tr("Select a znode to see its watches.")
-                                   : tr("No watches on %1.").arg(QString::fromStdString(path)));
+    const bool isEmpty = m_holders->rowCount() == 0;
+    m_placeholder->setVisible(isEmpty);
+    m_holdersView->setVisible(!isEmpty);
+    m_placeholder->setText(path.empty() ? tr("Select a znode to see its watches.")
+                                        : tr("No watches on %1.").arg(QString::fromStdString(path)));
     refreshButtons();
 }
 
-void WatchView::setReadOnly(const QString& why) {
-    m_readOnly = why;
+void WatchView::setReadOnly(const QString& reason) {
+    m_readOnly = reason;
     refreshButtons();
 }
 
@@ -95,10 +95,10 @@ void WatchView::refreshButtons() {
     const bool possible = !m_path.empty() && m_readOnly.isEmpty();
     const std::string path = m_path.empty() ? "PATH" : m_path;
     const auto kind = static_cast<tree::WatchKind>(m_kind->currentData().toInt());
-    m_arm->setEnabled(possible);
-    m_disarm->setEnabled(possible);
-    m_arm->setToolTip(m_readOnly.isEmpty() ? WindowClient::text(watchRequest(path, kind)) : m_readOnly);
-    m_disarm->setToolTip(m_readOnly.isEmpty() ? WindowClient::text(unwatchRequest(path)) : m_readOnly);
+    m_addButton->setEnabled(possible);
+    m_removeButton->setEnabled(possible);
+    m_addButton->setToolTip(m_readOnly.isEmpty() ? GuiClient::text(watchRequest(path, kind)) : m_readOnly);
+    m_removeButton->setToolTip(m_readOnly.isEmpty() ? GuiClient::text(unwatchRequest(path)) : m_readOnly);
 }
 
 }  // namespace qs::app

@@ -5,7 +5,7 @@
 #include <QWidget>
 #include <string>
 
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "app/model/store/view_state.h"
 #include "app/views/znodes/browser/watch_models.h"
 
@@ -20,30 +20,30 @@ namespace qs::app {
 class WatchView : public QWidget {
     Q_OBJECT
 public:
-    WatchView(const TraceIndex& index, const ClientInfo& clients, ViewState& state, WindowClient& client,
+    WatchView(const TraceIndex& index, const ClientInfo& clients, ViewState& state, GuiClient& client,
               QWidget* parent = nullptr);
 
     /// Shows the watches on `path`; empty: no znode is chosen.
     void refresh(const std::string& path);
-    void setReadOnly(const QString& why);
+    void setReadOnly(const QString& reason);
     /// Lets the window's client set a watch on the chosen znode.
-    void arm(tree::WatchKind kind);
-    void disarm();
+    void addWatch(tree::WatchKind kind);
+    void removeWatches();
 
 private:
-    QWidget* makeArming();
+    QWidget* makeWatchControls();
     QTreeView* makeTable(const QString& name, const QString& description, QAbstractItemModel* model);
     void refreshButtons();
 
     ViewState& m_state;
-    WindowClient& m_client;
-    WatchHolders* m_holders;
-    FiredWatches* m_fired;
-    QLabel* m_nobody;
+    GuiClient& m_client;
+    ActiveWatchModel* m_holders;
+    FiredWatchModel* m_fired;
+    QLabel* m_placeholder;
     QTreeView* m_holdersView;
     QComboBox* m_kind;
-    QPushButton* m_arm;
-    QPushButton* m_disarm;
+    QPushButton* m_addButton;
+    QPushButton* m_removeButton;
     QCheckBox* m_onlyThis;
     QTreeView* m_firedView;
     std::string m_path;

@@ -4,7 +4,7 @@
 #include <QStackedWidget>
 
 #include "app/ui/widgets/builders.h"
-#include "app/views/znodes/browser/steady_rows.h"
+#include "app/views/znodes/browser/row_anchor.h"
 #include "app/views/znodes/editor/find_bar.h"
 
 namespace qs::app {
@@ -28,7 +28,7 @@ ZnodeBrowser::ZnodeBrowser(ZnodeSource* source, QTreeView* view, QWidget* parent
                     row = row.parent();
                 if (row.isValid() && row.row() >= first && row.row() <= last) emit currentAboutToBeRemoved(folder);
             });
-    setModelWithSteadyRows(*m_view, *m_model);
+    setModelWithRowAnchor(*m_view, *m_model);
     m_view->setAccessibleName(tr("Znodes"));
     m_view->setUniformRowHeights(true);
 
@@ -49,7 +49,7 @@ ZnodeBrowser::ZnodeBrowser(ZnodeSource* source, QTreeView* view, QWidget* parent
     connect(m_find, &FindBar::queryChanged, this, &ZnodeBrowser::onQueryChanged);
     connect(m_find, &FindBar::startRequested, this, &ZnodeBrowser::startSearch);
     connect(m_find, &FindBar::stopRequested, m_search, &ZnodeSearch::cancel);
-    connect(m_find, &FindBar::leftDown, this, &ZnodeBrowser::focusResults);
+    connect(m_find, &FindBar::resultsRequested, this, &ZnodeBrowser::focusResults);
     connect(m_find, &FindBar::closed, this, &ZnodeBrowser::findBarClosed);
     connect(m_search, &ZnodeSearch::progressed, this, &ZnodeBrowser::showSearchState);
 }
@@ -99,7 +99,7 @@ void ZnodeBrowser::showSearchState() {
     const bool awaitsRequest = m_model->source().isRemote() && !m_isQueryStarted;
     m_find->setState(
         awaitsRequest ? tr("Press Enter to search. This sends a request for each znode.") : m_search->statusText(),
-        m_search->running());
+        m_search->isRunning());
 }
 
 void ZnodeBrowser::focusResults() {

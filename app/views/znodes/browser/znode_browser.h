@@ -27,7 +27,7 @@ public:
     /// Discards the search results and shows the tree.
     void showTree();
     /// Returns the search terms if the results of a search in znode data are shown, otherwise an empty list.
-    QStringList soughtInData() const { return isShowingResults() ? m_search->soughtInData() : QStringList(); }
+    QStringList dataSearchTerms() const { return isShowingResults() ? m_search->dataSearchTerms() : QStringList(); }
 
 signals:
     /// The current row or one of its ancestors is about to be removed from `parent`. Emitted before the view moves the

@@ -15,17 +15,17 @@
 #include "app/ui/style/icons.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/elided_label.h"
-#include "app/ui/widgets/steady_scroll_area.h"
-#include "app/views/znodes/actions/run_strip.h"
+#include "app/ui/widgets/stable_scroll_area.h"
+#include "app/views/znodes/actions/batch_progress_bar.h"
 #include "app/views/znodes/actions/znode_actions.h"
 #include "app/views/znodes/browser/history_view.h"
 #include "app/views/znodes/browser/path_bar.h"
 #include "app/views/znodes/browser/replica_bar.h"
 #include "app/views/znodes/browser/stat_view.h"
 #include "app/views/znodes/browser/tree_page.h"
-#include "app/views/znodes/browser/unsaved_line.h"
+#include "app/views/znodes/browser/unsaved_paths_label.h"
 #include "app/views/znodes/browser/watch_view.h"
-#include "app/views/znodes/editor/side_by_side.h"
+#include "app/views/znodes/editor/diff_view.h"
 #include "app/views/znodes/editor/znode_editor.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
@@ -35,7 +35,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int BarRoom = 10;  ///< room for the scroll bar of the details, in the right margin of the panel
+constexpr int ScrollBarWidth = 10;  ///< room for the scroll bar of the details, in the right margin of the panel
 constexpr int DataTab = 0;
 constexpr int HistoryTab = 2;
 constexpr int MinDetailsLines = 4;  ///< least height of the details in lines of text
@@ -43,12 +43,12 @@ constexpr int RefreshMs = 120;
 constexpr int HiddenRefreshMs = 1000;  ///< a hidden panel still has actions in the menu, which need a tree
 /// After an update the panel waits this many times as long as the update took, so that a znode with very many children
 /// does not stall the window.
-constexpr int RestFactor = 8;
+constexpr int BackoffFactor = 8;
 /// Above this width, in average characters, the details are beside the tree instead of below it.
 constexpr int WideInCharacters = 90;
 
 /// The ACL, and those parts of the stat in which two replicas can differ, by ZooKeeper's names, one a line.
-std::string linesAbout(const tree::Znode& znode) {
+std::string metadataText(const tree::Znode& znode) {
     std::string acl = tree::formatAcl(*znode.acl);
     std::ranges::replace(acl, ',', '\n');
     return acl + u"\nczxid %1\nmzxid %2\nversion %3\naversion %4\nephemeralOwner %5"_s
@@ -91,38 +91,38 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
       m_state(state),
       m_clients(clients),
       m_client(sink, m_clients.requests),
-      m_run(m_client),
+      m_batch(m_client),
       m_replicas(new ReplicaBar(index, this)),
       m_position(named(new ElidedLabel(this), u"znodePosition"_s)),
       m_tree(new TreePage(this)),
       m_path(new PathBar([this]() -> const tree::Tree& { return m_tree->source().tree(); }, this)),
-      m_unsaved(new UnsavedLine(this)),
+      m_unsaved(new UnsavedPathsLabel(this)),
       m_editor(new ZnodeEditor(this)),
       m_stat(new StatView(this)),
       m_history(new HistoryView(index, m_clients, state, this)),
       m_watches(new WatchView(index, m_clients, state, m_client, this)),
       m_actions(new ZnodeActions(
-          m_client, m_clients.requests, m_run, [this]() -> const tree::Tree& { return m_tree->source().tree(); },
+          m_client, m_clients.requests, m_batch, [this]() -> const tree::Tree& { return m_tree->source().tree(); },
           this)) {
-    m_replicas->addBeside(m_position);
-    auto* column = vbox(this, {16, 0, 16 - BarRoom, 12}, {m_replicas, makeTools(), {makeTree(), 1}, m_unsaved});
+    m_replicas->addTrailingWidget(m_position);
+    auto* column = vbox(this, {16, 0, 16 - ScrollBarWidth, 12}, {m_replicas, makeTools(), {makeTree(), 1}, m_unsaved});
     column->setSpacing(8);
-    auto* strip = new RunStrip(m_run, this);
+    auto* strip = new BatchProgressBar(m_batch, this);
     column->addWidget(strip);
     // The main window shows what is said. A panel with a window of its own, which has a parent, may cover it.
-    connect(this, &ZnodePanel::said, strip, [this, strip](const QString& sentence) {
-        if (window()->parentWidget()) strip->tell(sentence);
+    connect(this, &ZnodePanel::statusMessage, strip, [this, strip](const QString& message) {
+        if (window()->parentWidget()) strip->showResult(message);
     });
     for (QWidget* part : std::initializer_list<QWidget*>{m_replicas, m_tree, m_editor})
-        part->setContentsMargins(0, 0, BarRoom, 0);
+        part->setContentsMargins(0, 0, ScrollBarWidth, 0);
     connectTree();
     connectDetails();
-    connectWays();
+    connectNavigationActions();
     connect(&clients, &ClientInfo::responseReceived, this, [this](const RequestOutcome& response) {
-        if (isWindowClient(response.client)) onResponse(response);
+        if (isGuiClient(response.client)) onResponse(response);
     });
-    connect(&clients, &ClientInfo::watchesFired, this, &ZnodePanel::sayFired);
-    const auto refreshReadOnly = [this, &sink] { setReadOnly(sink.whyNot(command::ClientRequest{})); };
+    connect(&clients, &ClientInfo::watchesFired, this, &ZnodePanel::reportFiredWatches);
+    const auto refreshReadOnly = [this, &sink] { setReadOnly(sink.disabledReason(command::ClientRequest{})); };
     connect(&index, &TraceIndex::cursorChanged, this, refreshReadOnly);
     refreshReadOnly();
 }
@@ -146,22 +146,22 @@ QTabWidget* ZnodePanel::makeDetails() {
     m_details->setUsesScrollButtons(false);  // the panel is never narrower than its tabs
     m_details->addTab(m_editor, tr("&Data"));
     m_details->addTab(m_stat, tr("St&at"));
-    addDetails(m_history, tr("Histor&y"));
-    addDetails(m_watches, tr("&Watches"));
+    addDetailsPage(m_history, tr("Histor&y"));
+    addDetailsPage(m_watches, tr("&Watches"));
     m_stat->setMinimumHeight(MinDetailsLines * fontMetrics().height());
     return m_details;
 }
 
 /// Adds a page that scrolls where the panel is low, so that the tree keeps its room.
-void ZnodePanel::addDetails(QWidget* page, const QString& title) {
-    auto* area = new SteadyScrollArea;
+void ZnodePanel::addDetailsPage(QWidget* page, const QString& title) {
+    auto* area = new StableScrollArea;
     area->setMinimumHeight(MinDetailsLines * fontMetrics().height());
-    area->setMinimumWidth(page->minimumSizeHint().width() + BarRoom);
+    area->setMinimumWidth(page->minimumSizeHint().width() + ScrollBarWidth);
     area->setWidget(page);
     m_details->addTab(area, title);
 }
 
-QWidget* ZnodePanel::shownDetails() const {
+QWidget* ZnodePanel::currentDetailsPage() const {
     QWidget* page = m_details->currentWidget();
     const auto* area = qobject_cast<QScrollArea*>(page);
     return area && area != m_stat ? area->widget() : page;
@@ -192,7 +192,7 @@ QHBoxLayout* ZnodePanel::makeTools() {
     more->setMenu(menu);
     auto* line = hbox({{m_path, 1}, search, create, more});
     line->setSpacing(8);
-    line->setContentsMargins(0, 0, BarRoom, 0);
+    line->setContentsMargins(0, 0, ScrollBarWidth, 0);
     // A combo box uses typed keys to search its list, so the event filter handles the panel's own keys first.
     for (QComboBox* box : findChildren<QComboBox*>())
         box->installEventFilter(this);
@@ -204,49 +204,49 @@ void ZnodePanel::connectTree() {
     connect(&m_timer, &QTimer::timeout, this, &ZnodePanel::refreshNow);
     connect(&m_index, &TraceIndex::updated, this, &ZnodePanel::scheduleRefresh);
     connect(&m_index, &TraceIndex::cursorChanged, this, &ZnodePanel::scheduleRefresh);
-    connect(&m_state, &ViewState::changed, this, &ZnodePanel::followState);
-    connect(m_replicas, &ReplicaBar::chosen, this, [this] {
+    connect(&m_state, &ViewState::changed, this, &ZnodePanel::syncSelection);
+    connect(m_replicas, &ReplicaBar::selectionChanged, this, [this] {
         m_shown = {};
         refreshNow();
     });
     connect(m_replicas, &ReplicaBar::nextRequested, this, [this] { m_tree->goToDifference(true); });
     connect(m_replicas, &ReplicaBar::previousRequested, this, [this] { m_tree->goToDifference(false); });
     connect(&m_tree->source().comparison(), &TreeComparison::changed, this, &ZnodePanel::showDifferences);
-    connect(m_tree, &TreePage::pathChanged, this, &ZnodePanel::showChosen);
+    connect(m_tree, &TreePage::pathChanged, this, &ZnodePanel::showSelectedZnode);
     connect(m_tree, &TreePage::activated, this, &ZnodePanel::compareData);
-    connect(m_tree, &TreePage::said, this, &ZnodePanel::said);
-    connect(m_path, &PathBar::entered, this, &ZnodePanel::goTo);
-    connect(m_unsaved, &UnsavedLine::chosen, this, [this](const std::string& path) {
+    connect(m_tree, &TreePage::statusMessage, this, &ZnodePanel::statusMessage);
+    connect(m_path, &PathBar::pathEntered, this, &ZnodePanel::goTo);
+    connect(m_unsaved, &UnsavedPathsLabel::pathClicked, this, [this](const std::string& path) {
         if (!m_actions->dialogs().reopen(path)) goTo(path);
     });
-    connect(m_path, &PathBar::left, m_tree, &TreePage::focusTree);
+    connect(m_path, &PathBar::escapePressed, m_tree, &TreePage::focusTree);
 }
 
 void ZnodePanel::connectDetails() {
     connect(m_details, &QTabWidget::currentChanged, this, &ZnodePanel::showDetails);
     connect(m_actions, &ZnodeActions::saveRequested, m_editor, &ZnodeEditor::save);
-    const auto putBytes = [this](const std::string& bytes) {
+    const auto editBytes = [this](const std::string& bytes) {
         m_details->setCurrentIndex(DataTab);
-        m_editor->offerBytes(bytes);
+        m_editor->editBytesWithConfirmation(bytes);
     };
-    connect(m_actions, &ZnodeActions::dataRead, this, putBytes);
-    connect(m_history, &HistoryView::dataTaken, this, putBytes);
+    connect(m_actions, &ZnodeActions::dataImported, this, editBytes);
+    connect(m_history, &HistoryView::editRequested, this, editBytes);
     connect(m_history, &HistoryView::comparisonRequested, this, [this](const QString& title, const std::string& bytes) {
         const tree::Znode* now = m_tree->source().find(m_tree->path());
         if (!now) return;
-        compareValues(QString::fromStdString(m_tree->path()), {title, bytes},
-                      {tr("Current: version %1").arg(now->version), std::string(*now->data)}, this);
+        showDiffDialog(QString::fromStdString(m_tree->path()), {title, bytes},
+                       {tr("Current: version %1").arg(now->version), std::string(*now->data)}, this);
     });
-    connect(m_actions, &ZnodeActions::watchRequested, m_watches, &WatchView::arm);
-    connect(m_actions, &ZnodeActions::unwatchRequested, m_watches, &WatchView::disarm);
-    connect(m_actions, &ZnodeActions::awaited, this, [this](const std::string& path) {
-        m_awaited = path;
+    connect(m_actions, &ZnodeActions::watchRequested, m_watches, &WatchView::addWatch);
+    connect(m_actions, &ZnodeActions::unwatchRequested, m_watches, &WatchView::removeWatches);
+    connect(m_actions, &ZnodeActions::aboutToCreate, this, [this](const std::string& path) {
+        m_pendingPath = path;
         m_input.begin();
     });
     connect(&m_actions->dialogs(), &PendingDialogs::changed, this, &ZnodePanel::showUnsaved);
-    connect(m_actions, &ZnodeActions::said, this, &ZnodePanel::said);
-    connect(m_editor, &ZnodeEditor::said, this, &ZnodePanel::said);
-    connect(m_actions, &ZnodeActions::moved, m_editor, &ZnodeEditor::moveTexts);
+    connect(m_actions, &ZnodeActions::statusMessage, this, &ZnodePanel::statusMessage);
+    connect(m_editor, &ZnodeEditor::statusMessage, this, &ZnodePanel::statusMessage);
+    connect(m_actions, &ZnodeActions::moved, m_editor, &ZnodeEditor::moveDrafts);
     connect(m_editor, &ZnodeEditor::stateChanged, this, [this] { m_actions->setSavable(m_editor->canSave()); });
     connect(m_editor, &ZnodeEditor::saveRequested, this,
             [this](const std::string& path, const std::string& bytes, std::int32_t version) {
@@ -257,24 +257,24 @@ void ZnodePanel::connectDetails() {
                 m_client.send(createRequest(path, bytes, CreateMode::Persistent, 0, acl));
             });
     connect(m_stat, &StatView::sessionClicked, this, &ZnodePanel::sessionRequested);
-    connect(m_stat, &StatView::zxidClicked, this, [this](Zxid zxid, bool ofChild) {
+    connect(m_stat, &StatView::zxidClicked, this, [this](Zxid zxid, bool isChildChange) {
         showHistory();
-        m_history->select(zxid, ofChild);
+        m_history->select(zxid, isChildChange);
     });
-    connect(&m_run, &WriteRun::finished, this, [this](bool ok, const QString& sentence) {
-        if (!ok) m_awaited.clear();
-        emit said(sentence);
+    connect(&m_batch, &WriteBatch::finished, this, [this](bool ok, const QString& message) {
+        if (!ok) m_pendingPath.clear();
+        emit statusMessage(message);
     });
 }
 
 /// The entries of the menu that lead into the panel, wherever the keyboard is.
-void ZnodePanel::connectWays() {
-    for (const auto way : {&ZnodeActions::historyRequested, &ZnodeActions::goToPathRequested,
-                           &ZnodeActions::searchRequested, &ZnodeActions::comparisonRequested}) {
-        connect(m_actions, way, this, [this] { isVisible() ? activateWindow() : emit wanted(); });
+void ZnodePanel::connectNavigationActions() {
+    for (const auto signal : {&ZnodeActions::historyRequested, &ZnodeActions::goToPathRequested,
+                              &ZnodeActions::searchRequested, &ZnodeActions::comparisonRequested}) {
+        connect(m_actions, signal, this, [this] { isVisible() ? activateWindow() : emit showRequested(); });
     }
     connect(m_actions, &ZnodeActions::historyRequested, this, &ZnodePanel::showHistory);
-    connect(m_actions, &ZnodeActions::goToPathRequested, this, &ZnodePanel::typePath);
+    connect(m_actions, &ZnodeActions::goToPathRequested, this, &ZnodePanel::focusPathBar);
     connect(m_actions, &ZnodeActions::searchRequested, m_tree, &TreePage::openSearch);
     connect(m_actions, &ZnodeActions::comparisonRequested, m_replicas, &ReplicaBar::openComparison);
 }
@@ -287,43 +287,44 @@ void ZnodePanel::setTheme(const Theme& theme) {
     m_tree->source().setTheme(theme);
 }
 
-void ZnodePanel::takeTextsOf(ZnodePanel& before) {
-    m_editor->takeDraftsOf(*before.m_editor);
-    m_actions->takeOver(*before.m_actions);
+void ZnodePanel::takeUnsavedEditsFrom(ZnodePanel& other) {
+    m_editor->takeDraftsFrom(*other.m_editor);
+    m_actions->takeOver(*other.m_actions);
 }
 
-QString ZnodePanel::unsavedTexts() const {
-    return m_run.withRest(formatPathList(joined(m_editor->unsavedNow(), m_actions->dialogs().paths())));
+QString ZnodePanel::unsavedChangesText() const {
+    return m_batch.appendRemainingWork(
+        formatPathList(unionOfPaths(m_editor->exactUnsavedPaths(), m_actions->dialogs().paths())));
 }
 
-void ZnodePanel::setReadOnly(const QString& why) {
-    m_readOnly = why;
-    m_actions->setReadOnly(why);
-    m_editor->setReadOnly(why);
-    m_watches->setReadOnly(why);
+void ZnodePanel::setReadOnly(const QString& reason) {
+    m_readOnly = reason;
+    m_actions->setReadOnly(reason);
+    m_editor->setReadOnly(reason);
+    m_watches->setReadOnly(reason);
     refreshNow();
 }
 
 // --- Keyboard and layout --------------------------------------------------------------------------------------------
 
-bool ZnodePanel::takeKey(const QKeyEvent& event) {
+bool ZnodePanel::handleKey(const QKeyEvent& event) {
     if (!isPanelKey(event)) return false;
     const bool shift = (event.modifiers() & Qt::ShiftModifier) != 0;
     if (isUndoKey(event)) {
-        emit said(tr("Znode writes cannot be undone. See the History tab for earlier values."));
+        emit statusMessage(tr("Znode writes cannot be undone. See the History tab for earlier values."));
     } else if (event.key() == Qt::Key_F5 || event.key() == Qt::Key_R) {
         refreshNow();
     } else if (event.key() == Qt::Key_F8) {
         m_tree->goToDifference(!shift);
     } else if (event.key() == Qt::Key_L) {
-        typePath();
+        focusPathBar();
     } else {
         shift ? m_tree->openSearch() : m_tree->openFilter();
     }
     return true;
 }
 
-void ZnodePanel::typePath() {
+void ZnodePanel::focusPathBar() {
     m_path->selectAll();
     m_path->setFocus(Qt::ShortcutFocusReason);
 }
@@ -338,11 +339,11 @@ bool ZnodePanel::event(QEvent* event) {
 }
 
 void ZnodePanel::keyPressEvent(QKeyEvent* event) {
-    if (!takeKey(*event)) QWidget::keyPressEvent(event);
+    if (!handleKey(*event)) QWidget::keyPressEvent(event);
 }
 
 bool ZnodePanel::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::KeyPress && takeKey(*static_cast<QKeyEvent*>(event))) return true;
+    if (event->type() == QEvent::KeyPress && handleKey(*static_cast<QKeyEvent*>(event))) return true;
     return QWidget::eventFilter(watched, event);
 }
 
@@ -369,11 +370,12 @@ void ZnodePanel::refreshNow() {
     m_replicas->refresh();
     refreshTrees();
     showPosition();
-    followState();
-    showChosen();
-    if (!m_input.isQuiet()) m_awaited.clear();
-    if (!m_awaited.empty() && m_tree->source().tree().find(m_awaited)) expandTo(std::exchange(m_awaited, {}));
-    const auto rest = static_cast<int>(cost.elapsed()) * RestFactor;
+    syncSelection();
+    showSelectedZnode();
+    if (!m_input.isIdle()) m_pendingPath.clear();
+    if (!m_pendingPath.empty() && m_tree->source().tree().find(m_pendingPath))
+        expandTo(std::exchange(m_pendingPath, {}));
+    const auto rest = static_cast<int>(cost.elapsed()) * BackoffFactor;
     if (rest > RefreshMs) m_timer.start(rest);
 }
 
@@ -383,7 +385,7 @@ void ZnodePanel::refreshTrees() {
     const NodeId wanted = m_replicas->replica();
     if (!wanted || !m_index.node(wanted).alive) {
         if (m_shown) return;
-        m_tree->clear(wanted ? tr("Node %1 has crashed. Restart it or select another node.").arg(spelt(wanted))
+        m_tree->clear(wanted ? tr("Node %1 has crashed. Restart it or select another node.").arg(toQString(wanted))
                              : tr("No leader yet. Znodes will appear here once a leader is serving."));
         return;
     }
@@ -391,15 +393,15 @@ void ZnodePanel::refreshTrees() {
     const NodeId other = m_replicas->other();
     const tree::Tree& here = m_index.node(wanted).tree;
     const auto there = other ? std::optional(m_index.node(other).tree) : std::nullopt;
-    for (const std::string& path : m_editor->unsaved())
-        if (const tree::Znode* znode = here.find(path)) m_editor->noteAcl(path, znode->acl);
+    for (const std::string& path : m_editor->unsavedPaths())
+        if (const tree::Znode* znode = here.find(path)) m_editor->recordAcl(path, znode->acl);
     const std::string edited = m_editor->isInUse() ? m_editor->path() : std::string();
     // The tree would choose the parent of a deleted znode, and so take the text from under the user's hands.
-    if (!edited.empty() && !here.find(edited) && !(there && there->find(edited))) m_tree->chooseNone();
-    m_tree->source().setReplicas(spelt(wanted), spelt(other));
+    if (!edited.empty() && !here.find(edited) && !(there && there->find(edited))) m_tree->clearSelection();
+    m_tree->source().setReplicas(toQString(wanted), toQString(other));
     const bool isFirst = m_tree->model().rowCount() == 0;
     m_tree->setTrees(here, there);
-    if (isFirst) m_tree->follow(edited.empty() ? "/" : edited);
+    if (isFirst) m_tree->selectIfVisible(edited.empty() ? "/" : edited);
     if (!edited.empty() && !m_tree->source().find(edited) && m_tree->path() != edited) showDraftOfDeletedZnode(edited);
 }
 
@@ -407,9 +409,9 @@ void ZnodePanel::showPosition() {
     const NodeId wanted = m_replicas->replica();
     QString position;
     if (!wanted) {
-        position = tr("No leader. Showing the last state of node %1.").arg(spelt(m_shown));
+        position = tr("No leader. Showing the last state of node %1.").arg(toQString(m_shown));
     } else if (!m_index.node(wanted).alive) {
-        position = tr("Node %1 has crashed. Showing its last state.").arg(spelt(m_shown));
+        position = tr("Node %1 has crashed. Showing its last state.").arg(toQString(m_shown));
     } else {
         const Zxid at = m_index.node(wanted).applied;
         position = at == Zxid{} ? tr("No writes yet.") : tr("As of zxid %1.").arg(toText(at));
@@ -423,15 +425,15 @@ void ZnodePanel::showDifferences() {
     const TreeComparison& comparison = m_tree->source().comparison();
     const TreeDiff& diff = comparison.diff();
     const std::string path = m_tree->path();
-    const bool onOne = diff.kindOf(path) != DifferenceKind::None;
-    const int next = onOne ? diff.next(path) : 0;
+    const bool isAtDifference = diff.kindOf(path) != DifferenceKind::None;
+    const int next = isAtDifference ? diff.next(path) : 0;
     const auto count = static_cast<int>(diff.all().size());
-    const int current = !onOne ? 0 : next == 0 ? count : next;
-    m_replicas->setDifferences(comparison.isKnown() ? std::optional(count) : std::nullopt, current);
+    const int current = !isAtDifference ? 0 : next == 0 ? count : next;
+    m_replicas->setDifferences(comparison.hasResult() ? std::optional(count) : std::nullopt, current);
 }
 
-void ZnodePanel::followState() {
-    m_tree->follow(m_state.znodePath().toStdString());
+void ZnodePanel::syncSelection() {
+    m_tree->selectIfVisible(m_state.znodePath().toStdString());
 }
 
 void ZnodePanel::expandTo(const std::string& path) {
@@ -440,17 +442,17 @@ void ZnodePanel::expandTo(const std::string& path) {
 
 /// Shows the text that the user typed into a znode that has been deleted since.
 void ZnodePanel::showDraftOfDeletedZnode(const std::string& path) {
-    m_tree->chooseNone();
+    m_tree->clearSelection();
     m_state.selectZnode(QString::fromStdString(path));
     m_editor->setZnode(path, nullptr);
-    showChosen();
+    showSelectedZnode();
 }
 
 /// Leads to text that was typed elsewhere and is not saved.
 void ZnodePanel::showUnsaved() {
-    std::vector<std::string> elsewhere = m_editor->unsaved();
+    std::vector<std::string> elsewhere = m_editor->unsavedPaths();
     std::erase(elsewhere, m_editor->path());
-    m_unsaved->setPaths(joined(std::move(elsewhere), m_actions->dialogs().paths()));
+    m_unsaved->setPaths(unionOfPaths(std::move(elsewhere), m_actions->dialogs().paths()));
 }
 
 /// Shows the chosen znode of both replicas side by side, if it differs: its data if those do, else its ACL and
@@ -461,38 +463,38 @@ void ZnodePanel::compareData() {
     const DifferenceKind kind = m_tree->source().comparison().diff().kindOf(path);
     if (!other || kind == DifferenceKind::None) return;
     const auto side = [&](NodeId node, const tree::Znode* znode) -> TitledValue {
-        if (!znode) return {tr("Node %1: znode does not exist").arg(spelt(node)), {}};
+        if (!znode) return {tr("Node %1: znode does not exist").arg(toQString(node)), {}};
         const bool isOfData = kind != DifferenceKind::Acl && kind != DifferenceKind::Stat;
-        return {tr("Node %1: version %2").arg(spelt(node)).arg(znode->version),
-                isOfData ? std::string(*znode->data) : linesAbout(*znode)};
+        return {tr("Node %1: version %2").arg(toQString(node)).arg(znode->version),
+                isOfData ? std::string(*znode->data) : metadataText(*znode)};
     };
-    compareValues(QString::fromStdString(path), side(other, m_index.node(other).tree.find(path)),
-                  side(m_shown, m_tree->source().tree().find(path)), this);
+    showDiffDialog(QString::fromStdString(path), side(other, m_index.node(other).tree.find(path)),
+                   side(m_shown, m_tree->source().tree().find(path)), this);
 }
 
 void ZnodePanel::goTo(const std::string& path) {
-    const std::vector<std::string> unsaved = m_editor->unsaved();
+    const std::vector<std::string> unsaved = m_editor->unsavedPaths();
     if (m_tree->goTo(path)) {
         m_tree->focusTree();
     } else if (std::ranges::find(unsaved, path) != unsaved.end()) {
         showDraftOfDeletedZnode(path);
     } else {
-        m_path->refuse(tr("Znode %1 does not exist.").arg(QString::fromStdString(path)));
+        m_path->showError(tr("Znode %1 does not exist.").arg(QString::fromStdString(path)));
     }
 }
 
-void ZnodePanel::showChosen() {
+void ZnodePanel::showSelectedZnode() {
     const std::string path = m_tree->path();
     const std::string edited = path.empty() ? m_editor->path() : path;
     if (!path.empty()) m_state.selectZnode(QString::fromStdString(path));
     if (!edited.empty()) {
         const tree::Znode* znode = m_tree->source().tree().find(edited);
-        if (edited != m_editor->path()) m_editor->setSought(m_tree->soughtInData());
-        m_index.isLive() ? m_editor->setZnode(edited, znode) : m_editor->setPastZnode(edited, znode);
+        if (edited != m_editor->path()) m_editor->setSearchTerms(m_tree->dataSearchTerms());
+        m_index.isLive() ? m_editor->setZnode(edited, znode) : m_editor->setHistoricalZnode(edited, znode);
     }
     m_path->showPath(QString::fromStdString(edited));
     showUnsaved();
-    m_actions->setPaths(path, m_tree->highlighted());
+    m_actions->setPaths(path, m_tree->selectedPaths());
     showDifferences();
     showDetails();
 }
@@ -500,7 +502,7 @@ void ZnodePanel::showChosen() {
 /// Updates the visible tab of the details only.
 void ZnodePanel::showDetails() {
     const std::string path = m_tree->path();
-    const QWidget* shown = shownDetails();
+    const QWidget* shown = currentDetailsPage();
     if (shown == m_stat) {
         const tree::Znode* znode = path.empty() ? nullptr : m_tree->source().find(path);
         m_stat->setZnode(path, znode, znode ? clientName(znode->owner, m_clients.requests) : QString());
@@ -512,55 +514,57 @@ void ZnodePanel::showDetails() {
 // --- Answers and events --------------------------------------------------------------------------------------------
 
 void ZnodePanel::setPaused(bool paused) {
-    m_editor->setWait(paused ? tr("The run is paused. Your changes will be saved when it resumes.") : QString());
+    m_editor->setDelayReason(paused ? tr("The run is paused. Your changes will be saved when it resumes.") : QString());
 }
 
-void ZnodePanel::takeVerdict(const QString& command, bool ok, const QString& text) {
+void ZnodePanel::handleCommandResult(const QString& command, bool ok, const QString& text) {
     if (ok) return;  // the trace tells what becomes of it
     const auto parsed = command::parse(command.toStdString());
     const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
-    if (!request || !isWindowClient(request->client)) return;
-    m_run.refused(*request, text);
+    if (!request || !isGuiClient(request->client)) return;
+    m_batch.handleRejection(*request, text);
     m_editor->handleResponse(request->path, request->data, text);
     m_actions->dialogs().handleResponse(*request, text);
 }
 
 void ZnodePanel::onResponse(const RequestOutcome& response) {
-    const bool refused = response.known && response.error != tree::ErrorCode::Ok;
+    const bool refused = response.isOutcomeKnown && response.error != tree::ErrorCode::Ok;
     const bool isSave = response.request.verb == command::ClientVerb::Set;
-    const bool inRun = m_run.running() && !isSave;
-    m_run.handleResponse(response);
-    QString why = refused          ? rejectionReason(response.request, response.error)
-                  : response.known ? QString()
-                                   : tr("the connection was lost");
-    if (refused && response.error == tree::ErrorCode::NoAuth) why = tr("%1 (sign in using Znode > ACL)").arg(why);
+    const bool inBatch = m_batch.isRunning() && !isSave;
+    m_batch.handleResponse(response);
+    QString reason = refused                   ? rejectionReason(response.request, response.error)
+                     : response.isOutcomeKnown ? QString()
+                                               : tr("the connection was lost");
+    if (refused && response.error == tree::ErrorCode::NoAuth) reason = tr("%1 (sign in using Znode > ACL)").arg(reason);
     const std::string& path = response.request.path;
     if (isSave || response.request.verb == command::ClientVerb::Create)
-        m_editor->handleResponse(path, response.request.data, why, response.known);
+        m_editor->handleResponse(path, response.request.data, reason, response.isOutcomeKnown);
     const NodeId leader = m_index.leader();
-    m_actions->dialogs().handleResponse(response.request, why, response.known,
+    m_actions->dialogs().handleResponse(response.request, reason, response.isOutcomeKnown,
                                         leader ? m_index.node(leader).tree.find(path) : nullptr);
-    if (why.isEmpty()) return;
-    if (path == m_awaited) m_awaited.clear();
-    if (inRun) return;                       // the run reports its own end
+    if (reason.isEmpty()) return;
+    if (path == m_pendingPath) m_pendingPath.clear();
+    if (inBatch) return;                     // the run reports its own end
     if (!m_client.hasSentRequest()) return;  // servers that were kept running tell the answers to earlier windows, too
     if (isSave) {
         const QString format = refused ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.");
-        return emit said(format.arg(QString::fromStdString(path), why));
+        return emit statusMessage(format.arg(QString::fromStdString(path), reason));
     }
-    const QString what = WindowClient::text(response.request).left(120).section(u": "_s, 1);
-    emit said(refused ? tr("%1 failed: %2").arg(what, why) : tr("The outcome of %1 is unknown: %2").arg(what, why));
+    const QString what = GuiClient::text(response.request).left(120).section(u": "_s, 1);
+    emit statusMessage(refused ? tr("%1 failed: %2").arg(what, reason)
+                               : tr("The outcome of %1 is unknown: %2").arg(what, reason));
 }
 
 /// Reports the watches of the window's own client that have fired: those in ClientIndex::fired() from index `before`
 /// on. Those of an earlier window are no news.
-void ZnodePanel::sayFired(std::size_t before) {
+void ZnodePanel::reportFiredWatches(std::size_t firstNew) {
     if (!m_client.hasSentRequest()) return;
     const std::vector<WatchEvent>& fired = m_clients.sessions.fired();
-    for (std::size_t i = before; i < fired.size(); ++i) {
-        if (!isWindowClient(m_clients.requests.clientOf(fired[i].session))) continue;
-        emit said(tr("Watch fired: %1 on %2.")
-                      .arg(spelt(tree::toString(fired[i].type)), spelt(m_index.tables().text(fired[i].path))));
+    for (std::size_t i = firstNew; i < fired.size(); ++i) {
+        if (!isGuiClient(m_clients.requests.clientOf(fired[i].session))) continue;
+        emit statusMessage(
+            tr("Watch fired: %1 on %2.")
+                .arg(toQString(tree::toString(fired[i].type)), toQString(m_index.tables().text(fired[i].path))));
     }
 }
 

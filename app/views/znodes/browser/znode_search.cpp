@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "app/views/znodes/editor/data_format.h"
-#include "app/views/znodes/editor/data_reading.h"
+#include "app/views/znodes/editor/read_only_format.h"
 
 namespace qs::app {
 
@@ -14,7 +14,7 @@ char lower(char c) {
     return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
 }
 
-bool holds(std::string_view bytes, const std::string& lowerNeedle) {
+bool containsIgnoringCase(std::string_view bytes, const std::string& lowerNeedle) {
     const auto same = [](char a, char b) { return lower(a) == b; };
     return std::search(bytes.begin(), bytes.end(), lowerNeedle.begin(), lowerNeedle.end(), same) != bytes.end();
 }
@@ -44,7 +44,7 @@ void ZnodeSearch::start(const std::string& root, const QString& text, bool inDat
 }
 
 void ZnodeSearch::finish(State state) {
-    if (!running()) return;
+    if (!isRunning()) return;
     stopWalk();
     m_state = state;
     report();
@@ -73,17 +73,18 @@ void ZnodeSearch::clear() {
 
 bool ZnodeSearch::matches(const QString& path, std::string_view bytes) const {
     const qsizetype nameSize = path.size() - path.lastIndexOf(u'/') - 1;
-    const std::optional<std::string> unpacked = m_inData ? unpackedData(bytes) : std::nullopt;
-    const std::string_view data = unpacked ? std::string_view(*unpacked) : bytes;
-    bool isHere = false;  // not just a znode above this one
+    const std::optional<std::string> decompressed = m_inData ? decompress(bytes) : std::nullopt;
+    const std::string_view data = decompressed ? std::string_view(*decompressed) : bytes;
+    bool matchesThisZnode = false;  // not just a znode above this one
     for (const Word& word : m_words) {
         // A word that is found in this end of the path reaches into the name, or ends with the slash before it.
         const QStringView end = QStringView(path).right(nameSize + word.text.size());
-        const bool matches = end.contains(word.text, Qt::CaseInsensitive) || (m_inData && holds(data, word.bytes));
-        isHere |= matches;
+        const bool matches =
+            end.contains(word.text, Qt::CaseInsensitive) || (m_inData && containsIgnoringCase(data, word.bytes));
+        matchesThisZnode |= matches;
         if (!matches && !path.contains(word.text, Qt::CaseInsensitive)) return false;
     }
-    return isHere;
+    return matchesThisZnode;
 }
 
 void ZnodeSearch::visit(const std::string& path, const tree::Znode& znode) {
@@ -105,7 +106,7 @@ void ZnodeSearch::report() {
 
 QString ZnodeSearch::statusText() const {
     if (m_state == State::None) return {};
-    const QString counts = running()                   ? tr("%1 found, %2 searched…")
+    const QString counts = isRunning()                 ? tr("%1 found, %2 searched…")
                            : m_state == State::Stopped ? tr("Stopped: %1 found, %2 searched.")
                                                        : tr("%1 found, %2 searched.");
     QStringList sentences{m_rows == MaxMatches ? tr("First %1 matches. Refine the search.").arg(m_rows)
@@ -115,7 +116,7 @@ QString ZnodeSearch::statusText() const {
     return sentences.join(u' ');
 }
 
-QStringList ZnodeSearch::soughtInData() const {
+QStringList ZnodeSearch::dataSearchTerms() const {
     QStringList out;
     for (const Word& word : m_words)
         if (m_inData) out << word.text;

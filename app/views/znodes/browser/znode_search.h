@@ -27,11 +27,11 @@ public:
     /// Stops the search; the matches found so far stay.
     void cancel() { finish(State::Stopped); }
     void clear();
-    bool running() const { return m_state == State::Running; }
+    bool isRunning() const { return m_state == State::Running; }
     /// Returns the progress or outcome for display, or an empty string if no search has started since clear().
     QString statusText() const;
     /// The words of the search if it looks into the data; else none.
-    QStringList soughtInData() const;
+    QStringList dataSearchTerms() const;
     std::string pathOf(const QModelIndex& row) const {
         return row.siblingAtColumn(Path).data().toString().toStdString();
     }

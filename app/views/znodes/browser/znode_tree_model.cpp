@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "app/views/znodes/actions/subtree.h"
-#include "app/views/znodes/editor/aside.h"
+#include "app/views/znodes/editor/async.h"
 
 namespace qs::app {
 
@@ -159,7 +159,7 @@ void ZnodeTreeModel::mergePage(Item& folder, const std::string& path, const std:
     }
     const std::size_t tail = page->next ? folder.children.size() - folder.rowOf(*page->next) : 0;
     mergeRows(folder, page->entries, folder.rowOf(from), tail);
-    if (isListing()) m_nextPage.start();
+    if (isLoadingPages()) m_nextPage.start();
     if (!page->next && folder.childCount == ZnodeSource::UnknownCount) finishFetch(folder, path);
 }
 
@@ -238,7 +238,8 @@ void ZnodeTreeModel::removeRun(Item& folder, std::size_t at, std::size_t count) 
     beginRemoveRows(indexOf(folder), static_cast<int>(at), static_cast<int>(at + count) - 1);
     const auto first = folder.children.begin() + static_cast<std::ptrdiff_t>(at);
     const auto last = first + static_cast<std::ptrdiff_t>(count);
-    if (count > ZnodeSource::PageSize) freeAside(Items(std::make_move_iterator(first), std::make_move_iterator(last)));
+    if (count > ZnodeSource::PageSize)
+        destroyAsync(Items(std::make_move_iterator(first), std::make_move_iterator(last)));
     folder.children.erase(first, last);
     endRemoveRows();
 }
@@ -315,7 +316,7 @@ QModelIndex ZnodeTreeModel::loadPath(const std::string& path) {
         fetchMore(indexOf(*item));
         const std::size_t slash = std::min(path.find('/', start), path.size());
         const std::string_view name = std::string_view(path).substr(start, slash - start);
-        if (!item->child(name) && isListing()) {  // The row may be on a later page.
+        if (!item->child(name) && isLoadingPages()) {  // The row may be on a later page.
             Splice splice;
             applyChange(path.substr(0, slash), splice);
             flush(splice);

@@ -27,7 +27,7 @@ public:
     /// Returns the number of children of the filtered folder that pass the filter.
     int filteredCount() const;
     /// Returns true while pages of a large folder are pending. The rows of those pages are missing or stale.
-    bool isListing() const { return !m_passes.empty(); }
+    bool isLoadingPages() const { return !m_passes.empty(); }
 
     /// Returns the path of a row, or an empty string for an invalid index.
     std::string pathOf(const QModelIndex& index) const;

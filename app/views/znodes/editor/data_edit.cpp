@@ -3,32 +3,32 @@
 #include <QSignalBlocker>
 #include <utility>
 
-#include "app/views/znodes/editor/aside.h"
+#include "app/views/znodes/editor/async.h"
 
 namespace qs::app {
 
 namespace {
 
-constexpr int PauseMs = 400;
+constexpr int DebounceMs = 400;
 
-std::optional<FormatProblem> mistakeIn(const QString& text, DataView view) {
+std::optional<SyntaxError> syntaxErrorIn(const QString& text, DataView view) {
     constexpr qsizetype MaxValidatedLength = 4 << 20;  // no znode holds more, even as hex
-    return text.size() > MaxValidatedLength ? std::nullopt : problemIn(text, view.format);
+    return text.size() > MaxValidatedLength ? std::nullopt : findSyntaxError(text, view.format);
 }
 
 }  // namespace
 
 DataEdit::DataEdit(QWidget* parent) : LongLineEdit(parent) {
-    m_pause.setSingleShot(true);
-    connect(&m_pause, &QTimer::timeout, this, &DataEdit::convertAside);
-    connect(&m_aside, &QFutureWatcherBase::finished, this, [this] {
-        if (!m_isAsideValid) return;
-        auto [settled, checks] = m_aside.result();
-        if (!std::exchange(m_isSettled, true)) m_settled = std::move(settled);
-        m_checked = std::move(checks);
-        emit checked();
+    m_debounceTimer.setSingleShot(true);
+    connect(&m_debounceTimer, &QTimer::timeout, this, &DataEdit::convertAsync);
+    connect(&m_asyncConversion, &QFutureWatcherBase::finished, this, [this] {
+        if (!m_isAsyncConversionCurrent) return;
+        auto [conversion, checks] = m_asyncConversion.result();
+        if (!std::exchange(m_isConverted, true)) m_conversion = std::move(conversion);
+        m_validation = std::move(checks);
+        emit validated();
     });
-    connect(this, &LongLineEdit::textChanged, this, &DataEdit::onText);
+    connect(this, &LongLineEdit::textChanged, this, &DataEdit::onTextChanged);
 }
 
 DataEdit::Origin DataEdit::originOf(const std::string& bytes, DataView view) {
@@ -36,107 +36,107 @@ DataEdit::Origin DataEdit::originOf(const std::string& bytes, DataView view) {
 }
 
 /// Replaces the text and everything that undo could bring back. A text that stays the same keeps its cursor.
-void DataEdit::begin(const QString& text, Origin origin) {
-    if (text != (m_isSettled ? m_settled.text : this->text())) {
+void DataEdit::resetText(const QString& text, Origin origin) {
+    if (text != (m_isConverted ? m_conversion.text : this->text())) {
         const QSignalBlocker quiet(this);
         setText(text);
         m_origins.clear();
     }
-    m_mark = mark();
-    m_origins.insert_or_assign(m_mark, std::move(origin));
+    m_tag = tag();
+    m_origins.insert_or_assign(m_tag, std::move(origin));
 }
 
 /// Notes that the editor holds `text`, which stands for `bytes`.
-void DataEdit::take(const QString& text, const std::optional<std::string>& bytes) {
-    unsettle();
-    m_settled = {text, bytes};
-    m_isSettled = true;
-    convertSoon(0);
+void DataEdit::setConverted(const QString& text, const std::optional<std::string>& bytes) {
+    invalidate();
+    m_conversion = {text, bytes};
+    m_isConverted = true;
+    scheduleConversion(0);
 }
 
 void DataEdit::showBytes(const std::string& bytes, DataView view) {
-    const QString text = shownText(bytes, view);
-    begin(text, originOf(bytes, view));
-    take(text, bytes);
+    const QString text = toDisplayText(bytes, view);
+    resetText(text, originOf(bytes, view));
+    setConverted(text, bytes);
 }
 
 void DataEdit::showDraft(const DataDraft& draft) {
-    begin(draft.text, originOf(draft.from, draft.view));
-    take(draft.text, draft.bytes);
+    resetText(draft.text, originOf(draft.originalBytes, draft.view));
+    setConverted(draft.text, draft.bytes);
 }
 
-void DataEdit::putBytes(const std::string& bytes, DataView view) {
-    const QString text = shownText(bytes, view);
-    if (text != (m_isSettled ? m_settled.text : this->text())) {
+void DataEdit::editBytes(const std::string& bytes, DataView view) {
+    const QString text = toDisplayText(bytes, view);
+    if (text != (m_isConverted ? m_conversion.text : this->text())) {
         const QSignalBlocker quiet(this);
-        m_mark = ++m_lastMark;
-        replaceText(text, m_mark);
+        m_tag = ++m_lastTag;
+        replaceText(text, m_tag);
     }
-    m_origins.insert_or_assign(m_mark, originOf(bytes, view));
-    take(text, bytes);
+    m_origins.insert_or_assign(m_tag, originOf(bytes, view));
+    setConverted(text, bytes);
     emit changed();
 }
 
 DataDraft DataEdit::draft() const {
-    settle();
-    return {m_settled.text, view(), origin().bytes, m_settled.bytes};
+    convertNow();
+    return {m_conversion.text, view(), origin().bytes, m_conversion.bytes};
 }
 
-void DataEdit::noteSaved(const std::string& bytes) {
-    m_origins.insert_or_assign(m_mark, originOf(bytes, view()));
-    m_settled.bytes = bytes;
+void DataEdit::markSaved(const std::string& bytes) {
+    m_origins.insert_or_assign(m_tag, originOf(bytes, view()));
+    m_conversion.bytes = bytes;
 }
 
-void DataEdit::onText() {
-    const int now = mark();
-    if (now != m_mark && m_origins.contains(now)) m_mark = now;  // by undo or redo
-    unsettle();
-    convertSoon(PauseMs);
+void DataEdit::onTextChanged() {
+    const int now = tag();
+    if (now != m_tag && m_origins.contains(now)) m_tag = now;  // by undo or redo
+    invalidate();
+    scheduleConversion(DebounceMs);
     emit changed();
 }
 
-void DataEdit::unsettle() {
-    m_isSettled = false;
-    m_checked.reset();
-    m_isAsideValid = false;
+void DataEdit::invalidate() {
+    m_isConverted = false;
+    m_validation.reset();
+    m_isAsyncConversionCurrent = false;
 }
 
-DataEdit::Checked DataEdit::validateText(const QString& text, DataView view) {
-    const auto mistake = mistakeIn(text, view);
-    return {mistake, view.format == DataFormat::Xml && !mistake ? formattedXml(text) : QString()};
+DataEdit::Validation DataEdit::validateText(const QString& text, DataView view) {
+    const auto syntaxError = syntaxErrorIn(text, view);
+    return {syntaxError, view.format == DataFormat::Xml && !syntaxError ? formattedXml(text) : QString()};
 }
 
-void DataEdit::convertSoon(int pauseMs) {
-    if (document()->characterCount() > Long) return m_pause.start(pauseMs);
-    m_pause.stop();
-    settle();
-    m_checked = validateText(m_settled.text, view());
+void DataEdit::scheduleConversion(int delayMs) {
+    if (document()->characterCount() > LargeTextThreshold) return m_debounceTimer.start(delayMs);
+    m_debounceTimer.stop();
+    convertNow();
+    m_validation = validateText(m_conversion.text, view());
 }
 
-void DataEdit::convertAside() {
-    m_isAsideValid = true;
-    m_aside.setFuture(
-        runAside([isSettled = m_isSettled, text = m_isSettled ? m_settled.text : text(), from = origin()] {
-            const auto bytes = isSettled ? std::nullopt : bytesOfText(text, from.view, from.bytes);
-            return std::pair(Settled{text, bytes}, validateText(text, from.view));
+void DataEdit::convertAsync() {
+    m_isAsyncConversionCurrent = true;
+    m_asyncConversion.setFuture(
+        runAsync([isConverted = m_isConverted, text = m_isConverted ? m_conversion.text : text(), from = origin()] {
+            const auto bytes = isConverted ? std::nullopt : fromDisplayText(text, from.view, from.bytes);
+            return std::pair(Conversion{text, bytes}, validateText(text, from.view));
         }));
 }
 
-void DataEdit::settle() const {
-    if (std::exchange(m_isSettled, true)) return;
-    m_settled.text = text();
-    m_settled.bytes = bytesOfText(m_settled.text, view(), origin().bytes);
+void DataEdit::convertNow() const {
+    if (std::exchange(m_isConverted, true)) return;
+    m_conversion.text = text();
+    m_conversion.bytes = fromDisplayText(m_conversion.text, view(), origin().bytes);
 }
 
 const std::optional<std::string>& DataEdit::bytes() const {
-    settle();
-    return m_settled.bytes;
+    convertNow();
+    return m_conversion.bytes;
 }
 
-std::optional<FormatProblem> DataEdit::mistake() const {
-    settle();
-    if (view().format == DataFormat::Hex && m_settled.bytes) return std::nullopt;
-    return m_checked ? m_checked->mistake : mistakeIn(m_settled.text, view());
+std::optional<SyntaxError> DataEdit::syntaxError() const {
+    convertNow();
+    if (view().format == DataFormat::Hex && m_conversion.bytes) return std::nullopt;
+    return m_validation ? m_validation->syntaxError : syntaxErrorIn(m_conversion.text, view());
 }
 
 }  // namespace qs::app

@@ -22,32 +22,32 @@ public:
     /// Shows the bytes. Requires: shownText() takes them in this view.
     void showBytes(const std::string& bytes, DataView view);
     /// The same as an edit that the user can undo. Emits changed().
-    void putBytes(const std::string& bytes, DataView view);
+    void editBytes(const std::string& bytes, DataView view);
     void showDraft(const DataDraft& draft);
     DataDraft draft() const;
     /// Notes that the text as it stands now was saved as these bytes. Requires: bytes() == bytes.
-    void noteSaved(const std::string& bytes);
+    void markSaved(const std::string& bytes);
 
     DataView view() const { return origin().view; }
     /// Whether JSON can be shown with one value a line, or is.
     bool canFormat() const { return origin().canFormat; }
     /// False: long text has changed, and was not converted yet. bytes() takes its time then.
-    bool isSettled() const { return m_isSettled; }
-    void settle() const;
+    bool isConverted() const { return m_isConverted; }
+    void convertNow() const;
     /// The bytes that the text stands for; nullopt: the text is not hex, as it should be.
     const std::optional<std::string>& bytes() const;
-    /// False: long text is new or has changed, and was not checked yet. mistake() takes its time then.
-    bool isChecked() const { return m_checked.has_value(); }
+    /// False: long text is new or has changed, and was not checked yet. syntaxError() takes its time then.
+    bool isValidated() const { return m_validation.has_value(); }
     /// The first mistake in the text.
-    std::optional<FormatProblem> mistake() const;
-    /// The text as formattedXml() gives it; empty: it is no XML, or not isChecked().
-    QString formatted() const { return m_checked ? m_checked->formatted : QString(); }
+    std::optional<SyntaxError> syntaxError() const;
+    /// The text as formattedXml() gives it; empty: it is no XML, or not isValidated().
+    QString formatted() const { return m_validation ? m_validation->formatted : QString(); }
 
 signals:
     /// The user has changed the text.
     void changed();
-    /// Long text isSettled() and isChecked() by now.
-    void checked();
+    /// Long text isConverted() and isValidated() by now.
+    void validated();
 
 private:
     struct Origin {
@@ -55,34 +55,34 @@ private:
         std::string bytes;
         bool canFormat = false;
     };
-    struct Settled {
+    struct Conversion {
         QString text;
         std::optional<std::string> bytes;
     };
-    struct Checked {
-        std::optional<FormatProblem> mistake;
+    struct Validation {
+        std::optional<SyntaxError> syntaxError;
         QString formatted;
     };
-    static Checked validateText(const QString& text, DataView view);
-    /// Converts and checks short text at once, and long text after `pauseMs`.
-    void convertSoon(int pauseMs);
-    void convertAside();
-    void unsettle();
+    static Validation validateText(const QString& text, DataView view);
+    /// Converts and checks short text at once, and long text after `delayMs`.
+    void scheduleConversion(int delayMs);
+    void convertAsync();
+    void invalidate();
     static Origin originOf(const std::string& bytes, DataView view);
-    const Origin& origin() const { return m_origins.at(m_mark); }
-    void begin(const QString& text, Origin origin);
-    void take(const QString& text, const std::optional<std::string>& bytes);
-    void onText();
+    const Origin& origin() const { return m_origins.at(m_tag); }
+    void resetText(const QString& text, Origin origin);
+    void setConverted(const QString& text, const std::optional<std::string>& bytes);
+    void onTextChanged();
 
     std::map<int, Origin> m_origins{{0, {}}};  ///< by LongLineEdit::mark() of the text
-    int m_mark = 0;
-    int m_lastMark = 0;
-    QTimer m_pause;
-    mutable bool m_isSettled = true;
-    mutable Settled m_settled{{}, std::string()};     ///< the text and what it stands for, if m_isSettled
-    std::optional<Checked> m_checked{std::in_place};  ///< Invariant: none unless m_isSettled
-    QFutureWatcher<std::pair<Settled, Checked>> m_aside;
-    bool m_isAsideValid = false;  ///< m_aside converts the text as it stands now
+    int m_tag = 0;
+    int m_lastTag = 0;
+    QTimer m_debounceTimer;
+    mutable bool m_isConverted = true;
+    mutable Conversion m_conversion{{}, std::string()};     ///< the text and what it stands for, if m_isConverted
+    std::optional<Validation> m_validation{std::in_place};  ///< Invariant: none unless m_isConverted
+    QFutureWatcher<std::pair<Conversion, Validation>> m_asyncConversion;
+    bool m_isAsyncConversionCurrent = false;  ///< m_asyncConversion converts the text as it stands now
 };
 
 }  // namespace qs::app

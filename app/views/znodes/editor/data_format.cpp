@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "app/model/store/znode_text.h"
-#include "app/views/znodes/editor/data_reading.h"
 #include "app/views/znodes/editor/json_text.h"
+#include "app/views/znodes/editor/read_only_format.h"
 #include "app/views/znodes/editor/text_merge.h"
 
 namespace qs::app {
@@ -30,7 +30,7 @@ std::string withoutCarriageReturns(const std::string& bytes) {
 
 /// The text with the line ends of `before`: a line that was there, or was edited in its place, keeps its own. A new one
 /// gets that of the line above.
-QString withLineEndsOf(const QString& text, const std::string& before) {
+QString withLineEndingsOf(const QString& text, const std::string& before) {
     const QString oldText = QString::fromStdString(before);
     const TextLines old = linesOf(oldText);
     TextLines bare = old;
@@ -56,14 +56,14 @@ QString withLineEndsOf(const QString& text, const std::string& before) {
     return out;
 }
 
-FormatProblem errorAt(const QString& text, qsizetype offset, const QString& message) {
+SyntaxError errorAt(const QString& text, qsizetype offset, const QString& message) {
     const QString before = text.left(offset);
     const auto line = before.count(u'\n');
     const auto column = offset - (before.lastIndexOf(u'\n') + 1);
     return {static_cast<int>(line) + 1, static_cast<int>(column) + 1, message};
 }
 
-std::optional<FormatProblem> jsonProblem(const QString& text) {
+std::optional<SyntaxError> jsonSyntaxError(const QString& text) {
     const QByteArray bytes = text.toUtf8();
     const auto error = jsonErrorIn({bytes.data(), static_cast<std::size_t>(bytes.size())});
     if (!error) return std::nullopt;
@@ -77,26 +77,26 @@ void limitEntities(QXmlStreamReader& reader, const QString& text) {
     reader.setEntityExpansionLimit(static_cast<int>(std::min<qsizetype>(each, reader.entityExpansionLimit())));
 }
 
-std::optional<FormatProblem> xmlProblem(const QString& text) {
+std::optional<SyntaxError> xmlSyntaxError(const QString& text) {
     QXmlStreamReader reader(text);
     limitEntities(reader, text);
     while (!reader.atEnd())
         reader.readNext();
     if (!reader.hasError()) return std::nullopt;
-    return FormatProblem{static_cast<int>(reader.lineNumber()), static_cast<int>(reader.columnNumber()) + 1,
-                         reader.errorString()};
+    return SyntaxError{static_cast<int>(reader.lineNumber()), static_cast<int>(reader.columnNumber()) + 1,
+                       reader.errorString()};
 }
 
 /// Looks only at the beginning of long data, as the reader is slow.
 bool isXml(const std::string& bytes) {
-    constexpr std::size_t Looked = std::size_t{32} * 1024;
-    const QString head = QString::fromStdString(std::string(headOf(bytes, Looked)));
+    constexpr std::size_t SampleBytes = std::size_t{32} * 1024;
+    const QString head = QString::fromStdString(std::string(utf8Prefix(bytes, SampleBytes)));
     QXmlStreamReader reader(head);
     limitEntities(reader, head);
     while (!reader.atEnd())
         reader.readNext();
     return !reader.hasError() ||
-           (bytes.size() > Looked && reader.error() == QXmlStreamReader::PrematureEndOfDocumentError);
+           (bytes.size() > SampleBytes && reader.error() == QXmlStreamReader::PrematureEndOfDocumentError);
 }
 
 }  // namespace
@@ -111,8 +111,8 @@ bool isEditableText(const std::string& bytes) {
 }
 
 QString previewOf(const tree::Data& data) {
-    constexpr std::size_t Looked = 4096;
-    std::string head(headOf(*data, Looked));
+    constexpr std::size_t SampleBytes = 4096;
+    std::string head(utf8Prefix(*data, SampleBytes));
     if (head.size() < data.size() && head.ends_with('\r')) head.pop_back();
     return contentPreview(isEditableText(head) ? tree::Data(withoutCarriageReturns(head)) : data);
 }
@@ -122,10 +122,10 @@ bool isOneLine(const std::string& bytes) {
 }
 
 bool canBeFormatted(const std::string& bytes) {
-    return isOneLine(bytes) && formatFor(bytes) == DataFormat::Json;
+    return isOneLine(bytes) && detectFormat(bytes) == DataFormat::Json;
 }
 
-DataFormat formatFor(const std::string& bytes) {
+DataFormat detectFormat(const std::string& bytes) {
     if (!isEditableText(bytes)) return DataFormat::Hex;
     const auto first = bytes.find_first_not_of(" \t\r\n");
     if (first == std::string::npos) return DataFormat::Text;
@@ -134,27 +134,27 @@ DataFormat formatFor(const std::string& bytes) {
     return DataFormat::Text;
 }
 
-QString shownText(const std::string& bytes, DataView view) {
+QString toDisplayText(const std::string& bytes, DataView view) {
     if (view.format == DataFormat::Hex) return toHexText(bytes);
     return QString::fromStdString(view.formatted ? formattedJson(bytes) : withoutCarriageReturns(bytes));
 }
 
-std::optional<std::string> bytesOfText(const QString& text, DataView view, const std::string& before) {
+std::optional<std::string> fromDisplayText(const QString& text, DataView view, const std::string& before) {
     if (view.format == DataFormat::Hex) return fromHexText(text);
     if (text.isEmpty()) return std::string();
-    if (view.formatted) return withSpaceOf(text.toStdString(), before);
+    if (view.formatted) return withWhitespaceOf(text.toStdString(), before);
     if (before.find('\r') == std::string::npos) return text.toStdString();
-    return withLineEndsOf(text, before).toStdString();
+    return withLineEndingsOf(text, before).toStdString();
 }
 
-std::optional<FormatProblem> problemIn(const QString& text, DataFormat format) {
+std::optional<SyntaxError> findSyntaxError(const QString& text, DataFormat format) {
     switch (format) {
         case DataFormat::Text:
             return std::nullopt;
         case DataFormat::Json:
-            return jsonProblem(text);
+            return jsonSyntaxError(text);
         case DataFormat::Xml:
-            return xmlProblem(text);
+            return xmlSyntaxError(text);
         case DataFormat::Hex: {
             if (fromHexText(text)) return std::nullopt;
             const auto bad = std::find_if(text.begin(), text.end(), [](QChar c) {

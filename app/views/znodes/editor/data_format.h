@@ -24,7 +24,7 @@ struct DataView {
 struct DataDraft {
     QString text;
     DataView view;
-    std::string from;                  ///< The bytes from which the text was created.
+    std::string originalBytes;         ///< The bytes from which the text was created.
     std::optional<std::string> bytes;  ///< The bytes that the text represents, or nullopt for invalid hex.
 };
 
@@ -38,21 +38,21 @@ bool isOneLine(const std::string& bytes);
 /// Whether the bytes are JSON on one line, which can be shown formatted.
 bool canBeFormatted(const std::string& bytes);
 /// The format that fits the bytes best.
-DataFormat formatFor(const std::string& bytes);
+DataFormat detectFormat(const std::string& bytes);
 
 /// Requires: the format is Hex or isEditableText(bytes), and canBeFormatted(bytes) if `view` is formatted.
-QString shownText(const std::string& bytes, DataView view);
-/// The inverse of shownText(). What the user has not touched keeps the bytes of `before`, from which the text began:
-/// the ends of lines, and the white space of formatted JSON. nullopt: the format is Hex, and `text` is not hex.
-std::optional<std::string> bytesOfText(const QString& text, DataView view, const std::string& before);
+QString toDisplayText(const std::string& bytes, DataView view);
+/// The inverse of toDisplayText(). What the user has not touched keeps the bytes of `before`, from which the text
+/// began: the ends of lines, and the white space of formatted JSON. nullopt: the format is Hex, and `text` is not hex.
+std::optional<std::string> fromDisplayText(const QString& text, DataView view, const std::string& before);
 
-struct FormatProblem {
+struct SyntaxError {
     int line = 1;    ///< line of the error, from 1
     int column = 1;  ///< column of the error in characters, from 1
     QString message;
 };
 /// The first error that keeps `text` from being well formed in `format`; nullopt: there is none, as always for Text.
-std::optional<FormatProblem> problemIn(const QString& text, DataFormat format);
+std::optional<SyntaxError> findSyntaxError(const QString& text, DataFormat format);
 /// XML with one element a line, for reading only. Returns `text` unchanged if it is malformed or if formatting
 /// would make it many times larger.
 QString formattedXml(const QString& text);

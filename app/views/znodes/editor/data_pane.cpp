@@ -13,7 +13,7 @@
 
 #include "app/common/plain_text.h"
 #include "app/ui/widgets/builders.h"
-#include "app/views/znodes/editor/aside.h"
+#include "app/views/znodes/editor/async.h"
 #include "app/views/znodes/editor/find_bar.h"
 #include "app/views/znodes/editor/text_find.h"
 #include "engine/zookeeper/codec/frame.h"
@@ -69,46 +69,46 @@ DataPane::DataPane(QWidget* button, QWidget* notice, QWidget* parent)
 
     connect(m_formatBox, &QComboBox::currentIndexChanged, this, &DataPane::changeFormat);
     connect(m_pretty, &QToolButton::clicked, this, &DataPane::changePretty);
-    connect(&m_unpacking, &QFutureWatcherBase::finished, this, &DataPane::showUnpacked);
+    connect(&m_decompression, &QFutureWatcherBase::finished, this, &DataPane::showDecompressed);
     connect(m_problem, &QLabel::linkActivated, this, &DataPane::goToProblem);
 }
 
 bool DataPane::isTooLong() const {
-    return m_text->isSettled() && m_text->bytes() && m_text->bytes()->size() > maxDataSize(m_path);
+    return m_text->isConverted() && m_text->bytes() && m_text->bytes()->size() > maxDataSize(m_path);
 }
 
 void DataPane::reset(const std::string& path) {
     m_path = path;
     m_previewed.reset();
-    m_reading.reset();
+    m_readOnlyFormat.reset();
     m_text->showBytes({}, {});
 }
 
 void DataPane::load(const std::string& bytes) {
     m_previewed.reset();
-    const auto chosen = m_formats.find(m_path);
-    const bool isChosen = chosen != m_formats.end();
-    const bool isEdited = isChosen && chosen->second < FirstReading;
-    const DataView view = isEdited ? viewFor(bytes, static_cast<DataFormat>(chosen->second)) : viewFor(bytes);
+    const auto saved = m_formats.find(m_path);
+    const bool hasSavedFormat = saved != m_formats.end();
+    const bool isEdited = hasSavedFormat && saved->second < FirstReadOnlyFormat;
+    const DataView view = isEdited ? viewFor(bytes, static_cast<DataFormat>(saved->second)) : viewFor(bytes);
     m_text->showBytes(bytes, view);
-    m_reading.reset();
-    if (isChosen) {
-        showReading(bytes, chosen->second);
+    m_readOnlyFormat.reset();
+    if (hasSavedFormat) {
+        showReadOnlyFormat(bytes, saved->second);
     } else if (view.format == DataFormat::Hex &&
-               !showReading(bytes, FirstReading + static_cast<int>(Reading::Unpacked))) {
-        showReading(bytes, static_cast<int>(DataFormat::Text));
+               !showReadOnlyFormat(bytes, FirstReadOnlyFormat + static_cast<int>(ReadOnlyFormat::Decompressed))) {
+        showReadOnlyFormat(bytes, static_cast<int>(DataFormat::Text));
     }
 }
 
 void DataPane::showDraft(const DataDraft& draft) {
     m_previewed.reset();
-    m_reading.reset();
+    m_readOnlyFormat.reset();
     m_text->showDraft(draft);
 }
 
-void DataPane::putBytes(const std::string& bytes) {
-    m_reading.reset();
-    m_text->putBytes(bytes, viewFor(bytes));
+void DataPane::editBytes(const std::string& bytes) {
+    m_readOnlyFormat.reset();
+    m_text->editBytes(bytes, viewFor(bytes));
     m_text->setFocus();
 }
 
@@ -119,7 +119,7 @@ void DataPane::replaceBytes(const std::string& bytes) {
 void DataPane::showPreview(const tree::Znode& znode, const DataDraft* draft) {
     constexpr std::size_t Length = std::size_t{2} * 1024;
     m_previewed = znode;
-    m_prettyText->setText(draft ? draft->text.left(Length) : beginningOf(*znode.data, Length));
+    m_prettyText->setText(draft ? draft->text.left(Length) : previewText(*znode.data, Length));
 }
 
 void DataPane::refresh(bool canChangeFormat) {
@@ -130,36 +130,40 @@ void DataPane::refresh(bool canChangeFormat) {
 }
 
 void DataPane::selectSearchTerms() {
-    if (!m_reading || !m_isUnpacking) selectNext(shownEdit(), std::exchange(m_searchTerms, {}), 0);
+    if (!m_readOnlyFormat || !m_isDecompressing) selectNext(currentEditor(), std::exchange(m_searchTerms, {}), 0);
 }
 
 /// Returns the view for the `wanted` format, or for the most suitable format. Binary data is always shown as hex.
 DataView DataPane::viewFor(const std::string& bytes, std::optional<DataFormat> wanted) const {
-    const DataFormat best = wanted == DataFormat::Hex ? DataFormat::Hex : formatFor(bytes);
+    const DataFormat best = wanted == DataFormat::Hex ? DataFormat::Hex : detectFormat(bytes);
     if (best == DataFormat::Hex) return {DataFormat::Hex};
     const DataFormat format = wanted.value_or(best);
     return {format, format == DataFormat::Json && best == format && m_prettyJson && isOneLine(bytes)};
 }
 
-bool DataPane::showReading(const std::string& bytes, int choice) {
+bool DataPane::showReadOnlyFormat(const std::string& bytes, int choice) {
     if (choice == static_cast<int>(DataFormat::Hex)) return false;
-    const Reading reading = choice < FirstReading ? Reading::Plain : static_cast<Reading>(choice - FirstReading);
-    const bool isLong = reading == Reading::Unpacked && unpackedSize(bytes) > std::size_t{LongLineEdit::Long};
-    const std::optional<QString> text = isLong ? QString() : readingOf(bytes, reading);
+    const ReadOnlyFormat readOnlyFormat = choice < FirstReadOnlyFormat
+                                              ? ReadOnlyFormat::Plain
+                                              : static_cast<ReadOnlyFormat>(choice - FirstReadOnlyFormat);
+    const bool isLong = readOnlyFormat == ReadOnlyFormat::Decompressed &&
+                        decompressedSize(bytes) > std::size_t{LongLineEdit::LargeTextThreshold};
+    const std::optional<QString> text = isLong ? QString() : formatReadOnly(bytes, readOnlyFormat);
     if (!text) return false;
-    m_isUnpacking = isLong;
-    if (isLong) m_unpacking.setFuture(runAside([bytes] { return readingOf(bytes, Reading::Unpacked); }));
-    m_reading = reading;
+    m_isDecompressing = isLong;
+    if (isLong)
+        m_decompression.setFuture(runAsync([bytes] { return formatReadOnly(bytes, ReadOnlyFormat::Decompressed); }));
+    m_readOnlyFormat = readOnlyFormat;
     m_prettyText->setText(*text);
     return true;
 }
 
-void DataPane::showUnpacked() {
-    if (!std::exchange(m_isUnpacking, false) || !m_reading) return;
-    if (const std::optional<QString> text = m_unpacking.result()) {
+void DataPane::showDecompressed() {
+    if (!std::exchange(m_isDecompressing, false) || !m_readOnlyFormat) return;
+    if (const std::optional<QString> text = m_decompression.result()) {
         m_prettyText->setText(*text);
     } else {
-        m_reading.reset();
+        m_readOnlyFormat.reset();
         emit formatRejected(tr("The data cannot be shown in this format."));
         emit formatChanged();
     }
@@ -172,7 +176,7 @@ void DataPane::changePretty(bool on) {
         m_prettyXml = on;
     } else if (const std::optional<std::string> bytes = m_text->bytes()) {
         m_prettyJson = on;
-        m_text->putBytes(*bytes, viewFor(*bytes, DataFormat::Json));
+        m_text->editBytes(*bytes, viewFor(*bytes, DataFormat::Json));
     }
     emit formatChanged();
 }
@@ -181,14 +185,14 @@ void DataPane::changeFormat() {
     const int choice = m_formatBox->currentIndex();
     const std::optional<std::string> bytes = m_text->bytes();
     if (!bytes) return rejectFormat(tr("Invalid hex data. Use pairs of the digits 0-9 and a-f."));
-    const bool isRead = showReading(*bytes, choice);
-    if (!isRead && choice >= FirstReading) return rejectFormat(tr("The data cannot be shown in this format."));
+    const bool isRead = showReadOnlyFormat(*bytes, choice);
+    if (!isRead && choice >= FirstReadOnlyFormat) return rejectFormat(tr("The data cannot be shown in this format."));
     if (!isRead && choice != static_cast<int>(DataFormat::Hex) && !isEditableText(*bytes))
         return rejectFormat(tr("The data is binary. Saving it as text would corrupt it."));
     m_formats[m_path] = choice;
     if (!isRead) {
-        m_reading.reset();
-        m_text->putBytes(*bytes, viewFor(*bytes, static_cast<DataFormat>(choice)));
+        m_readOnlyFormat.reset();
+        m_text->editBytes(*bytes, viewFor(*bytes, static_cast<DataFormat>(choice)));
     }
     emit formatChanged();
 }
@@ -201,27 +205,27 @@ void DataPane::rejectFormat(const QString& reason) {
 void DataPane::showFormat() {
     const QSignalBlocker quiet(m_formatBox);
     const DataView view = m_text->view();
-    const bool isListed = m_reading && m_reading != Reading::Plain;
-    m_formatBox->setCurrentIndex(isListed    ? FirstReading + static_cast<int>(*m_reading)
-                                 : m_reading ? static_cast<int>(DataFormat::Text)
-                                             : static_cast<int>(view.format));
+    const bool isListed = m_readOnlyFormat && m_readOnlyFormat != ReadOnlyFormat::Plain;
+    m_formatBox->setCurrentIndex(isListed           ? FirstReadOnlyFormat + static_cast<int>(*m_readOnlyFormat)
+                                 : m_readOnlyFormat ? static_cast<int>(DataFormat::Text)
+                                                    : static_cast<int>(view.format));
     m_pretty->setChecked(view.formatted || (view.format == DataFormat::Xml && m_prettyXml));
-    m_pretty->setVisible(!m_reading && (view.format == DataFormat::Xml || m_text->canFormat()));
+    m_pretty->setVisible(!m_readOnlyFormat && (view.format == DataFormat::Xml || m_text->canFormat()));
 }
 
 void DataPane::showPretty() {
-    const bool isXml = !m_reading && m_text->view().format == DataFormat::Xml && m_pretty->isChecked();
+    const bool isXml = !m_readOnlyFormat && m_text->view().format == DataFormat::Xml && m_pretty->isChecked();
     const bool pretty = isXml && !m_text->formatted().isEmpty();
     if (pretty && m_prettyText->text() != m_text->formatted()) m_prettyText->setText(m_text->formatted());
-    const bool isTable = m_reading == Reading::Characters;  // Wrapping would misalign its columns.
+    const bool isTable = m_readOnlyFormat == ReadOnlyFormat::HexDump;  // Wrapping would misalign its columns.
     m_prettyText->setLineWrapMode(isTable ? LongLineEdit::NoWrap : LongLineEdit::WidgetWidth);
-    m_stack->setCurrentWidget(pretty || m_reading || m_previewed ? m_prettyText : m_text);
+    m_stack->setCurrentWidget(pretty || m_readOnlyFormat || m_previewed ? m_prettyText : m_text);
 }
 
 /// Shows a syntax error, or the reason that the text is read-only.
 void DataPane::showProblem() {
-    if (!m_text->isSettled()) return;  // DataEdit::checked() triggers another refresh.
-    const auto problem = !m_reading && m_text->isChecked() ? m_text->mistake() : std::nullopt;
+    if (!m_text->isConverted()) return;  // DataEdit::validated() triggers another refresh.
+    const auto problem = !m_readOnlyFormat && m_text->isValidated() ? m_text->syntaxError() : std::nullopt;
     m_pretty->setEnabled(!problem);
     QString message;
     if (isTooLong()) {
@@ -231,14 +235,14 @@ void DataPane::showProblem() {
     } else if (m_previewed) {
         message =
             tr("Preview of %1 bytes. Click to load.").arg(locale().toString(qulonglong(m_previewed->data.size())));
-    } else if (m_reading == Reading::Plain) {
+    } else if (m_readOnlyFormat == ReadOnlyFormat::Plain) {
         message =
             tr("Read-only: the data is not UTF-8, or has whitespace that editing would change. Select Hex to edit it.");
-    } else if (m_reading == Reading::Unpacked) {
+    } else if (m_readOnlyFormat == ReadOnlyFormat::Decompressed) {
         message = tr("Read-only: the editor cannot compress. Select Hex to edit the compressed bytes.");
-    } else if (m_reading && m_text->view().format == DataFormat::Hex) {
+    } else if (m_readOnlyFormat && m_text->view().format == DataFormat::Hex) {
         message = tr("Read-only. Select Hex to edit the data.");
-    } else if (m_reading) {
+    } else if (m_readOnlyFormat) {
         message = tr("Read-only. Select Text or Hex to edit the data.");
     } else if (problem) {
         message = tr("\u26a0 <a href=\"problem\">Line %1, column %2</a>: %3")
@@ -251,13 +255,13 @@ void DataPane::showProblem() {
 }
 
 void DataPane::goToProblem() {
-    const std::optional<FormatProblem> mistake = m_text->mistake();
-    if (!mistake) return;
-    m_text->goTo(mistake->line, mistake->column);
+    const std::optional<SyntaxError> error = m_text->syntaxError();
+    if (!error) return;
+    m_text->goTo(error->line, error->column);
     m_text->setFocus();
 }
 
-LongLineEdit& DataPane::shownEdit() const {
+LongLineEdit& DataPane::currentEditor() const {
     return *static_cast<LongLineEdit*>(m_stack->currentWidget());
 }
 
@@ -265,16 +269,18 @@ void DataPane::openFind() {
     if (!m_find) {
         m_find = new FindBar(this);
         static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(m_stack), m_find);
-        connect(m_find, &FindBar::queryChanged, this, [this] { findFrom(shownEdit().textCursor().selectionStart()); });
-        connect(m_find, &FindBar::leftDown, this, [this] { findFrom(shownEdit().textCursor().selectionEnd()); });
-        connect(m_find, &FindBar::closed, this, [this] { shownEdit().setFocus(); });
+        connect(m_find, &FindBar::queryChanged, this,
+                [this] { findFrom(currentEditor().textCursor().selectionStart()); });
+        connect(m_find, &FindBar::resultsRequested, this,
+                [this] { findFrom(currentEditor().textCursor().selectionEnd()); });
+        connect(m_find, &FindBar::closed, this, [this] { currentEditor().setFocus(); });
     }
     m_find->open(FindBar::Mode::Value, {});
 }
 
 void DataPane::findFrom(int position) {
     emit fullDataRequested();
-    const bool isMissing = !m_find->text().isEmpty() && !selectNext(shownEdit(), {m_find->text()}, position);
+    const bool isMissing = !m_find->text().isEmpty() && !selectNext(currentEditor(), {m_find->text()}, position);
     m_find->setState(isMissing ? tr("No matches.") : QString(), false);
 }
 
@@ -290,7 +296,7 @@ bool DataPane::event(QEvent* event) {
 bool DataPane::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::FocusIn && m_previewed) {
         emit fullDataRequested();
-        shownEdit().setFocus();
+        currentEditor().setFocus();
     } else if (event->type() == QEvent::KeyPress) {
         const QString typed = static_cast<QKeyEvent*>(event)->text();
         if (!typed.isEmpty() && typed.front().isPrint()) emit characterTyped();

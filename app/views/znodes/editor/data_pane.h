@@ -8,7 +8,7 @@
 #include <string>
 
 #include "app/views/znodes/editor/data_edit.h"
-#include "app/views/znodes/editor/data_reading.h"
+#include "app/views/znodes/editor/read_only_format.h"
 
 class QComboBox;
 class QLabel;
@@ -35,7 +35,7 @@ public:
     void load(const std::string& bytes);
     void showDraft(const DataDraft& draft);
     /// Replaces the text as an edit that can be undone.
-    void putBytes(const std::string& bytes);
+    void editBytes(const std::string& bytes);
     /// Replaces the text, keeps the format if possible, and clears the undo history.
     void replaceBytes(const std::string& bytes);
     /// Shows only the start of the znode's data, or of `draft` if it is not null. Loading a large value takes too long
@@ -50,7 +50,7 @@ public:
     void setSearchTerms(const QStringList& terms) { m_searchTerms = terms; }
     /// Selects the first match of the search terms, as soon as the data is available, and forgets the terms.
     void selectSearchTerms();
-    void takeFormatsOf(DataPane& other) { m_formats = std::move(other.m_formats); }
+    void takeFormatsFrom(DataPane& other) { m_formats = std::move(other.m_formats); }
 
 signals:
     /// The format changed, so the owner must call refresh().
@@ -67,13 +67,13 @@ protected:
 
 private:
     /// The index of the first Reading in the format selector. The editable formats precede it.
-    static constexpr int FirstReading = 4;
+    static constexpr int FirstReadOnlyFormat = 4;
 
     DataView viewFor(const std::string& bytes, std::optional<DataFormat> wanted = {}) const;
     /// Shows `bytes` read-only if `choice`, an index in the format selector, is a valid Reading of them. Otherwise
     /// returns false and changes nothing.
-    bool showReading(const std::string& bytes, int choice);
-    void showUnpacked();
+    bool showReadOnlyFormat(const std::string& bytes, int choice);
+    void showDecompressed();
     void changeFormat();
     void rejectFormat(const QString& reason);
     void changePretty(bool on);
@@ -81,15 +81,15 @@ private:
     void showProblem();
     void showPretty();
     void goToProblem();
-    LongLineEdit& shownEdit() const;
+    LongLineEdit& currentEditor() const;
     void openFind();
     void findFrom(int position);
 
     std::string m_path;
     std::optional<tree::Znode> m_previewed;
-    std::optional<Reading> m_reading;  ///< The read-only form that is shown instead of the editable text.
-    QFutureWatcher<std::optional<QString>> m_unpacking;
-    bool m_isUnpacking = false;            ///< m_unpacking is working for the latest showReading().
+    std::optional<ReadOnlyFormat> m_readOnlyFormat;  ///< The read-only form that is shown instead of the editable text.
+    QFutureWatcher<std::optional<QString>> m_decompression;
+    bool m_isDecompressing = false;        ///< m_decompression is working for the latest showReadOnlyFormat().
     std::map<std::string, int> m_formats;  ///< The user's choice in the format selector for each path.
     bool m_prettyJson = true;
     bool m_prettyXml = false;

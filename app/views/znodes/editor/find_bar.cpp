@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 FindBar::FindBar(QWidget* parent)
     : QWidget(parent),
-      m_where(wrappingLabel(this)),
+      m_scopeLabel(wrappingLabel(this)),
       m_edit(named(new QLineEdit(this), u"znodeFind"_s)),
       m_data(named(new QCheckBox(tr("&Include data"), this), u"znodeFindData"_s)),
       m_state(named(new Label(this), u"znodeFindState"_s)),
@@ -28,7 +28,7 @@ FindBar::FindBar(QWidget* parent)
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setVerticalSpacing(2);
-    grid->addWidget(m_where, 0, 0, 1, 3);
+    grid->addWidget(m_scopeLabel, 0, 0, 1, 3);
     grid->addWidget(m_edit, 1, 0);
     grid->addWidget(m_start, 1, 1);
     grid->addWidget(m_stop, 1, 2);
@@ -39,7 +39,7 @@ FindBar::FindBar(QWidget* parent)
     grid->addLayout(last, 2, 0, 1, 3);
     connect(m_edit, &QLineEdit::textChanged, this, &FindBar::queryChanged);
     connect(m_data, &QCheckBox::toggled, this, [this] {
-        showWanted();
+        updatePlaceholder();
         emit queryChanged();
     });
     connect(this, &FindBar::queryChanged, this, [this] { m_isChanged = true; });
@@ -59,8 +59,8 @@ FindBar::FindBar(QWidget* parent)
 void FindBar::open(Mode mode, const QString& folder) {
     m_mode = mode;
     setFolder(folder);
-    m_where->setVisible(mode == Mode::Filter || mode == Mode::Subtree);
-    showWanted();
+    m_scopeLabel->setVisible(mode == Mode::Filter || mode == Mode::Subtree);
+    updatePlaceholder();
     m_data->setVisible(mode == Mode::Search || mode == Mode::Subtree);
     m_start->setVisible(mode == Mode::Subtree);
     m_state->setWordWrap(mode == Mode::Subtree);
@@ -75,12 +75,12 @@ void FindBar::setFolder(const QString& folder) {
                                 : m_mode == Mode::Subtree ? tr("Search the subtree at %1").arg(folder)
                                 : m_mode == Mode::Value   ? tr("Find in this value")
                                                           : tr("Filter the children of %1").arg(folder);
-    m_where->setText(description);
+    m_scopeLabel->setText(description);
     m_edit->setAccessibleName(description);
     m_isChanged = true;
 }
 
-void FindBar::showWanted() {
+void FindBar::updatePlaceholder() {
     m_edit->setPlaceholderText(m_mode == Mode::Filter  ? tr("Filter by name")
                                : m_mode == Mode::Value ? tr("Find text (Enter for next)")
                                : inData()              ? tr("Search paths and data")
@@ -121,7 +121,7 @@ bool FindBar::eventFilter(QObject* watched, QEvent* event) {
         const int key = static_cast<QKeyEvent*>(event)->key();
         if (key == Qt::Key_Down || key == Qt::Key_Return || key == Qt::Key_Enter) {
             const bool starts = m_mode == Mode::Subtree && m_isChanged && key != Qt::Key_Down;
-            starts ? m_start->click() : emit leftDown();
+            starts ? m_start->click() : emit resultsRequested();
             return true;
         }
     }

@@ -37,7 +37,7 @@ signals:
     void startRequested();
     void stopRequested();
     /// Down or Enter was pressed: the keyboard focus goes to the matches.
-    void leftDown();
+    void resultsRequested();
     void closed();
 
 protected:
@@ -45,11 +45,11 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void showWanted();
+    void updatePlaceholder();
     void close();
 
     Mode m_mode = Mode::Filter;
-    QLabel* m_where;
+    QLabel* m_scopeLabel;
     QLineEdit* m_edit;
     QCheckBox* m_data;
     QLabel* m_state;

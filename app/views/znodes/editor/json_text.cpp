@@ -29,9 +29,9 @@ JsonKind jsonKindOf(char c) {
 }
 
 /// Walks over the tokens of a text that may be broken JSON. The last token is empty, with the white space at the end.
-class JsonWalk {
+class JsonTokenizer {
 public:
-    explicit JsonWalk(std::string_view text) : m_text(text) { step(); }
+    explicit JsonTokenizer(std::string_view text) : m_text(text) { step(); }
 
     JsonKind kind() const { return m_begin == m_end ? JsonKind::End : jsonKindOf(m_text[m_begin]); }
     std::string_view token() const { return {m_text.data() + m_begin, m_end - m_begin}; }
@@ -61,7 +61,7 @@ public:
     }
     std::size_t tokensLeft() const {
         std::size_t count = 0;
-        for (JsonWalk rest = *this; rest.kind() != JsonKind::End; rest.step())
+        for (JsonTokenizer rest = *this; rest.kind() != JsonKind::End; rest.step())
             ++count;
         return count;
     }
@@ -75,9 +75,9 @@ private:
 
 bool isJsonNumber(std::string_view rest) {
     const auto skip = [&rest](std::string_view anyOf) {
-        const bool isThere = !rest.empty() && std::ranges::find(anyOf, rest.front()) != anyOf.end();
-        if (isThere) rest.remove_prefix(1);
-        return isThere;
+        const bool found = !rest.empty() && std::ranges::find(anyOf, rest.front()) != anyOf.end();
+        if (found) rest.remove_prefix(1);
+        return found;
     };
     const auto skipDigits = [&rest] {
         const auto count = std::ranges::find_if(rest, [](char c) { return c < '0' || c > '9'; }) - rest.begin();
@@ -105,38 +105,38 @@ QJsonParseError::ParseError errorInString(std::string_view token) {
 }
 
 /// Checks the value at which the walk stands, and steps behind it. After an error the walk stands at that.
-QJsonParseError::ParseError errorInValue(JsonWalk& walk, int depth) {
+QJsonParseError::ParseError errorInValue(JsonTokenizer& tokenizer, int depth) {
     using enum JsonKind;
     using Error = QJsonParseError;
-    constexpr int Deepest = 1024;
-    if (walk.kind() == Value) {
-        const std::string_view token = walk.token();
+    constexpr int MaxDepth = 1024;
+    if (tokenizer.kind() == Value) {
+        const std::string_view token = tokenizer.token();
         const bool isBare = token.front() != '"';
         if (isBare && token != "true" && token != "false" && token != "null" && !isJsonNumber(token))
             return Error::IllegalValue;
         if (const auto error = isBare ? Error::NoError : errorInString(token)) return error;
-        walk.step();
+        tokenizer.step();
         return Error::NoError;
     }
-    if (walk.kind() != Open && walk.kind() != OpenList) return Error::IllegalValue;
-    if (depth == Deepest) return Error::DeepNesting;
-    const bool isObject = walk.kind() == Open;
+    if (tokenizer.kind() != Open && tokenizer.kind() != OpenList) return Error::IllegalValue;
+    if (depth == MaxDepth) return Error::DeepNesting;
+    const bool isObject = tokenizer.kind() == Open;
     const JsonKind last = isObject ? Close : CloseList;
-    walk.step();
-    for (bool isFirst = true; walk.kind() != last; isFirst = false) {
-        if (walk.kind() == End) return isObject ? Error::UnterminatedObject : Error::UnterminatedArray;
-        if (!isFirst && walk.kind() != Comma) return Error::MissingValueSeparator;
-        if (!isFirst) walk.step();
+    tokenizer.step();
+    for (bool isFirst = true; tokenizer.kind() != last; isFirst = false) {
+        if (tokenizer.kind() == End) return isObject ? Error::UnterminatedObject : Error::UnterminatedArray;
+        if (!isFirst && tokenizer.kind() != Comma) return Error::MissingValueSeparator;
+        if (!isFirst) tokenizer.step();
         if (isObject) {
-            if (!walk.token().starts_with('"')) return Error::IllegalValue;
-            if (const auto error = errorInString(walk.token())) return error;
-            walk.step();
-            if (walk.kind() != Colon) return Error::MissingNameSeparator;
-            walk.step();
+            if (!tokenizer.token().starts_with('"')) return Error::IllegalValue;
+            if (const auto error = errorInString(tokenizer.token())) return error;
+            tokenizer.step();
+            if (tokenizer.kind() != Colon) return Error::MissingNameSeparator;
+            tokenizer.step();
         }
-        if (const auto error = errorInValue(walk, depth + 1)) return error;
+        if (const auto error = errorInValue(tokenizer, depth + 1)) return error;
     }
-    walk.step();
+    tokenizer.step();
     return Error::NoError;
 }
 
@@ -144,17 +144,17 @@ QJsonParseError::ParseError errorInValue(JsonWalk& walk, int depth) {
 class JsonSpacing {
 public:
     explicit JsonSpacing(std::string_view text) {
-        for (JsonWalk walk(text); walk.kind() != JsonKind::End;) {
-            const JsonKind last = walk.kind();
-            walk.step();
-            if (auto& gap = m_gaps[indexOf(last, walk.kind())]; !gap) gap = walk.gap();
+        for (JsonTokenizer tokenizer(text); tokenizer.kind() != JsonKind::End;) {
+            const JsonKind last = tokenizer.kind();
+            tokenizer.step();
+            if (auto& gap = m_gaps[indexOf(last, tokenizer.kind())]; !gap) gap = tokenizer.gap();
         }
     }
     /// `last`: kind of the token before that of the walk.
-    std::string_view before(const JsonWalk& walk, JsonKind last) const {
+    std::string_view before(const JsonTokenizer& tokenizer, JsonKind last) const {
         // In broken JSON two values would become one.
-        if (last == JsonKind::Value && walk.kind() == JsonKind::Value) return walk.gap();
-        return m_gaps[indexOf(last, walk.kind())].value_or(std::string_view());
+        if (last == JsonKind::Value && tokenizer.kind() == JsonKind::Value) return tokenizer.gap();
+        return m_gaps[indexOf(last, tokenizer.kind())].value_or(std::string_view());
     }
 
 private:
@@ -168,11 +168,11 @@ private:
 }  // namespace
 
 std::optional<QJsonParseError> jsonErrorIn(std::string_view text) {
-    JsonWalk walk(text);
-    auto error = walk.kind() == JsonKind::Value ? QJsonParseError::IllegalValue : errorInValue(walk, 0);
-    if (!error && walk.kind() != JsonKind::End) error = QJsonParseError::GarbageAtEnd;
+    JsonTokenizer tokenizer(text);
+    auto error = tokenizer.kind() == JsonKind::Value ? QJsonParseError::IllegalValue : errorInValue(tokenizer, 0);
+    if (!error && tokenizer.kind() != JsonKind::End) error = QJsonParseError::GarbageAtEnd;
     if (!error) return std::nullopt;
-    return QJsonParseError{static_cast<int>(walk.offset()), error};
+    return QJsonParseError{static_cast<int>(tokenizer.offset()), error};
 }
 
 std::string formattedJson(std::string_view text) {
@@ -182,12 +182,12 @@ std::string formattedJson(std::string_view text) {
     std::size_t at = 0;
     std::size_t depth = 0;
     JsonKind last = End;
-    for (JsonWalk walk(text); walk.kind() != End; walk.step()) {
+    for (JsonTokenizer tokenizer(text); tokenizer.kind() != End; tokenizer.step()) {
         const bool hasOpened = last == Open || last == OpenList;
-        const bool closes = walk.kind() == Close || walk.kind() == CloseList;
+        const bool closes = tokenizer.kind() == Close || tokenizer.kind() == CloseList;
         if (hasOpened) ++depth;
         if (closes) --depth;
-        const std::string_view token = walk.token();
+        const std::string_view token = tokenizer.token();
         const std::size_t indent = 2 * std::min(depth, MaxIndentLevels);
         if (const std::size_t needed = at + indent + 1 + token.size(); needed > out.size()) out.resize(2 * needed, ' ');
         if (hasOpened != closes || last == Comma) {
@@ -197,23 +197,23 @@ std::string formattedJson(std::string_view text) {
         if (last == Colon) ++at;
         for (const char c : token)
             out[at++] = c;
-        last = walk.kind();
+        last = tokenizer.kind();
     }
     out.resize(at);
     return out;
 }
 
 /// The tokens at the beginning and at the end that both texts share are copied from `before`, with their white space.
-std::string withSpaceOf(std::string_view text, std::string_view before) {
-    JsonWalk now(text);
-    JsonWalk old(before);
+std::string withWhitespaceOf(std::string_view text, std::string_view before) {
+    JsonTokenizer now(text);
+    JsonTokenizer old(before);
     JsonKind last = JsonKind::End;
     for (; now.token() == old.token(); now.step(), old.step()) {
         last = now.kind();
         if (last == JsonKind::End) return std::string(before);
     }
     std::string out(before.substr(0, old.gapOffset()));
-    JsonWalk changed = now;
+    JsonTokenizer changed = now;
     const std::size_t nowLeft = now.tokensLeft();
     const std::size_t oldLeft = old.tokensLeft();
     for (std::size_t left = std::max(nowLeft, oldLeft); left > std::min(nowLeft, oldLeft); --left)
@@ -236,7 +236,7 @@ std::string withSpaceOf(std::string_view text, std::string_view before) {
     }
     // In broken JSON two values would become one.
     const bool wouldJoin = last == JsonKind::Value && changed.kind() == last;
-    if (wouldJoin && JsonWalk(before.substr(oldTail)).gap().empty()) out += changed.gap();
+    if (wouldJoin && JsonTokenizer(before.substr(oldTail)).gap().empty()) out += changed.gap();
     return out += before.substr(oldTail);
 }
 

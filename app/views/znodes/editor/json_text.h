@@ -15,6 +15,6 @@ std::optional<QJsonParseError> jsonErrorIn(std::string_view text);
 /// at 16 levels. Requires: jsonErrorIn() finds nothing.
 std::string formattedJson(std::string_view text);
 /// The inverse of formattedJson(): the tokens of `text`, which may be broken JSON, with the white space of `before`.
-std::string withSpaceOf(std::string_view text, std::string_view before);
+std::string withWhitespaceOf(std::string_view text, std::string_view before);
 
 }  // namespace qs::app

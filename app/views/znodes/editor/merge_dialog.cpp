@@ -8,8 +8,8 @@
 #include "app/model/store/znode_text.h"
 #include "app/ui/widgets/builders.h"
 #include "app/ui/widgets/long_line_edit.h"
-#include "app/views/znodes/editor/discard_question.h"
-#include "app/views/znodes/editor/side_by_side.h"
+#include "app/views/znodes/editor/diff_view.h"
+#include "app/views/znodes/editor/discard_prompt.h"
 #include "app/views/znodes/editor/text_merge.h"
 
 namespace qs::app {
@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, QWidget* parent)
     : QDialog(parent),
       m_sides(std::move(sides)),
-      m_panes(new SideBySide({&m_sides.base, &m_sides.mine, &m_sides.theirs}, view, this)),
+      m_panes(new DiffView({&m_sides.base, &m_sides.mine, &m_sides.theirs}, view, this)),
       m_hint(named(wrappingLabel(this), u"mergeHint"_s)),
       m_newer(named(wrappingLabel(this), u"mergeNewer"_s)) {
     setWindowTitle(tr("Merge %1").arg(abbreviated(path)));
@@ -45,8 +45,8 @@ MergeDialog::MergeDialog(const QString& path, MergeSides sides, DataView view, Q
                      [this] { finish(Choice::Overwrite); });
     });
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
-    m_pause.setSingleShot(true);
-    connect(&m_pause, &QTimer::timeout, this, &MergeDialog::followMine);
+    m_debounceTimer.setSingleShot(true);
+    connect(&m_debounceTimer, &QTimer::timeout, this, &MergeDialog::onMineEdited);
     fillPanes();
     resize(860, 480);
 }
@@ -55,26 +55,26 @@ void MergeDialog::fillPanes() {
     m_mine = m_panes->addPane(tr("Merge result"), u"mergeMine"_s);
     m_theirs = m_panes->addPane(tr("Theirs (version %1)").arg(m_sides.theirVersion), u"mergeTheirText"_s);
     m_base = m_panes->addPane(tr("Base (version %1)").arg(m_sides.baseVersion), u"mergeBaseText"_s);
-    m_panes->then([this] { m_base->setText(m_baseText = shownText(m_sides.base, m_panes->view())); });
-    m_panes->then([this] { m_theirs->setText(m_theirText = shownText(m_sides.theirs, m_panes->view())); });
-    m_panes->then([this] { merge(); });
-    m_panes->then([this] { m_mine->setText(m_merged); });
+    m_panes->enqueue([this] { m_base->setText(m_baseText = toDisplayText(m_sides.base, m_panes->view())); });
+    m_panes->enqueue([this] { m_theirs->setText(m_theirText = toDisplayText(m_sides.theirs, m_panes->view())); });
+    m_panes->enqueue([this] { merge(); });
+    m_panes->enqueue([this] { m_mine->setText(m_merged); });
     m_panes->compareWith(m_base);
-    m_panes->then([this] {
+    m_panes->enqueue([this] {
         m_mine->setReadOnly(false);
         connect(m_mine, &LongLineEdit::textChanged, this, [this] {
             constexpr int TypingPauseMs = 400;
-            m_panes->isLong() ? m_pause.start(TypingPauseMs) : followMine();
+            m_panes->isLong() ? m_debounceTimer.start(TypingPauseMs) : onMineEdited();
         });
     });
 }
 
 void MergeDialog::merge() {
-    const QString mine = shownText(m_sides.mine, m_panes->view());
+    const QString mine = toDisplayText(m_sides.mine, m_panes->view());
     MergeResult merged = mergeLines(m_baseText, mine, m_theirText);
     if (merged.conflicts > 0 && m_panes->view().format == DataFormat::Json) {
         MergeResult json = mergeJsonLines(m_baseText, mine, m_theirText);
-        if (json.conflicts == 0 && !problemIn(json.text, DataFormat::Json)) merged = std::move(json);
+        if (json.conflicts == 0 && !findSyntaxError(json.text, DataFormat::Json)) merged = std::move(json);
     }
     m_merged = merged.text;
     m_hint->setText(merged.conflicts == 0
@@ -87,15 +87,15 @@ void MergeDialog::merge() {
                               .arg(merged.firstConflict));
 }
 
-void MergeDialog::sayOutdated(const QString& why) {
-    m_newer->setText(tr("\u26a0 %1 Your text will be returned to the editor without being saved.").arg(why));
+void MergeDialog::showOutdatedWarning(const QString& reason) {
+    m_newer->setText(tr("\u26a0 %1 Your text will be returned to the editor without being saved.").arg(reason));
     m_newer->show();
     m_save->setText(tr("&Keep this text"));
 }
 
-void MergeDialog::followMine() {
-    m_panes->then([this] { m_save->setEnabled(canSave()); });
-    m_panes->follow(m_mine);
+void MergeDialog::onMineEdited() {
+    m_panes->enqueue([this] { m_save->setEnabled(canSave()); });
+    m_panes->recompare(m_mine);
 }
 
 bool MergeDialog::canSave() const {
@@ -104,7 +104,7 @@ bool MergeDialog::canSave() const {
 
 std::string MergeDialog::bytes() const {
     if (m_choice == Choice::Overwrite) return m_sides.mine;
-    return bytesOfText(m_mine->text(), m_panes->view(), m_sides.mine).value_or(m_sides.mine);
+    return fromDisplayText(m_mine->text(), m_panes->view(), m_sides.mine).value_or(m_sides.mine);
 }
 
 /// No button is the default one: Enter must not save over a change that nobody has looked at.
@@ -124,7 +124,7 @@ bool MergeDialog::isEdited() const {
 }
 
 void MergeDialog::finish(Choice choice) {
-    m_panes->finish();
+    m_panes->runPendingSteps();
     if (choice == Choice::SaveMerged && !canSave()) return;
     m_choice = choice;
     accept();

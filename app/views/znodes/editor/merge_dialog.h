@@ -15,7 +15,7 @@ class QPushButton;
 namespace qs::app {
 
 class LongLineEdit;
-class SideBySide;
+class DiffView;
 
 struct MergeSides {
     std::string base;
@@ -36,7 +36,7 @@ public:
     /// The data to save. Requires: choice() is SaveMerged or Overwrite.
     std::string bytes() const;
     /// Tells the user that "theirs" is out of date, so that nothing is saved. `why`: a sentence.
-    void sayOutdated(const QString& why);
+    void showOutdatedWarning(const QString& reason);
     /// Closes the dialog. Asks first if the user has edited the merged text.
     void reject() override;
 
@@ -46,13 +46,13 @@ protected:
 private:
     void fillPanes();
     void merge();
-    void followMine();
+    void onMineEdited();
     bool canSave() const;
     bool isEdited() const;
     void finish(Choice choice);
 
     MergeSides m_sides;
-    SideBySide* m_panes;
+    DiffView* m_panes;
     Choice m_choice = Choice::None;
     QString m_baseText;
     QString m_theirText;
@@ -63,7 +63,7 @@ private:
     QLabel* m_hint;
     QLabel* m_newer;
     QPushButton* m_save = nullptr;
-    QTimer m_pause;  ///< long text is compared in a pause of the typing
+    QTimer m_debounceTimer;  ///< long text is compared in a pause of the typing
 };
 
 }  // namespace qs::app

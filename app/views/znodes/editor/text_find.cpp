@@ -8,13 +8,13 @@ using namespace Qt::StringLiterals;
 
 bool selectNext(LongLineEdit& edit, const QStringList& terms, int position) {
     if (terms.isEmpty()) return false;
-    const QString endOfPiece = u"(?:%1\\n?)?"_s.arg(LongLineEdit::Mark);
+    const QString chunkBoundary = u"(?:%1\\n?)?"_s.arg(LongLineEdit::ContinuationMark);
     QStringList patterns;
     for (const QString& term : terms) {
         QStringList letters;
         for (const char32_t letter : term.toUcs4())
             letters << QRegularExpression::escape(QString::fromUcs4(&letter, 1));
-        patterns << letters.join(endOfPiece);
+        patterns << letters.join(chunkBoundary);
     }
     const QRegularExpression pattern(patterns.join(u'|'), QRegularExpression::CaseInsensitiveOption);
     const QString text = edit.toPlainText();

@@ -56,28 +56,28 @@ void matchBetween(std::span<const QStringView> a, std::span<const QStringView> b
 
 using Lines = std::span<const QStringView>;
 
-Lines partOf(const TextLines& lines, LineRun run) {
+Lines partOf(const TextLines& lines, LineRange run) {
     return {lines.data() + run.begin, lines.data() + run.end};
 }
 
 /// Lines of the base, and those that one side has in their place.
 struct Change {
-    LineRun was;
-    Lines is;
+    LineRange baseRange;
+    Lines replacement;
     bool isMine = false;
 
-    bool addsLines() const { return std::ssize(is) > was.end - was.begin; }
+    bool addsLines() const { return std::ssize(replacement) > baseRange.end - baseRange.begin; }
 };
 
 /// A run of lines that is replaced by as many counts as one change for each line.
 void addChanges(std::vector<Change>& out, const TextLines& base, const TextLines& side, bool isMine) {
     for (const TextDifference& difference : differencesOf({originsOf(base, base), originsOf(side, base)})) {
-        const Lines is = partOf(side, difference[1]);
-        if (std::ssize(is) != difference[0].end - difference[0].begin) {
-            out.push_back({difference[0], is, isMine});
+        const Lines replacement = partOf(side, difference[1]);
+        if (std::ssize(replacement) != difference[0].end - difference[0].begin) {
+            out.push_back({difference[0], replacement, isMine});
             continue;
         }
-        for (int line = difference[0].begin; const QStringView& now : is) {
+        for (int line = difference[0].begin; const QStringView& now : replacement) {
             if (now != base[line]) out.push_back({{line, line + 1}, {&now, 1}, isMine});
             ++line;
         }
@@ -85,24 +85,26 @@ void addChanges(std::vector<Change>& out, const TextLines& base, const TextLines
 }
 
 /// Changes that can only be taken from one side, and the lines of the base that they cover.
-struct Clash {
+struct ChangeGroup {
     std::span<const Change> changes;
-    LineRun was;
+    LineRange baseRange;
 };
 
 /// The first change with those that clash with it. Requires: `changes` are sorted by place, and not empty.
-Clash firstClashOf(std::span<const Change> changes) {
-    LineRun was = changes.front().was;
+ChangeGroup firstGroupOf(std::span<const Change> changes) {
+    LineRange baseRange = changes.front().baseRange;
     bool addsAtEnd = changes.front().addsLines();
     std::size_t count = 1;
     for (; count < changes.size(); ++count) {
         const Change& next = changes[count];
-        if (next.was.begin > was.end || (next.was.begin == was.end && !(addsAtEnd && next.addsLines()))) break;
-        if (next.was.end > was.end) addsAtEnd = false;
-        was.end = std::max(was.end, next.was.end);
-        addsAtEnd = addsAtEnd || (next.was.end == was.end && next.addsLines());
+        if (next.baseRange.begin > baseRange.end ||
+            (next.baseRange.begin == baseRange.end && !(addsAtEnd && next.addsLines())))
+            break;
+        if (next.baseRange.end > baseRange.end) addsAtEnd = false;
+        baseRange.end = std::max(baseRange.end, next.baseRange.end);
+        addsAtEnd = addsAtEnd || (next.baseRange.end == baseRange.end && next.addsLines());
     }
-    return {changes.first(count), was};
+    return {changes.first(count), baseRange};
 }
 
 void append(QString& text, Lines lines) {
@@ -111,15 +113,15 @@ void append(QString& text, Lines lines) {
 }
 
 /// Appends the lines that one side has at the place of the clash.
-void appendSide(QString& text, const TextLines& base, const Clash& clash, bool isMine) {
-    int done = clash.was.begin;
-    for (const Change& change : clash.changes) {
+void appendSide(QString& text, const TextLines& base, const ChangeGroup& group, bool isMine) {
+    int done = group.baseRange.begin;
+    for (const Change& change : group.changes) {
         if (change.isMine != isMine) continue;
-        append(text, partOf(base, {done, change.was.begin}));
-        append(text, change.is);
-        done = change.was.end;
+        append(text, partOf(base, {done, change.baseRange.begin}));
+        append(text, change.replacement);
+        done = change.baseRange.end;
     }
-    append(text, partOf(base, {done, clash.was.end}));
+    append(text, partOf(base, {done, group.baseRange.end}));
 }
 
 }  // namespace
@@ -152,16 +154,16 @@ std::vector<int> originsOf(const TextLines& lines, const TextLines& before) {
 }
 
 std::vector<TextDifference> differencesOf(const std::vector<std::vector<int>>& origins) {
-    std::vector<std::size_t> keepers;  // for each line of the base, the number of texts that have it
+    std::vector<std::size_t> textCounts;  // for each line of the base, the number of texts that have it
     for (const std::vector<int>& text : origins) {
         for (const int origin : text) {
             if (origin < 0) continue;
-            if (origin >= std::ssize(keepers)) keepers.resize(static_cast<std::size_t>(origin) + 1);
-            ++keepers[static_cast<std::size_t>(origin)];
+            if (origin >= std::ssize(textCounts)) textCounts.resize(static_cast<std::size_t>(origin) + 1);
+            ++textCounts[static_cast<std::size_t>(origin)];
         }
     }
     const auto isCommon = [&](int origin) {
-        return origin >= 0 && keepers[static_cast<std::size_t>(origin)] == origins.size();
+        return origin >= 0 && textCounts[static_cast<std::size_t>(origin)] == origins.size();
     };
     std::vector<TextDifference> out;
     for (TextDifference difference; difference[0].end <= std::ssize(origins[0]);) {
@@ -172,7 +174,7 @@ std::vector<TextDifference> differencesOf(const std::vector<std::vector<int>>& o
             differs = differs || difference[i].begin < difference[i].end;
         }
         if (differs) out.push_back(difference);
-        for (LineRun& run : difference)
+        for (LineRange& run : difference)
             run.begin = ++run.end;
     }
     return out;
@@ -185,7 +187,7 @@ MergeResult mergeLines(const QString& base, const QString& mine, const QString& 
     std::vector<Change> changes;
     addChanges(changes, b, m, true);
     addChanges(changes, b, t, false);
-    std::ranges::sort(changes, {}, [](const Change& c) { return std::pair(c.was.begin, c.was.end); });
+    std::ranges::sort(changes, {}, [](const Change& c) { return std::pair(c.baseRange.begin, c.baseRange.end); });
     MergeResult result;
     QString& text = result.text;
     text.reserve(mine.size() + 1);
@@ -193,19 +195,19 @@ MergeResult mergeLines(const QString& base, const QString& mine, const QString& 
     int done = 0;           // lines of the base
     int lastConflict = -1;  // line of the base at which it ends
     for (std::span<const Change> rest = changes; !rest.empty();) {
-        const Clash clash = firstClashOf(rest);
-        rest = rest.subspan(clash.changes.size());
-        append(text, partOf(b, {std::exchange(done, clash.was.end), clash.was.begin}));
-        const bool isBoth = clash.changes.size() > 1;
+        const ChangeGroup group = firstGroupOf(rest);
+        rest = rest.subspan(group.changes.size());
+        append(text, partOf(b, {std::exchange(done, group.baseRange.end), group.baseRange.begin}));
+        const bool isBoth = group.changes.size() > 1;
         const qsizetype begin = text.size();
-        appendSide(text, b, clash, isBoth || clash.changes.front().isMine);
+        appendSide(text, b, group, isBoth || group.changes.front().isMine);
         if (!isBoth) continue;
         others.resize(0);
-        appendSide(others, b, clash, false);
+        appendSide(others, b, group, false);
         if (others == QStringView(text).sliced(begin)) continue;
         if (result.conflicts == 0)
             result.firstConflict = 1 + static_cast<int>(QStringView(text).first(begin).count(u'\n'));
-        if (std::exchange(lastConflict, clash.was.end) != clash.was.begin) ++result.conflicts;
+        if (std::exchange(lastConflict, group.baseRange.end) != group.baseRange.begin) ++result.conflicts;
     }
     append(text, partOf(b, {done, static_cast<int>(b.size())}));
     text.chop(1);

@@ -28,13 +28,13 @@ MergeResult mergeJsonLines(const QString& base, const QString& mine, const QStri
 std::vector<int> originsOf(const TextLines& lines, const TextLines& before);
 
 /// The lines from `begin` to before `end`, counted from 0.
-struct LineRun {
+struct LineRange {
     int begin = 0;
     int end = 0;
-    bool operator==(const LineRun&) const = default;
+    bool operator==(const LineRange&) const = default;
 };
 /// A place at which texts differ from their base: its lines in each of them. Some of the runs may be empty.
-using TextDifference = std::array<LineRun, 3>;
+using TextDifference = std::array<LineRange, 3>;
 /// The places between the lines that all texts have kept of their base, in order. `origins`: for each text, originsOf()
 /// its lines in the base. Requires: two or three texts, of which one is the base itself.
 std::vector<TextDifference> differencesOf(const std::vector<std::vector<int>>& origins);

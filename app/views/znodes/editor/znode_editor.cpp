@@ -5,10 +5,10 @@
 #include <QPushButton>
 #include <utility>
 
-#include "app/model/clients/window_client.h"
+#include "app/model/clients/gui_client.h"
 #include "app/ui/widgets/builders.h"
-#include "app/views/znodes/editor/aside.h"
-#include "app/views/znodes/editor/discard_question.h"
+#include "app/views/znodes/editor/async.h"
+#include "app/views/znodes/editor/discard_prompt.h"
 #include "app/views/znodes/editor/merge_dialog.h"
 #include "engine/zookeeper/tree/acl_text.h"
 
@@ -32,7 +32,7 @@ ZnodeEditor::ZnodeEditor(QWidget* parent)
         if (kind == EditorNotice::Kind::Saved || kind == EditorNotice::Kind::SyntaxWarning) m_notice->clear();
         onTextChecked();
     });
-    connect(&m_text, &DataEdit::checked, this, &ZnodeEditor::onTextChecked);
+    connect(&m_text, &DataEdit::validated, this, &ZnodeEditor::onTextChecked);
     connect(&m_isMalformed, &QFutureWatcherBase::finished, this, &ZnodeEditor::releaseHeldSave);
     connect(m_notice, &EditorNotice::mergeRequested, this, &ZnodeEditor::openMerge);
     connect(m_notice, &EditorNotice::createRequested, this, &ZnodeEditor::recreate);
@@ -51,7 +51,7 @@ ZnodeEditor::ZnodeEditor(QWidget* parent)
 
 void ZnodeEditor::reset(std::string path) {
     m_document = ZnodeDocument(std::move(path));
-    m_isPast = false;
+    m_isHistorical = false;
     m_pane->reset(m_document.path());
     m_empty->setVisible(m_document.path().empty());
     m_notice->clear();
@@ -59,11 +59,11 @@ void ZnodeEditor::reset(std::string path) {
 }
 
 void ZnodeEditor::setZnode(const std::string& path, const tree::Znode* znode) {
-    if (path != m_document.path() || m_isPast) {
+    if (path != m_document.path() || m_isHistorical) {
         storeDraft();
         reset(path);
     }
-    if (znode && znode->acl) noteAcl(path, znode->acl);
+    if (znode && znode->acl) recordAcl(path, znode->acl);
     if (!znode) {
         if (!m_document.base()) restoreDraft(nullptr);
         if (m_document.latest() || !m_document.base()) showDeleted();
@@ -74,7 +74,7 @@ void ZnodeEditor::setZnode(const std::string& path, const tree::Znode* znode) {
     }
 }
 
-void ZnodeEditor::noteAcl(const std::string& path, const tree::AclList& acl) {
+void ZnodeEditor::recordAcl(const std::string& path, const tree::AclList& acl) {
     if (*acl == *tree::openAcl()) {
         m_acls.erase(path);
     } else {
@@ -89,19 +89,20 @@ void ZnodeEditor::showUnsavedText(const std::string& path) {
     restoreDraft(nullptr);
 }
 
-void ZnodeEditor::setPastZnode(const std::string& path, const tree::Znode* znode) {
-    if (m_isPast && path == m_document.path() && (znode ? m_document.isLatest(*znode) : !m_document.latest())) return;
+void ZnodeEditor::setHistoricalZnode(const std::string& path, const tree::Znode* znode) {
+    if (m_isHistorical && path == m_document.path() && (znode ? m_document.isLatest(*znode) : !m_document.latest()))
+        return;
     storeDraft();
     reset(path);
     znode ? load(*znode) : showDeleted();
     if (m_drafts.contains(path)) m_notice->showMessage(tr("Go to live to return to your unsaved changes."));
-    m_isPast = true;
+    m_isHistorical = true;
     refreshState();
 }
 
 void ZnodeEditor::storeDraft() {
-    if (m_isPast || !m_document.base()) return;
-    m_text.settle();
+    if (m_isHistorical || !m_document.base()) return;
+    m_text.convertNow();
     if (isDirty() || m_document.inFlight()) (m_drafts[path()] = m_document).suspend(m_text.draft());
 }
 
@@ -121,23 +122,23 @@ bool ZnodeEditor::restoreDraft(const tree::Znode* znode) {
 }
 
 void ZnodeEditor::reload() {
-    if (path().empty() || m_isPast) return;
+    if (path().empty() || m_isHistorical) return;
     const std::string shown = path();
     const std::optional<tree::Znode> latest = m_pane->previewed() ? m_pane->previewed() : m_document.latest();
     reset(shown);
     setZnode(shown, latest ? &*latest : nullptr);
 }
 
-void ZnodeEditor::takeDraftsOf(ZnodeEditor& before) {
-    before.releaseHeldSave();
-    before.storeDraft();
-    m_drafts = std::move(before.m_drafts);
-    m_acls = std::move(before.m_acls);
-    m_pane->takeFormatsOf(*before.m_pane);
+void ZnodeEditor::takeDraftsFrom(ZnodeEditor& other) {
+    other.releaseHeldSave();
+    other.storeDraft();
+    m_drafts = std::move(other.m_drafts);
+    m_acls = std::move(other.m_acls);
+    m_pane->takeFormatsFrom(*other.m_pane);
     reload();
 }
 
-void ZnodeEditor::moveTexts(const std::string& from, const std::string& to) {
+void ZnodeEditor::moveDrafts(const std::string& from, const std::string& to) {
     storeDraft();
     for (auto& [path, document] : std::exchange(m_drafts, {})) {
         if (path == from || path.starts_with(from + "/")) document.moveTo(to + path.substr(from.size()));
@@ -184,12 +185,12 @@ void ZnodeEditor::applyUpdate(const tree::Znode& znode) {
     using enum ZnodeDocument::Update;
     switch (m_document.update(znode, m_text.bytes())) {
         case Saved:
-            m_text.noteSaved(std::string(*znode.data));
+            m_text.markSaved(std::string(*znode.data));
             m_notice->showMessage(tr("Saved as version %1.").arg(znode.version), Offer::None,
                                   EditorNotice::Kind::Saved);
             break;
         case SameAsText:
-            m_text.noteSaved(std::string(*znode.data));
+            m_text.markSaved(std::string(*znode.data));
             m_notice->clear();
             break;
         case EarlierTextSaved:
@@ -244,31 +245,31 @@ void ZnodeEditor::onTextChecked() {
 void ZnodeEditor::refreshState() {
     const bool isOpen = m_document.isOpen();
     const bool hasText = isOpen || isInUse();  // The text outlives a deleted znode.
-    m_text.setReadOnly(!hasText || m_isPast || !m_readOnly.isEmpty());
+    m_text.setReadOnly(!hasText || m_isHistorical || !m_readOnly.isEmpty());
     m_text.setEnabled(hasText);
     m_pane->refresh(isOpen);
     m_save->setEnabled(canSave());
-    m_notice->setActionsEnabled(isOpen && m_readOnly.isEmpty() && (!m_text.isSettled() || m_text.bytes()), isOpen);
+    m_notice->setActionsEnabled(isOpen && m_readOnly.isEmpty() && (!m_text.isConverted() || m_text.bytes()), isOpen);
     const QString command =
-        isOpen ? WindowClient::text(setRequest(path(), "DATA", m_document.base()->version)) : QString();
+        isOpen ? GuiClient::text(setRequest(path(), "DATA", m_document.base()->version)) : QString();
     m_save->setToolTip(!m_readOnly.isEmpty() ? m_readOnly
                        : isOpen              ? tr("Save (Ctrl+S): %1").arg(command)
                                              : tr("Save (Ctrl+S)"));
     emit stateChanged();
 }
 
-void ZnodeEditor::setReadOnly(const QString& why) {
-    if (why == m_readOnly) return;
+void ZnodeEditor::setReadOnly(const QString& reason) {
+    if (reason == m_readOnly) return;
     if (!m_readOnly.isEmpty() && m_notice->text() == m_readOnly) m_notice->clear();
-    m_readOnly = why;
+    m_readOnly = reason;
     refreshState();
 }
 
 bool ZnodeEditor::isDirty() const {
-    return m_document.base() && !m_isPast && (!m_text.isSettled() || m_document.isModified(m_text.bytes()));
+    return m_document.base() && !m_isHistorical && (!m_text.isConverted() || m_document.isModified(m_text.bytes()));
 }
 
-std::vector<std::string> ZnodeEditor::unsaved() const {
+std::vector<std::string> ZnodeEditor::unsavedPaths() const {
     std::vector<std::string> paths;
     if (isDirty()) paths.push_back(path());
     for (const auto& [path, document] : m_drafts)
@@ -276,9 +277,9 @@ std::vector<std::string> ZnodeEditor::unsaved() const {
     return paths;
 }
 
-std::vector<std::string> ZnodeEditor::unsavedNow() const {
-    m_text.settle();
-    return unsaved();
+std::vector<std::string> ZnodeEditor::exactUnsavedPaths() const {
+    m_text.convertNow();
+    return unsavedPaths();
 }
 
 // --- Saving --------------------------------------------------------------------------------------------------------
@@ -286,7 +287,7 @@ std::vector<std::string> ZnodeEditor::unsavedNow() const {
 bool ZnodeEditor::canSave() const {
     if (m_pane->previewed()) return m_readOnly.isEmpty() && m_drafts.contains(path());
     if (!canEdit() || !isDirty() || m_pane->isTooLong()) return false;
-    return !m_text.isSettled() || (m_text.bytes() && m_text.bytes() != m_document.inFlight());
+    return !m_text.isConverted() || (m_text.bytes() && m_text.bytes() != m_document.inFlight());
 }
 
 void ZnodeEditor::save() {
@@ -294,14 +295,14 @@ void ZnodeEditor::save() {
     const std::optional<std::string> bytes = m_text.bytes();
     if (!canSave()) return refreshState();
     if (m_document.isRecreated()) return showConflict();
-    const bool isSlowToCheck = !m_text.isChecked() && m_text.view().format == DataFormat::Xml;
+    const bool isSlowToCheck = !m_text.isValidated() && m_text.view().format == DataFormat::Xml;
     if (isSlowToCheck && !m_document.inFlight() && m_notice->kind() != EditorNotice::Kind::SyntaxWarning) {
         // Parsing long XML would block the GUI thread, so hold the save while another thread checks it.
         releaseHeldSave();
         m_document.beginSave(*bytes);
         m_held = m_document.currentSave();
         m_isMalformed.setFuture(
-            runAside([text = m_text.draft().text] { return problemIn(text, DataFormat::Xml).has_value(); }));
+            runAsync([text = m_text.draft().text] { return findSyntaxError(text, DataFormat::Xml).has_value(); }));
         m_notice->showSent();
         return refreshState();
     }
@@ -315,7 +316,7 @@ void ZnodeEditor::save() {
 }
 
 bool ZnodeEditor::confirmSyntax() {
-    if (!m_text.mistake()) return true;
+    if (!m_text.syntaxError()) return true;
     // The second click of a double click does not confirm, because the user has not read the warning yet.
     if (m_notice->kind() == EditorNotice::Kind::SyntaxWarning)
         return m_notice->ageMs() >= QApplication::doubleClickInterval();
@@ -335,7 +336,7 @@ void ZnodeEditor::releaseHeldSave() {
     }
     handleResponse(held->path, held->bytes, tr("the text has a syntax error"));
     if (!isShown)
-        return emit said(
+        return emit statusMessage(
             tr("%1 was not saved because its text has a syntax error.").arg(QString::fromStdString(held->path)));
     if (m_text.bytes() == held->bytes) m_notice->showSyntaxWarning(m_document.latest() ? Offer::None : Offer::Create);
 }
@@ -395,10 +396,10 @@ void ZnodeEditor::openMerge() {
     connect(this, &ZnodeEditor::stateChanged, &dialog, [&] {
         if (m_document.isLatest(theirs)) return;
         const std::optional<tree::Znode>& now = m_document.latest();
-        dialog.sayOutdated(!now ? tr("The znode has since been deleted.")
-                           : now->czxid != theirs.czxid
-                               ? tr("The znode has since been deleted and recreated.")
-                               : tr("Another client has since saved version %1.").arg(now->version));
+        dialog.showOutdatedWarning(!now ? tr("The znode has since been deleted.")
+                                   : now->czxid != theirs.czxid
+                                       ? tr("The znode has since been deleted and recreated.")
+                                       : tr("Another client has since saved version %1.").arg(now->version));
     });
     if (dialog.exec() != QDialog::Accepted || mergedPath != path()) return;
     if (dialog.choice() == MergeDialog::Choice::TakeTheirs) return reload();
@@ -412,26 +413,26 @@ void ZnodeEditor::openMerge() {
     save();
 }
 
-void ZnodeEditor::putBytes(const std::string& bytes) {
-    m_pane->putBytes(bytes);
+void ZnodeEditor::editBytes(const std::string& bytes) {
+    m_pane->editBytes(bytes);
     m_notice->showMessage(tr("Not saved yet. Press Ctrl+Z to undo before leaving this znode."));
 }
 
-void ZnodeEditor::offerBytes(const std::string& bytes) {
+void ZnodeEditor::editBytesWithConfirmation(const std::string& bytes) {
     loadPreviewed();
     if (!canEdit()) return;
-    m_text.settle();
-    if (!isDirty()) return putBytes(bytes);
+    m_text.convertNow();
+    if (!isDirty()) return editBytes(bytes);
     confirmDiscard(tr("They will be replaced by the new data."), [this, bytes] {
-        if (canEdit()) putBytes(bytes);
+        if (canEdit()) editBytes(bytes);
     });
 }
 
-void ZnodeEditor::confirmDiscard(const QString& consequence, const std::function<void()>& then) {
+void ZnodeEditor::confirmDiscard(const QString& consequence, const std::function<void()>& onConfirmed) {
     askToDiscard(*this, tr("Discard your changes?"),
                  tr("Your changes to %1 have not been saved. %2").arg(QString::fromStdString(path()), consequence),
-                 [this, promptedPath = path(), then] {
-                     if (promptedPath == path()) then();
+                 [this, promptedPath = path(), onConfirmed] {
+                     if (promptedPath == path()) onConfirmed();
                  });
 }
 

@@ -27,24 +27,24 @@ public:
     /// Shows `znode`, the current state of `path`, or null if the znode is deleted. Never discards unsaved text.
     void setZnode(const std::string& path, const tree::Znode* znode);
     /// Records the ACL of a znode for createRequested(). setZnode() calls this if its znode has an ACL.
-    void noteAcl(const std::string& path, const tree::AclList& acl);
-    /// Shows the unsaved text of a znode that cannot currently be read. `path` must be in unsaved().
+    void recordAcl(const std::string& path, const tree::AclList& acl);
+    /// Shows the unsaved text of a znode that cannot currently be read. `path` must be in unsavedPaths().
     void showUnsavedText(const std::string& path);
     /// Shows a historical state, read-only. Unsaved text returns when setZnode() shows the path again.
-    void setPastZnode(const std::string& path, const tree::Znode* znode);
+    void setHistoricalZnode(const std::string& path, const tree::Znode* znode);
     /// Takes over the unsaved texts of an editor that is about to be deleted.
-    void takeDraftsOf(ZnodeEditor& before);
+    void takeDraftsFrom(ZnodeEditor& other);
     /// Moves the unsaved texts of the subtree at `from` to the subtree at `to`.
-    void moveTexts(const std::string& from, const std::string& to);
+    void moveDrafts(const std::string& from, const std::string& to);
     /// Handles the response to saveRequested() or createRequested(). `problem` is an error message, or an empty string
     /// on success. After an error the text counts as unsaved again. `isKnown` is false if the outcome is unknown.
     void handleResponse(const std::string& path, const std::string& bytes, const QString& problem, bool isKnown = true);
     /// Disables writing for the reason `why`. An empty string enables writing.
-    void setReadOnly(const QString& why);
+    void setReadOnly(const QString& reason);
     /// Sets the reason that saves are delayed. An empty string means that they are sent immediately.
-    void setWait(const QString& why) { m_notice->setDelayReason(why); }
+    void setDelayReason(const QString& reason) { m_notice->setDelayReason(reason); }
     /// Selects the first match of these words in the data that is loaded next.
-    void setSought(const QStringList& terms) { m_pane->setSearchTerms(terms); }
+    void setSearchTerms(const QStringList& terms) { m_pane->setSearchTerms(terms); }
 
     const std::string& path() const { return m_document.path(); }
     /// Returns true if the text differs from its base. Long text counts as dirty until it has been compared.
@@ -52,18 +52,18 @@ public:
     /// Returns true if the text is dirty or has focus.
     bool isInUse() const { return isDirty() || (m_document.base() && m_text.hasFocus()); }
     /// Returns the paths whose text is not known to be saved. The shown path is included if isDirty().
-    std::vector<std::string> unsaved() const;
-    /// Like unsaved(), but compares long text first.
-    std::vector<std::string> unsavedNow() const;
-    bool canEdit() const { return m_document.isOpen() && !m_isPast && m_readOnly.isEmpty(); }
+    std::vector<std::string> unsavedPaths() const;
+    /// Like unsavedPaths(), but compares long text first.
+    std::vector<std::string> exactUnsavedPaths() const;
+    bool canEdit() const { return m_document.isOpen() && !m_isHistorical && m_readOnly.isEmpty(); }
     bool canSave() const;
 
 public slots:
     void save();
     /// Replaces the text with `bytes` as if the user had typed them. Requires canEdit().
-    void putBytes(const std::string& bytes);
-    /// Like putBytes(), but asks before replacing unsaved text. Does nothing if the data cannot be edited.
-    void offerBytes(const std::string& bytes);
+    void editBytes(const std::string& bytes);
+    /// Like editBytes(), but asks before replacing unsaved text. Does nothing if the data cannot be edited.
+    void editBytesWithConfirmation(const std::string& bytes);
 
 signals:
     /// `version` and `created` (czxid) identify the znode that the text is based on.
@@ -71,7 +71,7 @@ signals:
     /// The user wants to recreate a deleted znode. `acl` is its last known ACL, or empty for the open ACL.
     void createRequested(const std::string& path, const std::string& bytes, const std::string& acl);
     /// A status message about a znode that is no longer shown.
-    void said(const QString& sentence);
+    void statusMessage(const QString& message);
     void stateChanged();
 
 private:
@@ -102,14 +102,14 @@ private:
     void recreate();
     void openMerge();
     /// Calls `then` if the user confirms and the same znode is still shown.
-    void confirmDiscard(const QString& consequence, const std::function<void()>& then);
+    void confirmDiscard(const QString& consequence, const std::function<void()>& onConfirmed);
 
     ZnodeDocument m_document;
     std::map<std::string, ZnodeDocument> m_drafts;  ///< Suspended documents that are not known to be saved, by path.
     std::map<std::string, tree::AclList> m_acls;    ///< The last known ACL of each shown znode, unless it was open.
     std::optional<ZnodeDocument::Save> m_held;      ///< A save that counts as in flight but waits for m_isMalformed.
     QFutureWatcher<bool> m_isMalformed;
-    bool m_isPast = false;  ///< See setPastZnode().
+    bool m_isHistorical = false;  ///< See setHistoricalZnode().
     QString m_readOnly;
 
     QLabel* m_empty;

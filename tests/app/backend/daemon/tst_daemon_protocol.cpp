@@ -30,11 +30,11 @@ const std::vector<daemon_protocol::Message>& examples() {
         daemon_protocol::Leader{NodeId{3}},
         daemon_protocol::Rate{12.5},
         daemon_protocol::Usage{{{NodeId{1}, {0.25, 7'000'000}}}},
-        daemon_protocol::Line{"仲裁"},
-        daemon_protocol::Unseen{makeText<Phrase::JoinedErrors>("too much", makeText<Phrase::Paused>())},
-        daemon_protocol::Over{"it ends"},
+        daemon_protocol::LogLine{"仲裁"},
+        daemon_protocol::TraceUnavailable{makeText<Phrase::JoinedErrors>("too much", makeText<Phrase::Paused>())},
+        daemon_protocol::ClusterFailed{"it ends"},
         daemon_protocol::Request{QStringLiteral("kill leader")},
-        daemon_protocol::End{},
+        daemon_protocol::Shutdown{},
     };
     return all;
 }
@@ -72,7 +72,7 @@ private slots:
 
     void whatIsNone_data() {
         QTest::addColumn<QByteArray>("bytes");
-        QByteArray longer = daemon_protocol::encode(daemon_protocol::End{});
+        QByteArray longer = daemon_protocol::encode(daemon_protocol::Shutdown{});
         longer[3] = 2;
         longer += '\0';
         QByteArray many = daemon_protocol::encode(daemon_protocol::Endpoints{});

@@ -42,7 +42,7 @@ public:
 /// Connects as a window does, and keeps the seqs of the records that it receives.
 class Watcher {
 public:
-    explicit Watcher(const LocalEnsembleOptions& options) : ensemble(options) {
+    explicit Watcher(const LocalBackendOptions& options) : ensemble(options) {
         QObject::connect(&ensemble, &Backend::batchReady, &ensemble, [this](const trace::BatchPtr& batch) {
             ensemble.acknowledge();
             for (const trace::Record& record : batch->records)
@@ -65,7 +65,7 @@ class TstDaemonServer : public QObject {
 
     QTemporaryDir m_folder;
     QTemporaryDir m_runtime;
-    LocalEnsembleOptions m_options;
+    LocalBackendOptions m_options;
     std::unique_ptr<BackendHandle> m_handle;
     std::unique_ptr<CommandDispatcher> m_dispatcher;
     std::unique_ptr<DaemonServer> m_server;
@@ -90,8 +90,8 @@ private slots:
     void initTestCase() {
         QVERIFY(m_folder.isValid() && m_runtime.isValid());
         qputenv("XDG_RUNTIME_DIR", m_runtime.path().toLocal8Bit());
-        m_options.servers = OwnServers{3, 0, 2181, m_folder.path(), {}};
-        m_options.keepRunning = true;
+        m_options.servers = ManagedServers{3, 0, 2181, m_folder.path(), {}};
+        m_options.detach = true;
     }
     void init() {
         m_now = 0;
@@ -262,7 +262,7 @@ private slots:
         QSignalSpy ended(&watcher.ensemble, &Backend::failed);
         happens(1);
         QTRY_COMPARE(watcher.records.size(), std::size_t{1});
-        watcher.ensemble.end();
+        watcher.ensemble.stopCluster();
         QTRY_COMPARE(stopRequests.size(), 1);
         m_server.reset();
         QTRY_COMPARE(ended.size(), 1);
@@ -301,7 +301,7 @@ private slots:
         watcher.ensemble.reportStatus();
         QTRY_COMPARE(status.size(), 1);
         QSignalSpy stopRequests(m_server.get(), &DaemonServer::shutdownRequested);
-        late.ensemble.end();
+        late.ensemble.stopCluster();
         QTRY_COMPARE(stopRequests.size(), 1);
         QCOMPARE(watcher.records.size(), std::size_t{1});
     }
@@ -326,8 +326,8 @@ private slots:
 
     void anotherMembershipIsRefused() {
         happens(1);
-        LocalEnsembleOptions other = m_options;
-        std::get<OwnServers>(other.servers).voters = 5;
+        LocalBackendOptions other = m_options;
+        std::get<ManagedServers>(other.servers).voters = 5;
         Watcher watcher(other);
         QSignalSpy refused(&watcher.ensemble, &Backend::failed);
         QTRY_COMPARE(refused.size(), 1);

@@ -25,11 +25,11 @@ struct Bench {
         trace::Batch batch;
         add(batch, trace::ClientConnected{connection, true});
         add(batch, trace::SessionOpened{connection, session, 4000, false});
-        names.follow(batch, tables);
+        names.update(batch, tables);
         return connection;
     }
     std::string come(SessionId session, qint64 process, const QByteArray& start = {}) {
-        return names.nameFor(open(session), {"python3", process, start}, useOf);
+        return names.assignName(open(session), {"python3", process, start}, useOf);
     }
     void end(SessionId session) {
         trace::Batch batch;
@@ -39,7 +39,7 @@ struct Bench {
         batch.txns.push_back({std::make_shared<const tree::Txn>(txn), {}});
         tables.append(batch.texts, batch.txns);
         add(batch, trace::Committed{trace::TxnRef{static_cast<std::uint32_t>(tables.txnCount() - 1)}, {}, 0});
-        names.follow(batch, tables);
+        names.update(batch, tables);
     }
     void cut(const std::string& name) {
         faults[name].cutFrom.insert(NodeId{1});
@@ -48,7 +48,7 @@ struct Bench {
         tables.append(batch.texts, batch.txns);
         const trace::TextRef client{static_cast<std::uint32_t>(tables.textCount() - 1)};
         add(batch, trace::ClientLinkChanged{client, faults[name].cutFrom.bits(), {}});
-        names.follow(batch, tables);
+        names.update(batch, tables);
     }
     static void add(trace::Batch& batch, const trace::Event& event) {
         trace::Record record;
@@ -84,7 +84,7 @@ private slots:
     void alsoANameThatTheUserGave() {
         Bench b;
         const ConnectionId connection = b.open(SessionId{1});
-        b.names.nameFor(connection, {"python3", 100}, b.useOf);
+        b.names.assignName(connection, {"python3", 100}, b.useOf);
         b.names.rename(connection, "billing");
         b.end(SessionId{1});
         QCOMPARE(b.come(SessionId{2}, 100), std::string("billing"));
@@ -127,7 +127,7 @@ private slots:
         b.ended = {100, 200};
         b.end(SessionId{1});
         b.end(SessionId{2});
-        QVERIFY(b.names.keeps("python3") && b.names.keeps("bob") && !b.names.keeps("python3-2"));
+        QVERIFY(b.names.isReserved("python3") && b.names.isReserved("bob") && !b.names.isReserved("python3-2"));
         QCOMPARE(b.come(SessionId{3}, 300, "c"), std::string("python3-3"));
         QCOMPARE(b.come(SessionId{4}, 400, "b"), std::string("bob"));
         QCOMPARE(b.come(SessionId{5}, 500, "b"), std::string("python3-4"));
@@ -141,7 +141,7 @@ private slots:
         b.end(SessionId{2});
         const ConnectionId before = b.open(SessionId{3});
         b.cut("python3");
-        QCOMPARE(b.names.nameFor(before, {"python3", 100}, b.useOf), std::string("python3-2"));
+        QCOMPARE(b.names.assignName(before, {"python3", 100}, b.useOf), std::string("python3-2"));
         QCOMPARE(b.come(SessionId{4}, 100), std::string("python3"));
     }
 

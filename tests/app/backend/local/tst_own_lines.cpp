@@ -1,7 +1,7 @@
-// Tests readOwnLines(): which lines a user may add to zoo.cfg, and how they change the time limits of the servers.
+// Tests parseExtraConfig(): which lines a user may add to zoo.cfg, and how they change the time limits of the servers.
 #include <QTest>
 
-#include "app/backend/local/own_lines.h"
+#include "app/backend/local/extra_config.h"
 
 namespace tst_own_lines {
 
@@ -13,7 +13,7 @@ class TstOwnLines : public QObject {
     Q_OBJECT
 private slots:
     void noneChangeNothing() {
-        const auto lines = readOwnLines({});
+        const auto lines = parseExtraConfig({});
         QVERIFY(lines.ok());
         QVERIFY(lines->warnings.isEmpty());
         QCOMPARE(lines->limits.tick.ms(), TimeLimits{}.tick.ms());
@@ -22,7 +22,7 @@ private slots:
     }
 
     void overridesTimeouts() {
-        const auto lines = readOwnLines(u"# slower\nzookeeper.tickTime = 2000\nsyncLimit=7\nmaxClientCnxns=5"_s);
+        const auto lines = parseExtraConfig(u"# slower\nzookeeper.tickTime = 2000\nsyncLimit=7\nmaxClientCnxns=5"_s);
         QVERIFY2(lines.ok(), lines.ok() ? "" : lines.error().message().c_str());
         QCOMPARE(lines->limits.tick.ms(), 2000);
         QCOMPARE(lines->limits.syncLimit, 7);
@@ -31,7 +31,7 @@ private slots:
     }
 
     void whatHasNoEffectIsWarnedOf() {
-        const auto lines = readOwnLines(u"snapCount=100\nsnapcount=100"_s);
+        const auto lines = parseExtraConfig(u"snapCount=100\nsnapcount=100"_s);
         QVERIFY(lines.ok());
         QCOMPARE(lines->warnings, QStringList{u"extra config:2: snapcount is an unknown key and is ignored"_s});
     }
@@ -50,7 +50,7 @@ private slots:
     void whatIsRefused() {
         QFETCH(QString, text);
         QFETCH(QString, says);
-        const auto lines = readOwnLines(text);
+        const auto lines = parseExtraConfig(text);
         QVERIFY(!lines.ok());
         QVERIFY2(QString::fromStdString(lines.error().message()).startsWith(says), lines.error().message().c_str());
     }

@@ -42,12 +42,12 @@ private slots:
     void itsOwnProcess() {
         ProcessMonitor monitor;
         const qint64 self = QCoreApplication::applicationPid();
-        const auto first = monitor.look(self);
+        const auto first = monitor.sample(self);
         QVERIFY(first);
         QCOMPARE(first->cores, 0.0);
         QVERIFY(first->bytes > (qint64{1} << 20));
         burn(std::chrono::milliseconds(60));
-        const auto second = monitor.look(self);
+        const auto second = monitor.sample(self);
         QVERIFY(second && second->cores > 0);
         const QString said = QString::number(second->cores);
         // This thread used at most one core between the two calls. Other threads of the process may add some.
@@ -56,13 +56,13 @@ private slots:
 
     void anotherProcessBeginsAnew() {
         ProcessMonitor monitor;
-        QVERIFY(monitor.look(QCoreApplication::applicationPid()));
-        const auto other = monitor.look(1);
+        QVERIFY(monitor.sample(QCoreApplication::applicationPid()));
+        const auto other = monitor.sample(1);
         QVERIFY(other);
         QCOMPARE(other->cores, 0.0);
     }
 
-    void thereIsNoSuchProcess() { QVERIFY(!ProcessMonitor().look(0)); }
+    void thereIsNoSuchProcess() { QVERIFY(!ProcessMonitor().sample(0)); }
 };
 
 QTEST_GUILESS_MAIN(TstProcessMonitor)

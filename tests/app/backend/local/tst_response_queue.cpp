@@ -20,8 +20,9 @@ struct Bench {
 
     explicit Bench(std::chrono::milliseconds timeout) : queue(timeout) {}
     void say(const std::string& text) {
-        queue.say([this, text] { said.push_back(text); },
-                  [this, text](NodeId late) { said.push_back(text + ": " + std::to_string(late.value) + " is late"); });
+        queue.enqueue(
+            [this, text] { said.push_back(text); },
+            [this, text](NodeId late) { said.push_back(text + ": " + std::to_string(late.value) + " is late"); });
     }
     Texts taken() { return std::exchange(said, {}); }
 };
@@ -39,58 +40,58 @@ private slots:
 
     void whenAllHaveObeyed() {
         Bench b(1h);
-        b.queue.ordered(NodeId{1}, 1);
-        b.queue.ordered(NodeId{1}, 2);
-        b.queue.ordered(NodeId{2}, 1);
+        b.queue.expectAck(NodeId{1}, 1);
+        b.queue.expectAck(NodeId{1}, 2);
+        b.queue.expectAck(NodeId{2}, 1);
         b.say("a");
-        b.queue.obeyed(NodeId{1}, 1);
-        b.queue.obeyed(NodeId{2}, 1);
+        b.queue.acknowledge(NodeId{1}, 1);
+        b.queue.acknowledge(NodeId{2}, 1);
         QCOMPARE(b.taken(), Texts());
-        b.queue.obeyed(NodeId{1}, 2);
+        b.queue.acknowledge(NodeId{1}, 2);
         QCOMPARE(b.taken(), Texts{"a"});
     }
 
     void inTheOrderOfTheCommands() {
         Bench b(1h);
-        b.queue.ordered(NodeId{1}, 1);
+        b.queue.expectAck(NodeId{1}, 1);
         b.say("a");
-        b.queue.ordered(NodeId{2}, 1);
+        b.queue.expectAck(NodeId{2}, 1);
         b.say("b");
         b.say("c");
-        b.queue.obeyed(NodeId{2}, 1);
+        b.queue.acknowledge(NodeId{2}, 1);
         QCOMPARE(b.taken(), Texts());
-        b.queue.obeyed(NodeId{1}, 1);
+        b.queue.acknowledge(NodeId{1}, 1);
         QCOMPARE(b.taken(), (Texts{"a", "b", "c"}));
     }
 
     void nothingIsAwaitedOfTheDead() {
         Bench b(1h);
-        b.queue.ordered(NodeId{1}, 1);
-        b.queue.ordered(NodeId{2}, 1);
+        b.queue.expectAck(NodeId{1}, 1);
+        b.queue.expectAck(NodeId{2}, 1);
         b.say("a");
-        b.queue.awaitNothingOf(NodeId{1});
+        b.queue.stopWaitingFor(NodeId{1});
         QCOMPARE(b.taken(), Texts());
-        b.queue.awaitNothingOf(NodeId{2});
+        b.queue.stopWaitingFor(NodeId{2});
         QCOMPARE(b.taken(), Texts{"a"});
     }
 
     /// Orders may go out between two commands. The next command does not wait for processes that have obeyed or died.
     void nothingIsAwaitedThatWasDoneBefore() {
         Bench b(0ms);
-        b.queue.ordered(NodeId{1}, 1);
-        b.queue.ordered(NodeId{2}, 1);
-        b.queue.obeyed(NodeId{1}, 1);
-        b.queue.awaitNothingOf(NodeId{2});
+        b.queue.expectAck(NodeId{1}, 1);
+        b.queue.expectAck(NodeId{2}, 1);
+        b.queue.acknowledge(NodeId{1}, 1);
+        b.queue.stopWaitingFor(NodeId{2});
         b.say("a");
         QCOMPARE(b.taken(), Texts{"a"});
     }
 
     void whoIsLateIsNamed() {
         Bench b(0ms);
-        b.queue.ordered(NodeId{3}, 1);
+        b.queue.expectAck(NodeId{3}, 1);
         b.say("a");
         QCOMPARE(b.taken(), Texts{"a: 3 is late"});
-        b.queue.obeyed(NodeId{3}, 1);
+        b.queue.acknowledge(NodeId{3}, 1);
         b.say("b");
         QCOMPARE(b.taken(), Texts{"b"});
     }
@@ -98,13 +99,13 @@ private slots:
     /// The callback of an answer may call say() again. The new answer comes after those that wait already.
     void callbackCanEnqueueResponse() {
         Bench b(1h);
-        b.queue.ordered(NodeId{1}, 1);
-        b.queue.say([&b] {
+        b.queue.expectAck(NodeId{1}, 1);
+        b.queue.enqueue([&b] {
             b.said.push_back("a");
             b.say("c");
         });
         b.say("b");
-        b.queue.obeyed(NodeId{1}, 1);
+        b.queue.acknowledge(NodeId{1}, 1);
         QCOMPARE(b.taken(), (Texts{"a", "b", "c"}));
     }
 };

@@ -37,13 +37,13 @@ private slots:
     void aFolderSaysWhoBelongsToIt() {
         const QTemporaryDir home;
         const QString folder = home.filePath(u"e"_s);
-        auto members = ServerFiles::heldIn(folder);
+        auto members = ServerFiles::readClusterInfo(folder);
         QVERIFY(members.ok() && !*members);
         {
             const auto files = ServerFiles::open(folder, plan(3, 1));
             QVERIFY(files.ok());
         }
-        members = ServerFiles::heldIn(folder);
+        members = ServerFiles::readClusterInfo(folder);
         QVERIFY(members.ok() && *members);
         QCOMPARE((*members)->membership.voters.size(), 3);
         QCOMPARE((*members)->membership.observers.size(), 1);
@@ -51,7 +51,7 @@ private slots:
         QVERIFY(config.open(QIODevice::WriteOnly));
         config.write("tickTime=soon\n");
         config.close();
-        members = ServerFiles::heldIn(folder);
+        members = ServerFiles::readClusterInfo(folder);
         QVERIFY(!members.ok());
         QVERIFY2(members.error().message().starts_with(config.fileName().toStdString() + ":1"),
                  members.error().message().c_str());
@@ -83,7 +83,7 @@ private slots:
     void ownLinesAreTheLast() {
         const QTemporaryDir home;
         ServerPlan withLines = plan(3, 0);
-        withLines.ownLines = u"tickTime=200\n# mine\nsnapCount=77"_s;
+        withLines.extraConfig = u"tickTime=200\n# mine\nsnapCount=77"_s;
         {
             const auto files = ServerFiles::open(home.path(), withLines);
             QVERIFY(files.ok());
@@ -93,11 +93,11 @@ private slots:
             QCOMPARE(config->tick.ms(), 200);
             QCOMPARE(config->snapCount, std::size_t{77});
         }
-        const auto held = ServerFiles::heldIn(home.path());
+        const auto held = ServerFiles::readClusterInfo(home.path());
         QVERIFY(held.ok() && *held);
-        QCOMPARE((*held)->ownLines, withLines.ownLines);
+        QCOMPARE((*held)->extraConfig, withLines.extraConfig);
         QVERIFY(ServerFiles::open(home.path(), plan(3, 0)).ok());
-        QCOMPARE((*ServerFiles::heldIn(home.path()))->ownLines, QString());
+        QCOMPARE((*ServerFiles::readClusterInfo(home.path()))->extraConfig, QString());
     }
 
     void oneWindowAtATime() {

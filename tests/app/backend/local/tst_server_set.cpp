@@ -38,7 +38,7 @@ private slots:
         QVERIFY2(found.ok(), found.ok() ? "" : found.error().message().c_str());
         QVERIFY(found->has_value());
         const ServerSet& set = **found;
-        QCOMPARE(set.folder, m_home->path());
+        QCOMPARE(set.directory, m_home->path());
         QCOMPARE(set.servers.size(), std::size_t{3});
         QCOMPARE(set.membership.voters.size(), 2);
         QVERIFY(set.membership.observers.contains(NodeId{7}));

@@ -22,7 +22,7 @@ private slots:
         QCOMPARE(client.address, u"0:0:0:0:0:0:0:1:39326"_s);
         QVERIFY(client.session == SessionId{0x100019db9f00000});
         QCOMPARE(client.requests, qint64{24});
-        QCOMPARE(client.last, u"SETD"_s);
+        QCOMPARE(client.lastOperation, u"SETD"_s);
         QCOMPARE(client.latencyMs, 7.0);
         const Owners owners = parseOwners(
             "SessionTracker dump:\nGlobal Sessions(2):\n0x100019db9f00000\t10000ms\n0x200019db9ea0000\t10000ms\n"

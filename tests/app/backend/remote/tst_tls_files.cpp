@@ -6,7 +6,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "app/backend/remote/server_word.h"
+#include "app/backend/remote/four_letter_word.h"
 #include "app/backend/remote/tls_files.h"
 
 namespace tst_tls_files {
@@ -72,7 +72,7 @@ private slots:
         QVERIFY(problemWith(u"t.key"_s, u"t.key"_s).startsWith(pathOf(u"t.key"_s)));
         QVERIFY(problemWith(u"none.pem"_s, {}).startsWith(pathOf(u"none.pem"_s)));
         QVERIFY(problemWith(u"t.pem"_s, {}).startsWith(pathOf(u"t.pem"_s)));  // there is no key in it
-        QVERIFY(loadTls({true, pathOf(u"t.key"_s), {}, {}}, {}).problem.startsWith(pathOf(u"t.key"_s)));
+        QVERIFY(loadTls({true, pathOf(u"t.key"_s), {}, {}}, {}).error.startsWith(pathOf(u"t.key"_s)));
     }
 
     /// A server whose certificate has another host name is refused, unless names do not count.
@@ -98,7 +98,7 @@ private slots:
         sendFourLetterWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
         QTRY_VERIFY_WITH_TIMEOUT(!problem.isEmpty(), WaitTimeoutMs);
         QVERIFY2(problem.contains(u"host name"_s), qPrintable(problem));
-        files.checksNames = false;
+        files.verifyHostname = false;
         sendFourLetterWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
         QTRY_COMPARE_WITH_TIMEOUT(response, QByteArray("received srvr"), WaitTimeoutMs);
     }
@@ -111,7 +111,7 @@ private:
         file.write(content);
     }
     QString problemWith(const QString& certificate, const QString& key, const QString& passphrase = {}) const {
-        return loadTls({true, {}, pathOf(certificate), key.isEmpty() ? QString() : pathOf(key)}, passphrase).problem;
+        return loadTls({true, {}, pathOf(certificate), key.isEmpty() ? QString() : pathOf(key)}, passphrase).error;
     }
 
     QTemporaryDir m_folder;

@@ -76,7 +76,7 @@ private slots:
         Live live{SimulatorRun(someConfig())};
         live.pass(3000);
         live.user("kill leader");
-        live.run.logSaying("Who \"leads\" now?");
+        live.run.logCaption("Who \"leads\" now?");
         live.pass(2000);
         QVERIFY2(live.text().find("say \"Who \\\"leads\\\" now?\"\n") != std::string::npos, live.text().c_str());
         playsToTheSame(live);
@@ -255,7 +255,7 @@ private slots:
             const std::string piece = std::to_string(i) + std::string(static_cast<std::size_t>(i % 3000), 'x');
             text.append(piece);
             if (i % 5 == 0) {
-                text.cut(whole.size());
+                text.truncate(whole.size());
             } else {
                 whole += piece;
             }

@@ -68,7 +68,7 @@ ExternalConnection established() {
     c.fromClient(ConnectRequest, Start);
     c.takeCommands();
     c.fromReplica(connectResponse(TimeoutMs, 0x1234), false, Start, {});
-    c.takeToClient();
+    c.takeOutput();
     return c;
 }
 
@@ -96,7 +96,7 @@ private slots:
         QVERIFY(passed(c) == "<open>ruok");
         c.fromReplica("imok", false, Start, {});
         c.fromReplica("", true, Start, {});
-        QVERIFY(c.takeToClient() == "imok");
+        QVERIFY(c.takeOutput() == "imok");
         QVERIFY(c.finished());
         QVERIFY(!c.abortive());
         QVERIFY(!c.hasCommands());  // no ConnectionClose: the replica has closed the connection already
@@ -138,37 +138,37 @@ private slots:
         c.fromClient(ConnectRequest, Start);
         c.takeCommands();
         c.fromReplica(connectResponse(0, 0), true, Start, {});
-        QVERIFY(c.takeToClient() == connectResponse(0, 0));
+        QVERIFY(c.takeOutput() == connectResponse(0, 0));
         QVERIFY(c.finished());
-        QVERIFY(c.complaint().empty());
+        QVERIFY(c.closeReason().empty());
     }
 
     void repliesToPingLocallyWithLastZxid() {
         ExternalConnection c = established();
         c.fromClient(request(1), Start);
         c.fromReplica(reply(1, 0x100000007), false, Start, {});
-        c.takeToClient();
+        c.takeOutput();
         c.takeCommands();
         c.fromClient(Ping, Start);
-        QVERIFY(c.takeToClient() == pingReply(0x100000007));
+        QVERIFY(c.takeOutput() == pingReply(0x100000007));
         QVERIFY(!c.hasCommands());
     }
 
     void notificationZxidIsNotRemembered() {
         ExternalConnection c = established();
         c.fromReplica(reply(-1, -1), false, Start, {});
-        QVERIFY(c.takeToClient() == reply(-1, -1));
+        QVERIFY(c.takeOutput() == reply(-1, -1));
         c.fromClient(Ping, Start);
-        QVERIFY(c.takeToClient() == pingReply(0));
+        QVERIFY(c.takeOutput() == pingReply(0));
     }
 
     void frozenReplicaOwesThePings() {
         ExternalConnection c = established();
         c.setFrozen(true);
         c.fromClient(Ping + Ping, Start);
-        QVERIFY(c.takeToClient().empty());
+        QVERIFY(c.takeOutput().empty());
         c.setFrozen(false);
-        QVERIFY(c.takeToClient() == pingReply(0) + pingReply(0));
+        QVERIFY(c.takeOutput() == pingReply(0) + pingReply(0));
     }
 
     void pingsInVirtualTimeEveryThirdOfTheTimeout() {
@@ -197,16 +197,16 @@ private slots:
     void discardsRepliesToInjectedPings() {
         ExternalConnection c = established();
         c.fromReplica(pingReply(9) + reply(3, 9), false, Start, {});
-        QVERIFY(c.takeToClient() == reply(3, 9));
+        QVERIFY(c.takeOutput() == reply(3, 9));
     }
 
     void repliesArriveInPieces() {
         ExternalConnection c = established();
         const std::string bytes = reply(1, 2);
         c.fromReplica(bytes.substr(0, 3), false, Start, {});
-        QVERIFY(c.takeToClient().empty());
+        QVERIFY(c.takeOutput().empty());
         c.fromReplica(bytes.substr(3), false, Start, {});
-        QVERIFY(c.takeToClient() == bytes);
+        QVERIFY(c.takeOutput() == bytes);
     }
 
     void silenceOfTheTimeoutIsTheEnd() {
@@ -218,7 +218,7 @@ private slots:
         QVERIFY(c.finished());
         QVERIFY(c.abortive());
         QVERIFY(passed(c) == "<close>");
-        QVERIFY(c.complaint().english.find("no data received") != std::string::npos);
+        QVERIFY(c.closeReason().english.find("no data received") != std::string::npos);
     }
 
     void clientPingsKeepItAlive() {
@@ -243,7 +243,7 @@ private slots:
 
     void ownStallIsForgiven() {
         ExternalConnection c = established();
-        c.forgive(10 * TimeoutMs);
+        c.extendTimeout(10 * TimeoutMs);
         c.tick(Start + 10 * TimeoutMs, {});
         QVERIFY(!c.finished());
     }
@@ -252,7 +252,7 @@ private slots:
         ExternalConnection c = established();
         c.tcpClosed();
         QVERIFY(passed(c) == "<close>");
-        QVERIFY(c.complaint().empty());
+        QVERIFY(c.closeReason().empty());
     }
 
     void disconnectBeforeOpenSendsNoCommands() {
@@ -266,7 +266,7 @@ private slots:
         ExternalConnection c = established();
         c.fromClient(request(1).substr(0, 9), Start);
         c.tcpClosed();
-        QVERIFY(c.complaint().english.find("middle of a frame") != std::string::npos);
+        QVERIFY(c.closeReason().english.find("middle of a frame") != std::string::npos);
         QVERIFY(passed(c) == "<close>");
     }
 
@@ -285,7 +285,7 @@ private slots:
         QVERIFY(c.finished());
         QVERIFY(c.abortive());
         QVERIFY(!c.hasCommands());
-        QVERIFY(!c.complaint().empty());
+        QVERIFY(!c.closeReason().empty());
     }
 
     void impossibleLengthInASession_data() {
@@ -313,21 +313,21 @@ private slots:
     void greetingHasALimit() {
         ExternalConnection c(Id, Node, Start);
         c.fromClient(ConnectRequest.substr(0, 20), Start + 9000);
-        c.tick(Start + ExternalConnection::GreetingMs, {});
+        c.tick(Start + ExternalConnection::HandshakeTimeoutMs, {});
         QVERIFY(!c.finished());
-        c.tick(Start + ExternalConnection::GreetingMs + 1, {});
+        c.tick(Start + ExternalConnection::HandshakeTimeoutMs + 1, {});
         QVERIFY(c.finished());
         QVERIFY(!c.hasCommands());
     }
 
     void unansweredRequestsHoldBackTheNext() {
         ExternalConnection c = established();
-        for (int i = 1; i <= 100; ++i) {  // with short replies, only MaxUnanswered limits the requests in flight
+        for (int i = 1; i <= 100; ++i) {  // with short replies, only MaxOutstanding limits the requests in flight
             c.fromClient(request(i), Start);
             passed(c);
             c.fromReplica(reply(i, 1), false, Start, {});
         }
-        constexpr int Limit = ExternalConnection::MaxUnanswered;
+        constexpr int Limit = ExternalConnection::MaxOutstanding;
         std::string sent;
         std::string expected;
         for (int i = 0; i < Limit + 2; ++i) {
@@ -386,7 +386,7 @@ private slots:
     void deadReplicaTakesTheConnectionWithIt() {
         ExternalConnection c = established();
         c.fromClient(request(1), Start);
-        c.cutOff({});
+        c.abort({});
         QVERIFY(c.finished());
         QVERIFY(c.abortive());
         QVERIFY(!c.hasCommands());

@@ -19,7 +19,7 @@ constexpr quint16 Base = 24310;
 
 /// Listens on the first free block of ports from Base on. Returns the first port of the block.
 quint16 listening(Gateway& gateway) {
-    return gateway.listen(Base, WhenBusy::NextBlock).first;
+    return gateway.listen(Base, BusyPortPolicy::NextBlock).first;
 }
 
 void connectTo(QTcpSocket& socket, quint16 port) {
@@ -53,14 +53,14 @@ private slots:
             socket.connectToHost(QStringLiteral("127.0.0.2"), port);
             const bool isOpen = address == QHostAddress::AnyIPv4;
             QCOMPARE(socket.waitForConnected(2000), isOpen);
-            QCOMPARE(!warningAbout(QHostAddress(address)).isEmpty(), isOpen);
+            QCOMPARE(!exposureWarning(QHostAddress(address)).isEmpty(), isOpen);
         }
     }
 
     void busyPortOfTheBlock_data() {
         QTest::addColumn<int>("whenBusy");
-        QTest::newRow("refuse") << static_cast<int>(WhenBusy::Refuse);
-        QTest::newRow("next block") << static_cast<int>(WhenBusy::NextBlock);
+        QTest::newRow("refuse") << static_cast<int>(BusyPortPolicy::Fail);
+        QTest::newRow("next block") << static_cast<int>(BusyPortPolicy::NextBlock);
     }
     void busyPortOfTheBlock() {
         QFETCH(int, whenBusy);
@@ -72,24 +72,25 @@ private slots:
         }
         QVERIFY(other.listen(QHostAddress(QHostAddress::LocalHost), static_cast<quint16>(first + 1)));
         Gateway gateway(Replicas);
-        const PortBlock block = gateway.listen(first, static_cast<WhenBusy>(whenBusy));
+        const PortBlock block = gateway.listen(first, static_cast<BusyPortPolicy>(whenBusy));
         QCOMPARE(block.busyPort, static_cast<quint16>(first + 1));
         QVERIFY(block.nextFree >= first + 2);
-        QCOMPARE(block.first, static_cast<WhenBusy>(whenBusy) == WhenBusy::Refuse ? quint16{0} : block.nextFree);
+        QCOMPARE(block.first,
+                 static_cast<BusyPortPolicy>(whenBusy) == BusyPortPolicy::Fail ? quint16{0} : block.nextFree);
     }
 
     /// Port numbers end. A Lab whose block would go beyond them opens no port at all.
     void aBlockEndsWithTheLastPort() {
-        QVERIFY(roomProblem(LastPort - 2, 3).empty());
+        QVERIFY(portRangeError(MaxPort - 2, 3).empty());
         SimulatorBackendOptions options;
         options.simulator.voters = 9;
-        options.clientPort = LastPort - 4;
-        for (const WhenBusy whenBusy : {WhenBusy::Refuse, WhenBusy::NextBlock}) {
-            options.whenBusy = whenBusy;
+        options.clientPort = MaxPort - 4;
+        for (const BusyPortPolicy whenBusy : {BusyPortPolicy::Fail, BusyPortPolicy::NextBlock}) {
+            options.busyPortPolicy = whenBusy;
             SimulatorBackend ensemble(options);
             QStringList told;
             const auto tell = [&told](const Text& text) { told << QString::fromStdString(text.english); };
-            connect(&ensemble, &Backend::portsBusy, this, tell);
+            connect(&ensemble, &Backend::startFailed, this, tell);
             connect(&ensemble, &Backend::logged, this, tell);
             QSignalSpy announced(&ensemble, &Backend::endpointsChanged);
             ensemble.start();
@@ -103,12 +104,12 @@ private slots:
 
     void relaysFourLetterWordAndResponse() {
         Gateway gateway(Replicas);
-        QSignalSpy waiting(&gateway, &Gateway::commandsWaiting);
+        QSignalSpy waiting(&gateway, &Gateway::commandsAvailable);
         QTcpSocket socket;
         connectTo(socket, static_cast<quint16>(listening(gateway) + 1));
         socket.write("ruok");
         QTRY_VERIFY(!waiting.isEmpty());
-        QCOMPARE(gateway.waiting(), 1);
+        QCOMPARE(gateway.pendingCount(), 1);
         const auto commands = gateway.takeCommands();
         QCOMPARE(commands.size(), std::size_t{2});
         const auto open = std::get<command::ConnectionOpen>(commands[0].command);
@@ -180,20 +181,20 @@ private slots:
         Gateway gateway(Replicas);
         const quint16 port = listening(gateway);
         std::vector<std::unique_ptr<QTcpSocket>> sockets;
-        for (int i = 0; i < Gateway::MaxPerReplica; ++i) {
+        for (int i = 0; i < Gateway::MaxClientsPerReplica; ++i) {
             sockets.push_back(std::make_unique<QTcpSocket>());
             connectTo(*sockets.back(), port);
         }
-        QTRY_COMPARE(gateway.clients().size(), Gateway::MaxPerReplica);
+        QTRY_COMPARE(gateway.clients().size(), Gateway::MaxClientsPerReplica);
         QSignalSpy logged(&gateway, &Gateway::logged);
         QTcpSocket oneTooMany;
         oneTooMany.connectToHost(QHostAddress(QHostAddress::LocalHost), port);
         QTRY_COMPARE(logged.size(), 1);
         QTRY_COMPARE(oneTooMany.state(), QAbstractSocket::UnconnectedState);
-        QCOMPARE(gateway.clients().size(), Gateway::MaxPerReplica);
+        QCOMPARE(gateway.clients().size(), Gateway::MaxClientsPerReplica);
         QTcpSocket elsewhere;
         connectTo(elsewhere, static_cast<quint16>(port + 1));
-        QTRY_COMPARE(gateway.clients().size(), Gateway::MaxPerReplica + 1);
+        QTRY_COMPARE(gateway.clients().size(), Gateway::MaxClientsPerReplica + 1);
     }
 
     void refusedOpenClosesTheSocket() {
@@ -201,9 +202,9 @@ private slots:
         QTcpSocket socket;
         connectTo(socket, listening(gateway));
         socket.write("srvr");
-        QTRY_COMPARE(gateway.waiting(), 1);
+        QTRY_COMPARE(gateway.pendingCount(), 1);
         const auto commands = gateway.takeCommands();
-        gateway.refused(std::get<command::ConnectionOpen>(commands[0].command).connection, "node 2 is down");
+        gateway.rejectConnection(std::get<command::ConnectionOpen>(commands[0].command).connection, "node 2 is down");
         QTRY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
         QVERIFY(gateway.takeCommands().empty());
     }

@@ -58,13 +58,13 @@ public:
         connect(ensemble, &Backend::endpointsChanged, this, [this](const QList<Endpoint>& now) { endpoints = now; });
         connect(ensemble, &Backend::clientsChanged, this, [this](const QList<ExternalClient>& now) { clients = now; });
         connect(ensemble, &Backend::failed, this, [this](const Text& text) { failures.append(english(text)); });
-        connect(ensemble, &Backend::portsBusy, this, [this](const Text& text) { busy.append(english(text)); });
+        connect(ensemble, &Backend::startFailed, this, [this](const Text& text) { busy.append(english(text)); });
         connect(ensemble, &Backend::logged, this, [this](const Text& line) { log.append(english(line)); });
         connect(ensemble, &Backend::statusReported, this, [this](const QString& text) { statuses.append(text); });
         connect(ensemble, &Backend::goalReached, this, [this](quint64 record) { goals.append(record); });
         connect(ensemble, &Backend::runReported, this, [this](const QString& text) { runs.append(text); });
         connect(ensemble, &Backend::rateMeasured, this, [this](double records, double) { rates.append(records); });
-        connect(ensemble, &Backend::lessonMoved, this, [this](const LessonPosition& now) { lesson = now; });
+        connect(ensemble, &Backend::lessonAdvanced, this, [this](const LessonPosition& now) { lesson = now; });
         connect(ensemble, &Backend::externalClientDelayed, this, [this](bool on) { waits.append(on); });
         handle.start();
     }
@@ -167,12 +167,12 @@ private slots:
     void waitsForAConsumerThatIsBehind() {
         Consumer consumer(quick());
         consumer.acknowledging = false;
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > Backend::MaxWaiting, WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > Backend::MaxUnackedBatches, WaitTimeoutMs);
         consumer.catchUp();
         const std::size_t received = consumer.batches.size();
         QTest::qWait(300);
         QCOMPARE(consumer.batches.size(), received);
-        QVERIFY(received <= Backend::MaxWaiting + 2);
+        QVERIFY(received <= Backend::MaxUnackedBatches + 2);
         const VirtualTime stood = consumer.upTo();
         consumer.acknowledging = true;
         for (std::size_t i = 0; i < received; ++i)
@@ -202,7 +202,7 @@ private slots:
             const bool crash = std::ranges::any_of(
                 batch->records, [](const auto& record) { return trace::as<trace::NodeKilled>(record) != nullptr; });
             if (crash) consumer.handle.call(&TimeControl::setSpeed, app::Speed{true, false, 20.0});
-            if (!batch->records.empty()) consumer.handle.call(&TimeControl::goOnAfter, batch->records.back().seq);
+            if (!batch->records.empty()) consumer.handle.call(&TimeControl::resumeAfter, batch->records.back().seq);
         });
         consumer.handle.call(&TimeControl::setSpeed, app::Speed{false, false, 20.0, false, true});
         const VirtualTime before = consumer.upTo();
@@ -451,7 +451,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(window.leader, WaitTimeoutMs);
         QVERIFY(window.endpoints[0].port > other.serverPort());
         QVERIFY(window.log.first().startsWith(QStringLiteral("port %1 is in use").arg(other.serverPort())));
-        options.whenBusy = WhenBusy::Refuse;
+        options.busyPortPolicy = BusyPortPolicy::Fail;
         Consumer headless(options);
         QTRY_COMPARE_WITH_TIMEOUT(headless.busy.size(), 1, WaitTimeoutMs);
         QVERIFY(headless.busy[0].contains(QStringLiteral("the next free range is")));
@@ -482,7 +482,7 @@ private slots:
     void runsUntilAnEventAndNoFurther() {
         Consumer consumer(paused());
         RunGoal goal;
-        goal.what = RunGoal::What::Event;
+        goal.kind = RunGoal::Kind::Event;
         goal.event = trace::Event(trace::EpochEstablished{}).index();
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
@@ -517,13 +517,13 @@ private slots:
         QCOMPARE(consumer.upTo().us, std::int64_t{40'123'000});
         consumer.user("client x at all");
         consumer.user("client x: create /x");
-        goal.what = RunGoal::What::Committed;
+        goal.kind = RunGoal::Kind::Committed;
         goal.zxid = Zxid::of(Epoch{1}, 2);
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 3, WaitTimeoutMs);
         QVERIFY(consumer.goals.last() != 0);
         consumer.user("kill leader");
-        goal.what = RunGoal::What::RoleChange;
+        goal.kind = RunGoal::Kind::RoleChange;
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 4, WaitTimeoutMs);
         QVERIFY(consumer.goals.last() > consumer.goals.at(2));
@@ -532,7 +532,7 @@ private slots:
     void aChangeOfPhaseIsNoChangeOfRole() {
         const auto meets = [](trace::Role role, trace::Phase phase) {
             const trace::RoleChanged changed{role, phase, NodeId{1}, Epoch{1}, {}};
-            return RunGoal{RunGoal::What::RoleChange}.metBy({1, {}, 0, NodeId{1}, trace::Event{changed}});
+            return RunGoal{RunGoal::Kind::RoleChange}.metBy({1, {}, 0, NodeId{1}, trace::Event{changed}});
         };
         QVERIFY(meets(trace::Role::Looking, trace::Phase::Election));
         QVERIFY(meets(trace::Role::Following, trace::Phase::Discovery));
@@ -548,7 +548,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         for (int i = 1; i <= 20; ++i) {
             RunGoal goal = next<trace::ClientConnected>();
-            goal.flatOut = false;
+            goal.fullSpeed = false;
             consumer.handle.call(&TimeControl::runUntil, goal);
             QTcpSocket socket;
             socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
@@ -571,8 +571,8 @@ private slots:
     void speedChangeCancelsGoal() {
         Consumer consumer(paused());
         RunGoal goal;
-        goal.what = RunGoal::What::Violation;  // no check has a finding in this run
-        goal.flatOut = false;
+        goal.kind = RunGoal::Kind::Violation;  // no check has a finding in this run
+        goal.fullSpeed = false;
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, WaitTimeoutMs);
         consumer.handle.call(&TimeControl::setSpeed, app::Speed{true, true, 1.0});
@@ -603,12 +603,12 @@ private slots:
         const VirtualTime asked = consumer.upTo();
         QTest::qWait(50);
         QVERIFY(consumer.upTo() == asked);
-        consumer.handle.call(&LessonControl::goOnInLesson);
+        consumer.handle.call(&LessonControl::continueLesson);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Task, {"kill 3"}}), WaitTimeoutMs);
         consumer.user("kill 3");
         QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Explanation}), WaitTimeoutMs);
         QVERIFY(consumer.upTo() > asked);
-        consumer.handle.call(&LessonControl::goOnInLesson);
+        consumer.handle.call(&LessonControl::continueLesson);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Finished}), WaitTimeoutMs);
     }
 
@@ -671,7 +671,7 @@ private slots:
 
         SimulatorBackendOptions again = quick();
         again.scenario = *saved;
-        again.repeat = true;
+        again.replay = true;
         Consumer repeated(again);
         repeated.user("kill 1");  // refused while a saved run is repeated
         QTRY_COMPARE_WITH_TIMEOUT(repeated.goals.size(), 1, WaitTimeoutMs);
@@ -746,7 +746,7 @@ private slots:
         options.scenario = *scenario::parse(scenario.toStdString(), "s");
         Consumer consumer(options);
         int ends = 0;
-        connect(&consumer.handle.backend(), &Backend::takenOver, &consumer, [&ends] { ++ends; });
+        connect(&consumer.handle.backend(), &Backend::scenarioInterrupted, &consumer, [&ends] { ++ends; });
         consumer.user(qPrintable(command));
         QTRY_COMPARE_WITH_TIMEOUT(ends, 1, WaitTimeoutMs);
         QVERIFY(consumer.sayings.isEmpty());
@@ -765,7 +765,7 @@ private slots:
         // The timer starts before the first sentence can appear, so a busy machine can only lengthen what it measures.
         QElapsedTimer since;
         since.start();
-        const qint64 readingMs = SimulatorClock::readingUs({"A", {}}) / 1000;
+        const qint64 readingMs = SimulatorClock::readingTimeUs({"A", {}}) / 1000;
         Consumer consumer(options);
         const auto reaches = [&](int number) {
             const auto said = [&] { return consumer.sayings.size() >= number; };

@@ -53,20 +53,20 @@ private slots:
         clock.setSpeed(app::Speed{false, false, 2.5});
         clock.grant(4000);
         for (const sim::Activity& activity : {Nothing, Write, Election}) {
-            clock.follow(activity, {});
-            QCOMPARE(clock.reach({}).us, std::int64_t{10000});
+            clock.updateSpeed(activity, {});
+            QCOMPARE(clock.reachableTime({}).us, std::int64_t{10000});
         }
     }
 
     void slowMotionDependsOnActivity() {
         SimulatorClock clock = slowMotionClock();
         clock.grant(4000);
-        clock.follow(Nothing, {});
-        QCOMPARE(clock.reach({}).us, std::int64_t{4000});
-        clock.follow(Write, {});
-        QCOMPARE(clock.reach({}).us, std::int64_t{50});  // 10 ms of latency take 0.8 s
-        clock.follow(Election, {});
-        QCOMPARE(clock.reach({}).us, std::int64_t{33});  // and here 1.2 s
+        clock.updateSpeed(Nothing, {});
+        QCOMPARE(clock.reachableTime({}).us, std::int64_t{4000});
+        clock.updateSpeed(Write, {});
+        QCOMPARE(clock.reachableTime({}).us, std::int64_t{50});  // 10 ms of latency take 0.8 s
+        clock.updateSpeed(Election, {});
+        QCOMPARE(clock.reachableTime({}).us, std::int64_t{33});  // and here 1.2 s
     }
 
     /// What a class is shown first, in an ensemble of three and of five: the write at a follower, then at the leader.
@@ -116,12 +116,12 @@ private slots:
         const double seconds = secondsUntil(simulator, [&] { return simulator.pendingClientRequests() == 0; });
         QVERIFY2(seconds < 40, qPrintable(QString::number(seconds)));
         SimulatorClock clock = slowMotionClock();
-        clock.follow(Write, {});
-        double before = clock.speed();
+        clock.updateSpeed(Write, {});
+        double before = clock.factor();
         for (int ms = 1; ms < 500; ++ms) {
-            clock.follow(Write, VirtualTime::ofMs(ms));
-            QVERIFY(clock.speed() >= before && clock.speed() < before * 1.1);
-            before = clock.speed();
+            clock.updateSpeed(Write, VirtualTime::ofMs(ms));
+            QVERIFY(clock.factor() >= before && clock.factor() < before * 1.1);
+            before = clock.factor();
         }
     }
 
@@ -136,7 +136,7 @@ private slots:
     void aLineCanBeRead() {
         QFETCH(QString, english);
         QFETCH(QString, chinese);
-        const qint64 us = SimulatorClock::readingUs({english.toStdString(), chinese.toStdString()});
+        const qint64 us = SimulatorClock::readingTimeUs({english.toStdString(), chinese.toStdString()});
         QVERIFY2(us >= 3'500'000 && us <= 6'000'000, qPrintable(QString::number(us)));
     }
 
@@ -144,22 +144,22 @@ private slots:
     void timeStandsAtACommitNowAndThen() {
         const trace::Record commit{1, {}, 0, NodeId{3}, trace::Committed{{}, {}, 0b1010}};
         SimulatorClock clock = slowMotionClock();
-        clock.follow(Write, {});
-        clock.see({&commit, 1});
+        clock.updateSpeed(Write, {});
+        clock.observe({&commit, 1});
         clock.grant(slow_motion::CommitUs);
-        QCOMPARE(clock.reach({}).us, std::int64_t{0});
+        QCOMPARE(clock.reachableTime({}).us, std::int64_t{0});
         clock.grant(8000);
-        QCOMPARE(clock.reach({}).us, std::int64_t{100});
-        clock.see({&commit, 1});
-        QCOMPARE(clock.reach({}).us, std::int64_t{100});
-        clock.grant(SimulatorClock::CommitApartUs);
-        clock.see({&commit, 1});
+        QCOMPARE(clock.reachableTime({}).us, std::int64_t{100});
+        clock.observe({&commit, 1});
+        QCOMPARE(clock.reachableTime({}).us, std::int64_t{100});
+        clock.grant(SimulatorClock::MinHoldIntervalUs);
+        clock.observe({&commit, 1});
         clock.grant(8000);
-        QCOMPARE(clock.reach({}).us, std::int64_t{0});
+        QCOMPARE(clock.reachableTime({}).us, std::int64_t{0});
         clock.setSpeed(app::Speed{false, false, 1.0});
-        clock.see({&commit, 1});
+        clock.observe({&commit, 1});
         clock.grant(8000);
-        QCOMPARE(clock.reach({}).us, std::int64_t{8000});
+        QCOMPARE(clock.reachableTime({}).us, std::int64_t{8000});
     }
 
     /// The messages that follow at once would push away the sentence that explains Paxos.
@@ -169,23 +169,23 @@ private slots:
         proposed.reporter = NodeId{4};
         const trace::Record takenOver{2, {}, 0, NodeId{2}, proposed};
         SimulatorClock clock = slowMotionClock();
-        clock.see({&own, 1});
+        clock.observe({&own, 1});
         clock.grant(4000);
-        QCOMPARE(clock.reach({}).us, std::int64_t{4000});
-        clock.see({&takenOver, 1});
-        clock.grant(slow_motion::TakenOverUs);
-        QCOMPARE(clock.reach({}).us, std::int64_t{0});
+        QCOMPARE(clock.reachableTime({}).us, std::int64_t{4000});
+        clock.observe({&takenOver, 1});
+        clock.grant(slow_motion::ValueAdoptedUs);
+        QCOMPARE(clock.reachableTime({}).us, std::int64_t{0});
         clock.grant(4000);
-        QCOMPARE(clock.reach({}).us, std::int64_t{4000});
+        QCOMPARE(clock.reachableTime({}).us, std::int64_t{4000});
     }
 
     void spendingAtTwoSpeeds() {
         SimulatorClock clock = slowMotionClock();
         clock.grant(4000);
-        clock.follow(Write, {});
+        clock.updateSpeed(Write, {});
         clock.spend(VirtualTime{25});  // costs 2000 us of wall time
-        clock.follow(Nothing, {});
-        QCOMPARE(clock.reach({}).us, std::int64_t{2000});
+        clock.updateSpeed(Nothing, {});
+        QCOMPARE(clock.reachableTime({}).us, std::int64_t{2000});
     }
 
     void carriesOverRemainders() {
@@ -193,8 +193,8 @@ private slots:
         std::int64_t now = 0;
         for (int i = 0; i < 1000; ++i) {  // 7 us of wall time are 0.0875 us of virtual time
             clock.grant(7);
-            clock.follow(Write, VirtualTime{now});
-            const VirtualTime until = clock.reach(VirtualTime{now});
+            clock.updateSpeed(Write, VirtualTime{now});
+            const VirtualTime until = clock.reachableTime(VirtualTime{now});
             clock.spend(VirtualTime{until.us - now});
             now = until.us;
         }
@@ -204,22 +204,22 @@ private slots:
     void debtIsBounded() {
         SimulatorClock clock = slowMotionClock();
         clock.grant(60'000'000);
-        QCOMPARE(clock.reach({}).us, std::int64_t{SimulatorClock::MaxDebtUs});
-        clock.drop();
-        QCOMPARE(clock.reach({}).us, std::int64_t{0});
+        QCOMPARE(clock.reachableTime({}).us, std::int64_t{SimulatorClock::MaxBudgetUs});
+        clock.discardBudget();
+        QCOMPARE(clock.reachableTime({}).us, std::int64_t{0});
     }
 
     void reports() {
         SimulatorClock clock = slowMotionClock();
-        QCOMPARE(clock.report(16'000).why.english, std::string("1x"));
-        clock.follow(Write, {});
-        QCOMPARE(clock.report(16'000).why.english, std::string("slow motion: messages in flight"));
+        QCOMPARE(clock.report(16'000).reason.english, std::string("1x"));
+        clock.updateSpeed(Write, {});
+        QCOMPARE(clock.report(16'000).reason.english, std::string("slow motion: messages in flight"));
         QCOMPARE(clock.report(0).speed, 1.0 / 80);
-        clock.follow(Nothing, {});
-        QCOMPARE(clock.report(16'000).why.english, std::string("slow motion: messages in flight"));
-        QCOMPARE(clock.report(SimulatorClock::IdleDelayUs).why.english, std::string("1x"));
+        clock.updateSpeed(Nothing, {});
+        QCOMPARE(clock.report(16'000).reason.english, std::string("slow motion: messages in flight"));
+        QCOMPARE(clock.report(SimulatorClock::IdleDelayUs).reason.english, std::string("1x"));
         clock.setSpeed(app::Speed{true, true, 1.0});
-        QCOMPARE(clock.report(0).why.english, std::string("paused"));
+        QCOMPARE(clock.report(0).reason.english, std::string("paused"));
         QCOMPARE(clock.report(0).speed, 0.0);
     }
 };

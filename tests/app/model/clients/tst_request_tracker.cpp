@@ -137,7 +137,7 @@ private slots:
         b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});
         b.ensemble.flush();
         QCOMPARE(b.responses.size(), std::size_t{1});
-        QVERIFY(!b.responses[0].known);
+        QVERIFY(!b.responses[0].isOutcomeKnown);
     }
 
     void so_does_a_server_that_is_killed() {
@@ -147,7 +147,7 @@ private slots:
         b.ensemble.record(b.ensemble.Leader, trace::NodeKilled{1});
         b.ensemble.flush();
         QCOMPARE(b.responses.size(), std::size_t{1});
-        QVERIFY(!b.responses[0].known);
+        QVERIFY(!b.responses[0].isOutcomeKnown);
     }
 
     /// The session of a program that was killed lives on for a while, and must not pass for that of the new one.
@@ -206,7 +206,7 @@ private slots:
         b.ensemble.flush();
         const RequestHistory& history = b.tracker.history();
         QVERIFY(history.last("ada", VirtualTime::ofMs(999))->at.isNever());
-        QVERIFY(!history.last("ada", VirtualTime::ofMs(1000))->known);
+        QVERIFY(!history.last("ada", VirtualTime::ofMs(1000))->isOutcomeKnown);
         QVERIFY(!history.last("bob", VirtualTime::ofMs(1000)));
     }
 };

@@ -157,8 +157,8 @@ private slots:
         QCOMPARE(buckets[0].nodes[1].inFlight, 2);
         QCOMPARE(buckets[1].nodes[1].inFlight, 2);
         QCOMPARE(buckets.back().nodes[1].inFlight, 0);
-        QCOMPARE(buckets[1].open, 1);
-        QCOMPARE(buckets.back().open, 0);
+        QCOMPARE(buckets[1].outstanding, 1);
+        QCOMPARE(buckets.back().outstanding, 0);
     }
 
     void a_long_run_stays_bounded_and_loses_nothing() {

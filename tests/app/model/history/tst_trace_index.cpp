@@ -6,7 +6,7 @@
 
 #include "app/model/history/trace_index.h"
 #include "app/model/run/event_log_model.h"
-#include "app/model/run/present_sink.h"
+#include "app/model/run/live_command_sink.h"
 #include "app/model/run/run.h"
 #include "app/model/state/role_timers.h"
 #include "app/model/text/status_sentence.h"
@@ -72,7 +72,7 @@ private slots:
         const auto runsAfter = [&](const trace::Event& event) {
             b.add({}, 1, event);
             index.append(b.take());
-            return runsInRole(trace::TimerKind::SessionTick, index.node(NodeId{1}));
+            return isTimerActiveInRole(trace::TimerKind::SessionTick, index.node(NodeId{1}));
         };
         QVERIFY(!runsAfter(trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}}));
         QVERIFY(runsAfter(trace::ReadOnlyChanged{true, {}}));
@@ -85,20 +85,20 @@ private slots:
         const auto sent =
             b.add(VirtualTime::ofMs(10), 1, b.message(2, trace::MessageKind::Ack, Z1, VirtualTime::ofMs(20)));
         index.append(b.take());
-        QCOMPARE(index.flights().size(), std::size_t{1});
-        QCOMPARE(index.flights().at(sent).fraction(VirtualTime::ofMs(15)), 0.5);
+        QCOMPARE(index.inFlightMessages().size(), std::size_t{1});
+        QCOMPARE(index.inFlightMessages().at(sent).fraction(VirtualTime::ofMs(15)), 0.5);
         b.add(VirtualTime::ofMs(16), 1, trace::LinkChanged{NodeId{1}, NodeId{2}, trace::LinkState::Cut});
         b.add(VirtualTime::ofMs(16), 1, trace::MessageHeld{sent});
         index.append(b.take());
         QVERIFY(index.linkCut(NodeId{1}, NodeId{2}));
         QVERIFY(!index.linkCut(NodeId{2}, NodeId{1}));
-        QCOMPARE(index.flights().at(sent).fraction(VirtualTime::ofMs(900)), 0.6);
+        QCOMPARE(index.inFlightMessages().at(sent).fraction(VirtualTime::ofMs(900)), 0.6);
         b.add(VirtualTime::ofMs(1000), 1, trace::MessageReleased{sent, VirtualTime::ofMs(1010)});
         index.append(b.take());
-        QCOMPARE(index.flights().at(sent).fraction(VirtualTime::ofMs(1005)), 0.8);
+        QCOMPARE(index.inFlightMessages().at(sent).fraction(VirtualTime::ofMs(1005)), 0.8);
         b.add(VirtualTime::ofMs(1010), 2, trace::MessageReceived{sent, NodeId{1}, trace::MessageKind::Ack, {}});
         index.append(b.take());
-        QVERIFY(index.flights().empty());
+        QVERIFY(index.inFlightMessages().empty());
     }
 
     void treesFollowTheirHistory() {
@@ -189,7 +189,7 @@ private slots:
             const VirtualTime time = index.records().at(it->first).at;
             if (it->first == index.records().size()) continue;
             if (i % 2 == 0) {
-                index.showRecord(it->first);
+                index.seekToRecord(it->first);
             } else {
                 index.seekToTime(time);
             }
@@ -197,7 +197,7 @@ private slots:
             QCOMPARE(test::summaryOf(index.shown()), it->second);
         }
         QVERIFY(moved.count() > 200);
-        index.showLive();
+        index.goLive();
         QCOMPARE(test::summaryOf(index.shown()), std::prev(was.end())->second);
     }
 
@@ -224,13 +224,13 @@ private slots:
         TraceIndex index({Membership::ofSize(3, 0)});
         for (const trace::Batch& batch : longRun(3))
             index.append(batch);
-        PresentSink sink(behind, index);
-        QSignalSpy refused(&sink, &PresentSink::refused);
-        index.showRecord(5);
+        LiveCommandSink sink(behind, index);
+        QSignalSpy refused(&sink, &LiveCommandSink::rejected);
+        index.seekToRecord(5);
         sink.submit(command::HealAll{});
         QCOMPARE(behind.taken, 0);
         QCOMPARE(refused.count(), 1);
-        index.showLive();
+        index.goLive();
         sink.submit(command::HealAll{});
         QCOMPARE(behind.taken, 1);
     }
@@ -242,7 +242,7 @@ private slots:
             QStringList taken;
         } behind;
         TraceIndex index({Membership::ofSize(3, 0)});
-        PresentSink sink(behind, index);
+        LiveCommandSink sink(behind, index);
         const command::Command kill = command::Kill{{command::NodeSelector::leader()}};
         const command::Command cut = command::parse("cut minority<->majority").value();
         for (int i = 0; i < 2; ++i) {
@@ -268,7 +268,7 @@ private slots:
         b.add({}, 1, trace::NodeKilled{1});
         b.add({}, 1, trace::TimerFired{trace::TimerKind::LeaderTick});
         records.append(b.take());
-        model.follow();
+        model.readNewRecords();
         test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 1);
         model.setShowAll(true);
@@ -277,7 +277,7 @@ private slots:
         model.setFilter(QStringLiteral("CRASHED"));
         test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 1);
-        QCOMPARE(model.data(model.index(0, EventLogModel::What)).toString(), QStringLiteral("node 1: crashed"));
+        QCOMPARE(model.data(model.index(0, EventLogModel::Description)).toString(), QStringLiteral("node 1: crashed"));
         QCOMPARE(model.rowOf(1), 0);
         QCOMPARE(model.rowOf(2), -1);
     }
@@ -294,7 +294,7 @@ private slots:
         test::finishSlicedWork();
         QStringList rows;
         for (int row = 0; row < run.log.rowCount(); ++row)
-            rows << run.log.index(row, EventLogModel::What).data().toString();
+            rows << run.log.index(row, EventLogModel::Description).data().toString();
         const auto has = [&rows](const char* text) {
             return std::ranges::any_of(rows, [text](const QString& row) { return row.endsWith(QLatin1String(text)); });
         };
@@ -315,10 +315,10 @@ private slots:
             for (int i = 0; i < times; ++i)
                 b.add({}, node, trace::ClientDisconnected{ConnectionId{++connection}, session, {}});
             records.append(b.take());
-            model.follow();
+            model.readNewRecords();
             test::finishSlicedWork();
         };
-        const auto text = [&model](int row) { return model.index(row, EventLogModel::What).data().toString(); };
+        const auto text = [&model](int row) { return model.index(row, EventLogModel::Description).data().toString(); };
         end(4, 1);
         const QString alone = text(0);
         end(4, 19);
@@ -352,12 +352,13 @@ private slots:
                 b.add({}, 0, trace::LinkChanged{NodeId{std::uint8_t(from)}, NodeId{std::uint8_t(to)}, state},
                       ordered ? command : 0);
             records.append(b.take());
-            model.follow();
+            model.readNewRecords();
             test::finishSlicedWork();
         };
         change(true, trace::LinkState::Cut);
         QCOMPARE(model.rowCount(), 1);
-        QCOMPARE(model.index(0, EventLogModel::What).data().toString(), QStringLiteral("link 1->3 cut (and 3 more)"));
+        QCOMPARE(model.index(0, EventLogModel::Description).data().toString(),
+                 QStringLiteral("link 1->3 cut (and 3 more)"));
         change(true, trace::LinkState::Up);
         QCOMPARE(model.rowCount(), 2);
         change(false, trace::LinkState::Cut);

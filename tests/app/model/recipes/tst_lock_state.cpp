@@ -83,7 +83,7 @@ struct Bench {
     static QStringList holders(const LockState& lock) {
         QStringList out;
         for (const LockEntry& entry : lock.queue)
-            if (entry.holds) out << entry.who;
+            if (entry.isHolder) out << entry.clientLabel;
         return out;
     }
 };
@@ -105,10 +105,10 @@ private slots:
         const LockState lock = b.look();
         QVERIFY(lock.isLock);
         QCOMPARE(Bench::holders(lock), QStringList{u"ada"_s});
-        QCOMPARE(lock.queue[1].who, u"bob"_s);
-        QCOMPARE(lock.queue[1].watches, std::optional<std::size_t>(0));
-        QCOMPARE(lock.queue[2].watches, std::optional<std::size_t>(1));
-        QCOMPARE(lock.woken, 1);
+        QCOMPARE(lock.queue[1].clientLabel, u"bob"_s);
+        QCOMPARE(lock.queue[1].watchedEntry, std::optional<std::size_t>(0));
+        QCOMPARE(lock.queue[2].watchedEntry, std::optional<std::size_t>(1));
+        QCOMPARE(lock.wakeupCount, 1);
         QCOMPARE(lock.queue[0].timeoutMs, 4000);
         QVERIFY(lock.queue[0].token == b.ensemble.tree().find("/lock/ffe__lock__0000000000")->czxid);
     }
@@ -120,12 +120,12 @@ private slots:
         b.watch("b", "/lock/a-lock-0000000000");
         b.watch("c", "/lock/a-lock-0000000000");
         b.watch("d", "/lock", tree::WatchKind::ChildWatch);
-        QCOMPARE(b.look().woken, 3);
+        QCOMPARE(b.look().wakeupCount, 3);
         b.ensemble.record(
             test::SmallEnsemble::Leader,
             trace::WatchFired{b.ensemble.connectionOf("c"), b.ensemble.sessionOf("c"),
                               tree::WatchEventType::NodeDeleted, b.ensemble.text("/lock/a-lock-0000000000")});
-        QCOMPARE(b.look().woken, 2);
+        QCOMPARE(b.look().wakeupCount, 2);
     }
 
     void readers_hold_together_until_a_writer_waits() {
@@ -136,7 +136,7 @@ private slots:
         b.join("d", "_c_4-__READ__0000000003", "dan");
         const LockState lock = b.look();
         QCOMPARE(Bench::holders(lock), (QStringList{u"ada"_s, u"bob"_s}));
-        QVERIFY(lock.queue[0].reads && !lock.queue[2].reads);
+        QVERIFY(lock.queue[0].isReader && !lock.queue[2].isReader);
     }
 
     /// Readers behind a writer all watch it, and may all go on together when it goes.
@@ -148,7 +148,7 @@ private slots:
             b.watch(client, "/lock/a__lock__0000000000");
         }
         const LockState lock = b.look();
-        QCOMPARE(lock.woken, 2);
+        QCOMPARE(lock.wakeupCount, 2);
         QVERIFY(!lock.isHerd);
     }
 
@@ -163,7 +163,7 @@ private slots:
         QVERIFY(lock.isSplit);
         QCOMPARE(Bench::holders(lock), (QStringList{u"ada"_s, u"bob"_s}));
         QStringList tenures;
-        for (const Tenure& each : b.clients.locks.tenures())
+        for (const LockHold& each : b.clients.locks.lockHolds())
             tenures << holderOf(each, b.clients.requests);
         QCOMPARE(tenures, Bench::holders(lock));
     }
@@ -176,9 +176,9 @@ private slots:
         b.watch("a", "/lock/0__lock__0000000000");
         b.watch("a", "/lock/1__lock__0000000001");
         const LockState lock = b.look();
-        QCOMPARE(lock.queue[1].watches, std::optional<std::size_t>(0));
-        QCOMPARE(lock.queue[2].watches, std::optional<std::size_t>(1));
-        QCOMPARE(lock.woken, 1);
+        QCOMPARE(lock.queue[1].watchedEntry, std::optional<std::size_t>(0));
+        QCOMPARE(lock.queue[2].watchedEntry, std::optional<std::size_t>(1));
+        QCOMPARE(lock.wakeupCount, 1);
     }
 
     /// Ephemeral sequential znodes of unknown names are a lock once one client watches the znode of another.
@@ -194,7 +194,7 @@ private slots:
     void a_holder_without_a_name_has_its_session() {
         Bench b;
         b.join("a", "x__lock__0000000000");
-        QCOMPARE(b.look().queue[0].who, u"0x1001"_s);
+        QCOMPARE(b.look().queue[0].clientLabel, u"0x1001"_s);
     }
 
     void the_text_in_a_znode_is_data() {
@@ -204,7 +204,7 @@ private slots:
         b.ensemble.create("/lock/x__lock__0000000002", std::string("\0\1", 2), tree::ZnodeKind::Ephemeral,
                           b.program("c"));
         const LockState lock = b.look();
-        QCOMPARE(lock.queue[0].who, u"java"_s);
+        QCOMPARE(lock.queue[0].clientLabel, u"java"_s);
         QCOMPARE(lock.queue[0].data, u"data \"10.0.0.7\""_s);
         QVERIFY(lock.queue[1].data.isEmpty() && lock.queue[2].data.isEmpty());
     }
@@ -228,7 +228,7 @@ private slots:
         b.expire(b.ensemble.sessionOf("a"));
         const LockState lock = b.look();
         QCOMPARE(lock.queue.size(), std::size_t{1});
-        QCOMPARE(lock.lost.at(0).who, u"a"_s);
+        QCOMPARE(lock.lost.at(0).clientLabel, u"a"_s);
         QVERIFY(lock.lost.at(0).token < lock.queue.front().token);
         b.join("d", "a__lock__0000000003", "a");  // the program has come back, and its story stays
         QCOMPARE(b.look().lost.size(), std::size_t{1});
@@ -299,8 +299,8 @@ private slots:
         b.refuse();  // only b can have asked
         b.refuse();  // its other attempt
         const LockState lock = b.look();
-        QVERIFY(lock.lost.at(0).news.kind == ExpiryNews::Kind::Told);
-        QVERIFY(b.clients.expiries.refusedBy(b.ensemble.index.records().size()) == next);
+        QVERIFY(lock.lost.at(0).notice.kind == ExpiryNotice::Kind::Notified);
+        QVERIFY(b.clients.expiries.rejectedSession(b.ensemble.index.records().size()) == next);
         QVERIFY(describeLoss(lock.lost.at(1)).contains(u"probably exited"_s));
     }
 
@@ -317,7 +317,7 @@ private slots:
         b.expire(waiter);
         const LockState lock = b.look();
         QCOMPARE(lock.lost.size(), std::size_t{1});
-        QCOMPARE(lock.lost[0].who, u"a"_s);
+        QCOMPARE(lock.lost[0].clientLabel, u"a"_s);
         QVERIFY(lock.lost[0].next.isEmpty());
     }
 
@@ -338,7 +338,7 @@ private slots:
 
     /// The record of a refusal names no session.
     void of_two_programs_the_one_that_comes_back_was_told() {
-        using enum ExpiryNews::Kind;
+        using enum ExpiryNotice::Kind;
         Bench b;
         const SessionId first = b.joinAsProgram("a", 0);
         const SessionId second = b.joinAsProgram("b", 1);
@@ -348,26 +348,26 @@ private slots:
         }
         const auto news = [&b] {
             const LockState lock = b.look();
-            return std::pair(lock.lost.at(1).news.kind, lock.lost.at(0).news.kind);
+            return std::pair(lock.lost.at(1).notice.kind, lock.lost.at(0).notice.kind);
         };
         QVERIFY(b.look().isLock && b.look().queue.empty());
         QVERIFY(news() == std::pair(None, None));
         b.refuse();
-        QVERIFY(news() == std::pair(Perhaps, Perhaps));
+        QVERIFY(news() == std::pair(Unknown, Unknown));
         b.program("a");
-        QVERIFY(news() == std::pair(Told, None));
+        QVERIFY(news() == std::pair(Notified, None));
         b.program("b");
-        QVERIFY(news() == std::pair(Told, Back));
+        QVERIFY(news() == std::pair(Notified, NewSession));
     }
 
     void the_session_of_a_program_runs_out_from_its_cut() {
         Bench b;
         b.joinAsProgram("a", 0);
-        QVERIFY(b.look().queue.at(0).life.isExternal);
+        QVERIFY(b.look().queue.at(0).lifetime.isExternal);
         b.ensemble.pass(10'000);
         b.ensemble.record({}, trace::ClientLinkChanged{b.ensemble.text("a"), 0b1110, {}});
         b.ensemble.pass(2000);
-        QCOMPARE(lifetimeText(b.look().queue.at(0).life), u"isolated, ~4 s left"_s);
+        QCOMPARE(lifetimeText(b.look().queue.at(0).lifetime), u"isolated, ~4 s left"_s);
     }
 
     void boundsHolderHistoryOfBusyLock() {
@@ -378,7 +378,7 @@ private slots:
             b.ensemble.remove("/lock/" + name);
         }
         b.ensemble.flush();
-        QVERIFY(b.clients.locks.tenures().size() <= LockTracker::MaxLockHolds);
+        QVERIFY(b.clients.locks.lockHolds().size() <= LockTracker::MaxLockHolds);
     }
 
     void the_newest_path_comes_first() {
@@ -389,12 +389,12 @@ private slots:
         b.ensemble.create("/plain-0000000000");
         b.ensemble.flush();
         RecipePaths paths;
-        paths.follow(b.ensemble.index.tables());
-        QCOMPARE(paths.of(command::Recipe::Lock), (std::deque<std::string>{"/other", "/lock"}));
+        paths.scanNewTxns(b.ensemble.index.tables());
+        QCOMPARE(paths.pathsFor(command::Recipe::Lock), (std::deque<std::string>{"/other", "/lock"}));
         b.join("b", "z__lock__0000000001");
         b.ensemble.flush();
-        paths.follow(b.ensemble.index.tables());
-        QCOMPARE(paths.of(command::Recipe::Lock), (std::deque<std::string>{"/lock", "/other"}));
+        paths.scanNewTxns(b.ensemble.index.tables());
+        QCOMPARE(paths.pathsFor(command::Recipe::Lock), (std::deque<std::string>{"/lock", "/other"}));
     }
 };
 

@@ -23,25 +23,25 @@ private slots:
         ensemble.apply(tree::CreateSessionTxn{4000}, session);
         ensemble.record(ensemble.Leader, trace::SessionOpened{ConnectionId{51}, session, 4000, false});
         ensemble.settle();
-        QVERIFY(!run.hasUnsaved());
+        QVERIFY(!run.hasUnsavedChanges());
         ensemble.create("/by-a-program", "x", tree::ZnodeKind::Persistent, session);
         ensemble.settle();
-        QVERIFY(run.hasUnsaved());
+        QVERIFY(run.hasUnsavedChanges());
         run.markSaved();
-        run.excuse(command::RunRecipe{command::Recipe::Lock, "/lock"});
+        run.markAutomatic(command::RunRecipe{command::Recipe::Lock, "/lock"});
         ensemble.run("recipe lock /lock");
         ensemble.settle();
-        QVERIFY(!run.hasUnsaved());
+        QVERIFY(!run.hasUnsavedChanges());
         ensemble.run("client ada: create /by-the-user");
         ensemble.settle();
-        QVERIFY(run.hasUnsaved());
+        QVERIFY(run.hasUnsavedChanges());
     }
 
     /// The commands of a file that is played are saved already, and so is what its programs outside wrote.
     void a_played_file_is_no_loss() {
         test::SmallEnsemble ensemble;
         Run run(trace::EnsembleSettings{Membership::ofSize(3, 0)});
-        run.playFile(ConnectionId{51});
+        run.markAsReplay(ConnectionId{51});
         ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };
         const auto write = [&ensemble](std::uint32_t connection, const char* path) {
             const SessionId session{connection};
@@ -52,12 +52,12 @@ private slots:
         };
         ensemble.run("client ada: create /by-the-user-of-the-file");
         write(51, "/by-a-program-of-the-file");
-        QVERIFY(!run.hasUnsaved());
-        run.noteCommand("client ada: create /now");
-        QVERIFY(run.hasUnsaved());
+        QVERIFY(!run.hasUnsavedChanges());
+        run.markModifiedBy("client ada: create /now");
+        QVERIFY(run.hasUnsavedChanges());
         run.markSaved();
         write(53, "/by-a-program");
-        QVERIFY(run.hasUnsaved());
+        QVERIFY(run.hasUnsavedChanges());
     }
 
     /// Views refresh when the index has changed. By hand no further batch follows that would set them right.

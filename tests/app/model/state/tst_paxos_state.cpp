@@ -26,26 +26,26 @@ struct Played {
         runner.run();
         index.append(runner.takeBatch());
     }
-    QString headline() const { return paxosStanding(index.shown(), index.tables()).text; }
+    QString headline() const { return paxosStatus(index.shown(), index.tables()).text; }
     /// The headlines of the run, each once in a row.
     QStringList headlines() {
         QStringList out;
         for (std::uint64_t seq = 1; seq <= index.records().size(); ++seq) {
-            index.showRecord(seq);
+            index.seekToRecord(seq);
             if (out.isEmpty() || out.last() != headline()) out << headline();
         }
-        index.showLive();
+        index.goLive();
         return out;
     }
     /// Title and sentences of each caption, as they were said at its moment.
     QStringList captions() {
         QStringList out;
         for (const Caption& caption : index.captions().captions()) {
-            index.showRecord(caption.record.seq);
+            index.seekToRecord(caption.record.seq);
             const CaptionText text = captionText(caption, index, {});
-            out << text.title + u": "_s + text.what + u' ' + text.why;
+            out << text.title + u": "_s + text.summary + u' ' + text.explanation;
         }
-        index.showLive();
+        index.goLive();
         return out;
     }
 
@@ -280,11 +280,11 @@ private slots:
     /// An acceptor refuses lower ballots before its disk has the promise, and the picture says which it refuses.
     void aPromiseCountsBeforeItIsOnDisk() {
         Played run("disk A1 hold\npropose P2 tea\nwait 100ms");
-        const PaxosNodeView& acceptor = run.index.shown().paxos().node(NodeId{3});
+        const PaxosNodeState& acceptor = run.index.shown().paxos().node(NodeId{3});
         QVERIFY(!acceptor.promised);
-        QVERIFY(acceptor.bound() == Ballot::of(1, NodeId{2}));
+        QVERIFY(acceptor.minBallot() == Ballot::of(1, NodeId{2}));
         Played done("disk A1 hold\npropose P2 tea\nwait 100ms\ndisk A1 ok\nwait 100ms");
-        QVERIFY(!done.index.shown().paxos().node(NodeId{3}).writes);
+        QVERIFY(!done.index.shown().paxos().node(NodeId{3}).pendingPromise);
         QVERIFY(done.index.shown().paxos().node(NodeId{3}).promised);
     }
 
@@ -317,7 +317,7 @@ private slots:
                 add(acceptor, trace::BallotPromised{ballot});
         }
         QCOMPARE(state.ballots().size(), PaxosState::MaxBallots);
-        QVERIFY(state.outlook(tables).isKnown && state.outlook(tables).any);
+        QVERIFY(state.choosableValues(tables).isKnown && state.choosableValues(tables).any);
     }
 };
 

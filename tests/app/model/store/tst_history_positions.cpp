@@ -39,8 +39,8 @@ private slots:
     void the_empty_history_holds_nothing() {
         const Histories h(3, 1, 1);
         HistoryPositions positions;
-        QCOMPARE(positions.of({}, {}, h.tables).count, std::int64_t{0});
-        QCOMPARE(positions.of({}, {{2}, 2}, h.tables).count, std::int64_t{0});
+        QCOMPARE(positions.positionOf({}, {}, h.tables).count, std::int64_t{0});
+        QCOMPARE(positions.positionOf({}, {{2}, 2}, h.tables).count, std::int64_t{0});
     }
 
     void positionsMatchStepByStepCount() {
@@ -49,14 +49,14 @@ private slots:
         HistoryPositions positions;
         HistoryPosition near;
         for (std::uint32_t i = 1; i <= Length; ++i) {
-            near = positions.of({i}, near, h.tables);
+            near = positions.positionOf({i}, near, h.tables);
             QCOMPARE(near.count, std::int64_t{i});
         }
         // `near` may also lie after the transaction, or in another branch.
         for (const std::uint32_t i : {1u, 77u, 5000u, Length - 1}) {
-            QCOMPARE(positions.of({i}, near, h.tables).count, std::int64_t{i});
+            QCOMPARE(positions.positionOf({i}, near, h.tables).count, std::int64_t{i});
         }
-        QCOMPARE(positions.of(h.otherEnd, near, h.tables).count, std::int64_t{600});
+        QCOMPARE(positions.positionOf(h.otherEnd, near, h.tables).count, std::int64_t{600});
     }
 
     void cacheSizeIsBounded() {
@@ -65,7 +65,7 @@ private slots:
         HistoryPositions positions;
         HistoryPosition near;
         for (std::uint32_t i = 1; i <= Length; ++i)
-            near = positions.of({i}, near, h.tables);
+            near = positions.positionOf({i}, near, h.tables);
         QVERIFY(positions.cacheSize() <= HistoryPositions::MaxCacheSize);
         QVERIFY(positions.cacheSize() >= HistoryPositions::MaxCacheSize / 2);
     }

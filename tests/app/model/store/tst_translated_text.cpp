@@ -33,16 +33,16 @@ private slots:
 
     void phrasesInsideAPhraseAreTranslatedToo() {
         const Text lost = makeText<Phrase::FaultAtNode>(makeText<Phrase::DiskLostSynced>(), NodeId{3});
-        QCOMPARE(inWindowLanguage(lost), u"<<outside the fault model: a disk lost synced data>, node 3>"_s);
+        QCOMPARE(translated(lost), u"<<outside the fault model: a disk lost synced data>, node 3>"_s);
     }
     void aPathStaysAsItIs() {
-        QCOMPARE(inWindowLanguage(makeText<Phrase::WatchFiresAgain>("/a%1%2")),
+        QCOMPARE(translated(makeText<Phrase::WatchFiresAgain>("/a%1%2")),
                  u"<the watch on /a%1%2 fired again without being set again>"_s);
-        QCOMPARE(inWindowLanguage(makeText<Phrase::SequenceNotNext>("the client closed the connection", 7)),
+        QCOMPARE(translated(makeText<Phrase::SequenceNotNext>("the client closed the connection", 7)),
                  u"<the sequence number of the client closed the connection does not follow 7>"_s);
     }
     void placeholdersCanBeReordered() {
-        QCOMPARE(filled(u"%2 before %1, 5 %"_s, {u"%2"_s, u"b"_s}), u"b before %2, 5 %"_s);
+        QCOMPARE(substituteArgs(u"%2 before %1, 5 %"_s, {u"%2"_s, u"b"_s}), u"b before %2, 5 %"_s);
     }
 
 private:

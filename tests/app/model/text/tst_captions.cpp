@@ -77,7 +77,7 @@ struct Fixture {
     CaptionText last() { return captionText(captions().back(), index, requests); }
     QString all() {
         const CaptionText text = last();
-        return text.title + u" | "_s + text.what + u" | "_s + text.why;
+        return text.title + u" | "_s + text.summary + u" | "_s + text.explanation;
     }
     CaptionKind kind() { return captions().back().kind; }
 };
@@ -98,34 +98,35 @@ private slots:
     void an_election_says_why_only_where_its_cause_tells() {
         Fixture f;
         f.look(1, trace::TimerFired{trace::TimerKind::LeaderTimeout});
-        QCOMPARE(f.kind(), CaptionKind::ElectionBegun);
-        QCOMPARE(f.last().what, u"It received nothing from node 3 for 2 s."_s);
+        QCOMPARE(f.kind(), CaptionKind::ElectionStarted);
+        QCOMPARE(f.last().summary, u"It received nothing from node 3 for 2 s."_s);
         // The cause is a message, which tells no reason. The caption must not make one up.
         f.look(2, trace::MessageReceived{1, n(3), trace::MessageKind::Commit, trace::Channel::Quorum});
-        QCOMPARE(f.last().what, u"It no longer follows node 3."_s);
+        QCOMPARE(f.last().summary, u"It no longer follows node 3."_s);
     }
 
     void classifiesElectionCause_data() {
         QTest::addColumn<int>("node");
         QTest::addColumn<trace::Event>("cause");
-        QTest::addColumn<GiveUp>("why");
+        QTest::addColumn<StepDownReason>("why");
         const auto fired = [](trace::TimerKind timer) { return trace::Event{trace::TimerFired{timer}}; };
         const trace::Event received =
             trace::MessageReceived{1, n(3), trace::MessageKind::Trunc, trace::Channel::Quorum};
-        QTest::newRow("follower: silence") << 1 << fired(trace::TimerKind::LeaderTimeout) << GiveUp::LeaderSilent;
-        QTest::newRow("follower: initLimit") << 1 << fired(trace::TimerKind::Init) << GiveUp::NotSynchronised;
-        QTest::newRow("follower: a packet") << 1 << received << GiveUp::Unknown;
-        QTest::newRow("leader: initLimit") << 3 << fired(trace::TimerKind::Init) << GiveUp::NoFollowers;
-        QTest::newRow("leader: syncLimit") << 3 << fired(trace::TimerKind::LeaderTick) << GiveUp::NoQuorumHeard;
-        QTest::newRow("leader: a packet") << 3 << received << GiveUp::Unknown;
+        QTest::newRow("follower: silence")
+            << 1 << fired(trace::TimerKind::LeaderTimeout) << StepDownReason::LeaderTimeout;
+        QTest::newRow("follower: initLimit") << 1 << fired(trace::TimerKind::Init) << StepDownReason::SyncTimeout;
+        QTest::newRow("follower: a packet") << 1 << received << StepDownReason::Unknown;
+        QTest::newRow("leader: initLimit") << 3 << fired(trace::TimerKind::Init) << StepDownReason::NoFollowers;
+        QTest::newRow("leader: syncLimit") << 3 << fired(trace::TimerKind::LeaderTick) << StepDownReason::QuorumLost;
+        QTest::newRow("leader: a packet") << 3 << received << StepDownReason::Unknown;
     }
     void classifiesElectionCause() {
         QFETCH(int, node);
         QFETCH(trace::Event, cause);
-        QFETCH(GiveUp, why);
+        QFETCH(StepDownReason, why);
         Fixture f;
         f.look(node, cause);
-        QCOMPARE(f.captions().back().why, why);
+        QCOMPARE(f.captions().back().reason, why);
     }
 
     void a_connection_that_ends_right_before_is_the_cause() {
@@ -136,20 +137,20 @@ private slots:
             f.add(1, trace::ConnectionClosed{n(peer), trace::Channel::Quorum, 7}, cause);
             f.add(1, trace::ServingStopped{}, cause);
             f.add(1, looking, cause);
-            return f.captions().back().why;
+            return f.captions().back().reason;
         };
         const trace::Event reset = trace::CommandIssued{};
-        QCOMPARE(ended(3, nullptr), GiveUp::ConnectionLost);
-        QCOMPARE(ended(3, &reset), GiveUp::ConnectionLost);
-        QCOMPARE(ended(2, &reset), GiveUp::Unknown);
+        QCOMPARE(ended(3, nullptr), StepDownReason::ConnectionLost);
+        QCOMPARE(ended(3, &reset), StepDownReason::ConnectionLost);
+        QCOMPARE(ended(2, &reset), StepDownReason::Unknown);
     }
 
     void a_leader_that_was_never_reached_accepts_no_connection() {
         Fixture f(false);
         f.add(1, trace::RoleChanged{trace::Role::Following, trace::Phase::Discovery, n(3), {}, {}});
         f.add(1, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
-        QCOMPARE(f.captions().back().why, GiveUp::NoConnection);
-        QVERIFY(f.last().what.contains(u"is not accepting connections"_s));
+        QCOMPARE(f.captions().back().reason, StepDownReason::ConnectionRefused);
+        QVERIFY(f.last().summary.contains(u"is not accepting connections"_s));
     }
 
     void a_leader_without_numbers_says_so() {
@@ -158,8 +159,8 @@ private slots:
         const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, last);
         f.add(3, trace::TxnLogged{txn, last});
         f.look(3, trace::MessageReceived{1, n(1), trace::MessageKind::Request, trace::Channel::Quorum});
-        QCOMPARE(f.captions().back().why, GiveUp::CounterUsedUp);
-        QVERIFY(f.last().what.contains(u"ran out of zxids"_s));
+        QCOMPARE(f.captions().back().reason, StepDownReason::ZxidRollover);
+        QVERIFY(f.last().summary.contains(u"ran out of zxids"_s));
     }
 
     void those_who_look_for_the_same_reason_are_one_caption() {
@@ -176,7 +177,7 @@ private slots:
         f.add(3, trace::Proposed{txn, Z1});
         f.look(3, trace::TimerFired{trace::TimerKind::LeaderTick});
         QCOMPARE(f.last().title, u"Node 3 stepped down"_s);
-        QVERIFY(f.last().why.contains(u"may be committed later or discarded"_s));
+        QVERIFY(f.last().explanation.contains(u"may be committed later or discarded"_s));
     }
 
     void a_new_epoch_keeps_what_is_in_its_history_and_cuts_off_the_rest() {
@@ -191,14 +192,14 @@ private slots:
         f.at = ms(12'000);
         // Nodes 1 and 2 have the first two of the four transactions; only the old leader has the others.
         f.add(2, trace::EpochEstablished{Epoch{2}, txns[1], set({1, 2}).bits()});
-        QCOMPARE(f.captions().back().open, 1);
+        QCOMPARE(f.captions().back().uncommitted, 1);
         QCOMPARE(f.captions().back().dropped, 2);
-        QVERIFY(f.last().why.contains(u"This commits 1 pending write(s)"_s));
-        QVERIFY(f.last().why.contains(u"2 pending write(s) not in that history"_s));
+        QVERIFY(f.last().explanation.contains(u"This commits 1 pending write(s)"_s));
+        QVERIFY(f.last().explanation.contains(u"2 pending write(s) not in that history"_s));
         // The caption of the next epoch does not count these proposals again.
         f.at = ms(14'000);
         f.add(2, trace::EpochEstablished{Epoch{3}, txns[1], set({1, 2}).bits()});
-        QCOMPARE(f.captions().back().open + f.captions().back().dropped, 0);
+        QCOMPARE(f.captions().back().uncommitted + f.captions().back().dropped, 0);
     }
 
     void disconnectLeavesPendingWritesUnknown() {
@@ -212,17 +213,17 @@ private slots:
         QCOMPARE(f.captions().size(), before);
         f.add(1, trace::ClientDisconnected{ConnectionId{1}, {}, {}});
         QCOMPARE(f.kind(), CaptionKind::ResponsesLost);
-        QCOMPARE(f.captions().back().unanswered, 1);
-        QVERIFY(f.last().why.contains(u"Read the znode to find out"_s));
-        QVERIFY(!f.last().what.contains(u"failed"_s));
+        QCOMPARE(f.captions().back().pendingWrites, 1);
+        QVERIFY(f.last().explanation.contains(u"Read the znode to find out"_s));
+        QVERIFY(!f.last().summary.contains(u"failed"_s));
     }
 
     void crashLeavesPendingWritesUnknown() {
         Fixture f;
         f.add(1, trace::ClientCall{ConnectionId{1}, {}, 1, 1, {}});
         f.add(1, trace::NodeKilled{1});
-        QCOMPARE(f.captions().back().unanswered, 1);
-        QVERIFY(f.last().what.contains(u"the outcome is unknown"_s));
+        QCOMPARE(f.captions().back().pendingWrites, 1);
+        QVERIFY(f.last().summary.contains(u"the outcome is unknown"_s));
     }
 
     void a_lost_vote_is_within_the_model_and_a_lost_proposal_is_not() {
@@ -233,16 +234,16 @@ private slots:
         };
         drop(trace::MessageKind::Proposal, trace::DropReason::Lost);
         QCOMPARE(f.kind(), CaptionKind::MessageLost);
-        QVERIFY(f.last().what.startsWith(u"PROPOSAL was dropped on 3→1"_s));
-        QVERIFY(f.last().why.contains(u"outside the fault model"_s));
+        QVERIFY(f.last().summary.startsWith(u"PROPOSAL was dropped on 3→1"_s));
+        QVERIFY(f.last().explanation.contains(u"outside the fault model"_s));
         drop(trace::MessageKind::Notification, trace::DropReason::Lost);
-        QVERIFY(!f.last().why.contains(u"outside the fault model"_s));
+        QVERIFY(!f.last().explanation.contains(u"outside the fault model"_s));
         const auto before = f.captions().size();
         drop(trace::MessageKind::Proposal, trace::DropReason::ConnectionBroken);
         QCOMPARE(f.captions().size(), before);
         const auto sent = f.add(3, f.b.message(1, trace::MessageKind::Commit, Z1, f.at));
         f.add(3, trace::MessageDuplicated{sent, sent});
-        QCOMPARE(f.kind(), CaptionKind::MessageRepeated);
+        QCOMPARE(f.kind(), CaptionKind::MessageDuplicated);
     }
 
     void a_first_vote_for_oneself_is_no_news_and_a_changed_one_is() {
@@ -332,7 +333,7 @@ private slots:
         Fixture f;
         const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, Z1);
         f.add(3, trace::Proposed{txn, Z1});
-        QCOMPARE(f.last().why, u"The leader commits it once 2 of 3 nodes confirm it is on disk."_s);
+        QCOMPARE(f.last().explanation, u"The leader commits it once 2 of 3 nodes confirm it is on disk."_s);
         f.at = ms(10'010);
         for (const int node : {1, 3}) {
             f.add(node, trace::Persisted{trace::DurableKind::Txn, {}, txn, Z1});
@@ -340,8 +341,8 @@ private slots:
         }
         f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
         QCOMPARE(f.last().title, u"Committed"_s);
-        QCOMPARE(f.last().what, u"/a exists with no data: 2 of 3 nodes acknowledged it (1 and 3)."_s);
-        QVERIFY(f.last().why.contains(u"unless these disks lose data"_s));
+        QCOMPARE(f.last().summary, u"/a exists with no data: 2 of 3 nodes acknowledged it (1 and 3)."_s);
+        QVERIFY(f.last().explanation.contains(u"unless these disks lose data"_s));
         f.at = ms(10'020);
         f.add(3, trace::Committed{txn, Z1, set({3}).bits()});
         QCOMPARE(f.last().title, u"Committed without a quorum"_s);
@@ -364,14 +365,14 @@ private slots:
             f.add(3, trace::ProposalAcked{n(node), Z1});
         }
         f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
-        QVERIFY2(f.last().what.endsWith(u"2 of 3 nodes acknowledged it (1 and 3)."_s), qPrintable(f.last().what));
+        QVERIFY2(f.last().summary.endsWith(u"2 of 3 nodes acknowledged it (1 and 3)."_s), qPrintable(f.last().summary));
         if (snapshot) has.what = trace::DurableKind::Snapshot;
         f.add(2, has);
-        QVERIFY2(f.last().what.contains(u"2 of 3"_s), qPrintable(f.last().what));
+        QVERIFY2(f.last().summary.contains(u"2 of 3"_s), qPrintable(f.last().summary));
         const trace::MessageSent ack =
             f.b.message(3, trace::MessageKind::Ack, snapshot ? Zxid::of(Epoch{1}, 0) : Z1, f.at);
         f.add(3, trace::MessageReceived{f.add(2, ack), n(2), ack.kind, ack.channel});
-        QVERIFY2(f.last().what.endsWith(u"all 3 nodes acknowledged it."_s), qPrintable(f.last().what));
+        QVERIFY2(f.last().summary.endsWith(u"all 3 nodes acknowledged it."_s), qPrintable(f.last().summary));
         QCOMPARE(f.index.proposals().back().durable.size(), 3);
         f.add(2, trace::DiskLost{});
         f.index.append(f.b.take());
@@ -382,8 +383,8 @@ private slots:
         Fixture f;
         const auto txn = f.txn(tree::ErrorTxn{tree::ErrorCode::NodeExists}, Z1);
         f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
-        QVERIFY(f.last().why.contains(u"changes nothing"_s));
-        QVERIFY(f.last().what.contains(u"NodeExists"_s));
+        QVERIFY(f.last().explanation.contains(u"changes nothing"_s));
+        QVERIFY(f.last().summary.contains(u"NodeExists"_s));
     }
 
     void a_refused_multi_is_not_called_written() {
@@ -402,25 +403,25 @@ private slots:
         }
         QCOMPARE(f.captions().back().links.size(), std::size_t{4});
         QCOMPARE(f.last().title, u"Node 3 is isolated from 1 and 2"_s);
-        QCOMPARE(f.last().why, u"The leader, node 3, is isolated. Writes cannot commit."_s);
+        QCOMPARE(f.last().explanation, u"The leader, node 3, is isolated. Writes cannot commit."_s);
         const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, Z1);
         f.add(3, trace::Proposed{txn, Z1});
-        QCOMPARE(f.kind(), CaptionKind::Stranded);
-        QVERIFY(f.last().why.contains(u"may still be committed later"_s));
-        QVERIFY(!f.last().why.contains(u"lost"_s));
+        QCOMPARE(f.kind(), CaptionKind::ProposalWithoutQuorum);
+        QVERIFY(f.last().explanation.contains(u"may still be committed later"_s));
+        QVERIFY(!f.last().explanation.contains(u"lost"_s));
     }
 
     /// The sentence on a refused request may stand while the node finds a leader.
     void a_refusal_stays_true() {
         Fixture f;
         f.add(3, trace::RequestAbandoned{f.say("ada"), 1, trace::AbandonReason::NoLeader});
-        QCOMPARE(f.last().what, u"Node 3 had no leader."_s);
+        QCOMPARE(f.last().summary, u"Node 3 had no leader."_s);
         for (const int id : {1, 2}) {
             f.add(0, cut(3, id));
             f.add(0, cut(id, 3));
         }
         f.add(3, trace::RequestAbandoned{f.say("ada"), 2, trace::AbandonReason::NoQuorum});
-        const QString refused = f.last().what;
+        const QString refused = f.last().summary;
         QCOMPARE(refused, u"Node 3 could not reach any other node."_s);
         const Caption caption = f.captions().back();
         for (const int id : {1, 2}) {
@@ -428,7 +429,7 @@ private slots:
             f.add(0, heal(id, 3));
         }
         f.captions();
-        QCOMPARE(captionText(caption, f.index, f.requests).what, refused);
+        QCOMPARE(captionText(caption, f.index, f.requests).summary, refused);
     }
 
     /// Not by the command after which the client's timer was armed.
@@ -453,13 +454,13 @@ private slots:
         Fixture f;
         f.add(0, cut(3, 1));
         QCOMPARE(f.last().title, u"Node 1 cannot receive from node 3"_s);
-        QCOMPARE(f.last().why, u"Node 3 is the leader. Nodes 2 and 3 accept writes."_s);
+        QCOMPARE(f.last().explanation, u"Node 3 is the leader. Nodes 2 and 3 accept writes."_s);
         f.at = ms(11'000);
         f.add(0, cut(3, 2));
-        QVERIFY(f.last().why.contains(u"Writes cannot commit"_s));
+        QVERIFY(f.last().explanation.contains(u"Writes cannot commit"_s));
         f.at = ms(12'000);
         f.add(0, heal(3, 1));
-        QVERIFY(f.last().what.contains(u"still cut"_s));
+        QVERIFY(f.last().summary.contains(u"still cut"_s));
         f.add(0, heal(3, 2));
         QCOMPARE(f.last().title, u"All links healed"_s);
     }
@@ -488,42 +489,42 @@ private slots:
             hold.on = hold.anyKind = true;
             f.add(0, hold);
         }
-        QCOMPARE(f.last().what, u"Messages on 1↔2, 3→1 wait until released."_s);
+        QCOMPARE(f.last().summary, u"Messages on 1↔2, 3→1 wait until released."_s);
     }
 
     void damage_that_a_start_notices_is_within_the_model() {
         Fixture f;
         f.add(1, trace::DiskDamaged{{}, false});
-        QVERIFY(!f.last().why.contains(u"outside the fault model"_s));
+        QVERIFY(!f.last().explanation.contains(u"outside the fault model"_s));
         f.at = ms(11'000);
         f.add(1, trace::DiskDamaged{{}, true});
-        QVERIFY(f.last().why.contains(u"outside the fault model"_s));
+        QVERIFY(f.last().explanation.contains(u"outside the fault model"_s));
     }
 
     void who_has_crashed_and_what_remains() {
         Fixture f;
         f.add(3, trace::NodeKilled{1});
         QCOMPARE(f.last().title, u"The leader, node 3, crashed"_s);
-        QCOMPARE(f.last().why, u"Writes are unavailable during leader election."_s);
+        QCOMPARE(f.last().explanation, u"Writes are unavailable during leader election."_s);
         f.at = ms(11'000);
         f.add(1, trace::NodeKilled{1});
         QCOMPARE(f.last().title, u"Node 1 crashed"_s);
-        QCOMPARE(f.last().why, u"Writes are unavailable with only 1 of 3 nodes (quorum is 2)."_s);
+        QCOMPARE(f.last().explanation, u"Writes are unavailable with only 1 of 3 nodes (quorum is 2)."_s);
     }
 
     void a_crashed_follower_is_not_missed() {
         Fixture f;
         f.add(1, trace::NodeKilled{1});
-        QCOMPARE(f.last().why, u"Node 3 is the leader. Nodes 2 and 3 accept writes."_s);
+        QCOMPARE(f.last().explanation, u"Node 3 is the leader. Nodes 2 and 3 accept writes."_s);
     }
 
     void a_frozen_leader_is_waited_for() {
         Fixture f;
         f.add(3, trace::NodeFrozen{});
         QCOMPARE(f.last().title, u"Node 3 is frozen"_s);
-        QVERIFY(f.last().why.contains(u"Writes stall until it is replaced"_s));
+        QVERIFY(f.last().explanation.contains(u"Writes stall until it is replaced"_s));
         f.add(3, trace::NodeThawed{});
-        QVERIFY(f.last().what.contains(u"stale reads"_s));
+        QVERIFY(f.last().summary.contains(u"stale reads"_s));
     }
 
     void a_disk_that_ends_a_replica_is_said_once() {
@@ -535,7 +536,7 @@ private slots:
                          {seq + 1, f.at, seq, n(1), trace::NodeKilled{1}}};
         batch.endTime = f.at;
         f.index.append(batch);
-        QCOMPARE(f.index.captions().captions().back().kind, CaptionKind::DiskEnded);
+        QCOMPARE(f.index.captions().captions().back().kind, CaptionKind::DiskCrash);
     }
 
     void eachDiskFaultHasDistinctTitle() {
@@ -548,20 +549,20 @@ private slots:
         }
         QCOMPARE(said.size(), int(trace::DiskState::Short));
         f.add(1, trace::DiskChanged{trace::DiskState::Lying, 1});
-        QVERIFY(f.last().why.contains(u"outside the fault model"_s));
+        QVERIFY(f.last().explanation.contains(u"outside the fault model"_s));
         f.at = f.at + ms(1000);
         f.add(1, trace::DiskChanged{trace::DiskState::Ok, 1});
-        QCOMPARE(f.kind(), CaptionKind::Mended);
+        QCOMPARE(f.kind(), CaptionKind::FaultCleared);
     }
 
     void an_expiry_is_a_matter_of_clocks_and_closes_in_one_transaction() {
         Fixture f;
         f.add(3, trace::SessionExpired{SessionId{0x77}});
-        QVERIFY(f.last().why.contains(u"may be alive and unaware"_s));
-        QVERIFY(f.last().why.contains(u"unknown"_s));
+        QVERIFY(f.last().explanation.contains(u"may be alive and unaware"_s));
+        QVERIFY(f.last().explanation.contains(u"unknown"_s));
         const auto txn = f.txn(tree::CloseSessionTxn{{"/e1", "/e2"}}, Z1);
         f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
-        QVERIFY(f.last().what.contains(u"/e1, /e2"_s));
+        QVERIFY(f.last().summary.contains(u"/e1, /e2"_s));
         QCOMPARE(f.last().title, u"Client 0x77 closed its session"_s);
     }
 
@@ -588,12 +589,12 @@ private slots:
         f.at = f.at + ms(5000);
         f.add(3, trace::SessionExpired{session});
         QCOMPARE(f.last().title, u"Client 0x77 timed out"_s);
-        QCOMPARE(f.last().what, why);
+        QCOMPARE(f.last().summary, why);
         const auto txn = f.txn(tree::CloseSessionTxn{{"/lock"}}, Z1);
         f.add(3, trace::Committed{txn, Z1, set({2, 3}).bits()});
         QCOMPARE(f.last().title, u"Client 0x77 lost its session"_s);
-        QCOMPARE(f.last().what, u"This deleted 1 ephemeral znode(s): /lock."_s);
-        QCOMPARE(f.last().why, why);
+        QCOMPARE(f.last().summary, u"This deleted 1 ephemeral znode(s): /lock."_s);
+        QCOMPARE(f.last().explanation, why);
         for (const Caption& caption : f.captions())
             if (caption.expired) QCOMPARE(causeOf(caption, f.index.captions(), f.index.records()), cause);
     }
@@ -611,7 +612,7 @@ private slots:
         QCOMPARE(causeOf(f.captions().back(), f.index.captions(), f.index.records()), commandSeq);
         const auto txn = f.txn(tree::CloseSessionTxn{{"/lock"}}, Z1);
         f.add(3, trace::Committed{txn, Z1, set({2, 3}).bits()});
-        QCOMPARE(f.last().why, u"A command forced the session to expire."_s);
+        QCOMPARE(f.last().explanation, u"A command forced the session to expire."_s);
         QCOMPARE(causeOf(f.captions().back(), f.index.captions(), f.index.records()), expired);
     }
 
@@ -623,9 +624,9 @@ private slots:
                                         tree::WatchEventType::NodeDataChanged, path});
         }
         QCOMPARE(f.captions().back().count, 2);
-        QVERIFY(f.last().what.contains(u"NodeDataChanged"_s));
+        QVERIFY(f.last().summary.contains(u"NodeDataChanged"_s));
         QVERIFY(f.last().title.contains(u"/config"_s));
-        QVERIFY(f.last().why.contains(u"must read"_s));
+        QVERIFY(f.last().explanation.contains(u"must read"_s));
     }
 
     void holds_clogs_slow_replicas_and_clocks_come_and_go() {
@@ -634,22 +635,22 @@ private slots:
             f.at = f.at + ms(1000);
             f.add(node, event);
             QCOMPARE(f.kind(), kind);
-            QVERIFY(!f.last().what.isEmpty());
+            QVERIFY(!f.last().summary.isEmpty());
         };
         check(0, trace::HoldChanged{n(1), n(2), true, true, {}, {}, {}}, CaptionKind::Held);
         check(0, trace::HoldChanged{n(1), n(2), false, true, {}, {}, {}}, CaptionKind::HoldEnded);
         check(0, trace::LinkClogged{n(1), n(2), ms(99'000)}, CaptionKind::Slowed);
-        check(0, trace::LinkDelayed{n(1), n(2), {}, {}}, CaptionKind::Mended);
+        check(0, trace::LinkDelayed{n(1), n(2), {}, {}}, CaptionKind::FaultCleared);
         check(1, trace::NodeSlowed{ms(5)}, CaptionKind::Slowed);
-        check(1, trace::NodeSlowed{{}}, CaptionKind::Mended);
+        check(1, trace::NodeSlowed{{}}, CaptionKind::FaultCleared);
         check(1, trace::ClockChanged{ms(5), 1000}, CaptionKind::Slowed);
-        QVERIFY(f.last().why.contains(u"do not depend on clocks"_s));
-        check(1, trace::ClockChanged{{}, 1000}, CaptionKind::Mended);
+        QVERIFY(f.last().explanation.contains(u"do not depend on clocks"_s));
+        check(1, trace::ClockChanged{{}, 1000}, CaptionKind::FaultCleared);
         check(1, trace::TimersHeld{true}, CaptionKind::Slowed);
         QVERIFY(f.last().title.contains(u"timers are paused"_s));
-        check(1, trace::TimersHeld{false}, CaptionKind::Mended);
+        check(1, trace::TimersHeld{false}, CaptionKind::FaultCleared);
         check(1, trace::ReadOnlyChanged{true, Z1}, CaptionKind::ReadOnly);
-        QVERIFY(f.last().why.contains(u"uncommitted data"_s));
+        QVERIFY(f.last().explanation.contains(u"uncommitted data"_s));
     }
 
     void neighbours_are_found_by_record() {
@@ -679,13 +680,13 @@ private slots:
         f.at = ms(60'000);
         const auto heals = f.add(0, trace::CommandIssued{trace::CommandSource::Scenario, {}});
         f.captions();
-        QVERIFY(f.index.captions().saying(heals));
+        QVERIFY(f.index.captions().narration(heals));
         const auto acts = f.add(0, trace::CommandIssued{trace::CommandSource::User, {}});
         f.captions();
-        QVERIFY(f.index.captions().saying(heals));
-        QVERIFY(!f.index.captions().saying(acts));
-        QVERIFY(!f.index.captions().isUsersTurn(heals));
-        QVERIFY(f.index.captions().isUsersTurn(acts));
+        QVERIFY(f.index.captions().narration(heals));
+        QVERIFY(!f.index.captions().narration(acts));
+        QVERIFY(!f.index.captions().isUserInControl(heals));
+        QVERIFY(f.index.captions().isUserInControl(acts));
     }
 
     /// A text of the scenario gives way to the event that the scenario's next command brings about.
@@ -699,8 +700,8 @@ private slots:
         const auto command = f.add(0, trace::CommandIssued{trace::CommandSource::Scenario, {}});
         const auto killed = f.add(1, trace::NodeKilled{1}, command);
         f.captions();
-        QVERIFY(f.index.captions().saying(command));
-        QVERIFY(!f.index.captions().saying(killed));
+        QVERIFY(f.index.captions().narration(command));
+        QVERIFY(!f.index.captions().narration(killed));
     }
 
     /// Writes of the program's own clients are told one by one, however close they are in virtual time.
@@ -716,7 +717,7 @@ private slots:
             f.add(3, trace::Committed{txn, zxid, set({1, 3}).bits()});
         }
         QCOMPARE(f.captions().size(), before + 3);
-        QCOMPARE(f.last().what, u"/hello is \"v3\": 2 of 3 nodes acknowledged it (1 and 3)."_s);
+        QCOMPARE(f.last().summary, u"/hello is \"v3\": 2 of 3 nodes acknowledged it (1 and 3)."_s);
     }
 
     void a_client_that_comes_back_to_its_node_has_not_moved() {
@@ -730,7 +731,7 @@ private slots:
         QCOMPARE(serve(1, true), before);
         QCOMPARE(serve(2, true), before + 1);
         QCOMPARE(f.last().title, u"Client 0x77 connected to node 2"_s);
-        QCOMPARE(f.last().what, u"Node 3 is the leader. All 3 nodes accept writes."_s);
+        QCOMPARE(f.last().summary, u"Node 3 is the leader. All 3 nodes accept writes."_s);
         f.add(3, trace::SessionOpened{ConnectionId{1}, SessionId{0x77}, 4000, true, {}});
         QCOMPARE(f.last().title, u"Client 0x77 connected to node 3"_s);
         f.add(2, trace::SessionOpened{ConnectionId{1}, SessionId{0x78}, 4000, true, {}});
@@ -747,8 +748,8 @@ private slots:
         f.at = ms(11'000);
         f.add(2, trace::ClientConnected{ConnectionId{2}, false});
         f.add(2, trace::SessionOpened{ConnectionId{2}, SessionId{7}, 4000, true, {}});
-        QCOMPARE(f.last().what, u"1 write(s) got no response, so the outcome is unknown."_s);
-        QCOMPARE(f.last().why, u"Node 3 is the leader. Nodes 2 and 3 accept writes."_s);
+        QCOMPARE(f.last().summary, u"1 write(s) got no response, so the outcome is unknown."_s);
+        QCOMPARE(f.last().explanation, u"Node 3 is the leader. Nodes 2 and 3 accept writes."_s);
     }
 
     void a_client_that_the_user_puts_at_a_node_is_told_once() {
@@ -772,7 +773,7 @@ private slots:
         QCOMPARE(connect(3, asks), told);  // what it asks has a caption of its own
         QCOMPARE(connect(3, issue("client cleo at 3", trace::CommandSource::Scenario)), told);
         QCOMPARE(connect(3, issue("client dan at 3")), told + 1);
-        QCOMPARE(f.last().what, u"Node 3 is the leader and orders all writes."_s);
+        QCOMPARE(f.last().summary, u"Node 3 is the leader and orders all writes."_s);
     }
 
     void a_connection_that_the_user_breaks_is_told() {
@@ -802,7 +803,7 @@ private slots:
             return f.captions().size();
         };
         const auto own = read(1);
-        QCOMPARE(f.last().what, u"Node 1 does not have /config."_s);
+        QCOMPARE(f.last().summary, u"Node 1 does not have /config."_s);
         QCOMPARE(read(2), own);  // nobody in the window asked
     }
 
@@ -819,9 +820,9 @@ private slots:
         f.at = ms(20'000);
         f.add(1, trace::NodeStarted{2});
         const std::uint64_t started = f.captions().back().record.seq;
-        QVERIFY(!log.saying(killed));
-        QCOMPARE(log.saying(quiet)->message.text, std::string("second"));
-        QVERIFY(log.saying(started));
+        QVERIFY(!log.narration(killed));
+        QCOMPARE(log.narration(quiet)->message.text, std::string("second"));
+        QVERIFY(log.narration(started));
         QCOMPARE(log.before(started)->record, quiet);
         QCOMPARE(log.before(quiet)->record, killed);
         QCOMPARE(log.after(killed)->record, quiet);

@@ -43,8 +43,8 @@ private slots:
         const auto statuses = check::Suite(trace::EnsembleSettings{Membership::ofSize(3, 0)}).statuses();
         QVERIFY(statuses.size() > 30);
         for (const trace::CheckerStatus& status : statuses) {
-            QVERIFY2(known.contains(spelt(status.name)), status.name.data());
-            QVERIFY2(known.contains(spelt(status.description)), status.description.data());
+            QVERIFY2(known.contains(toQString(status.name)), status.name.data());
+            QVERIFY2(known.contains(toQString(status.description)), status.description.data());
         }
     }
 };

@@ -57,16 +57,18 @@ private slots:
 
     void only_a_quorum_of_quick_disks_need_not_wait() {
         Bench b;
-        QCOMPARE(b.said("disk 1 slow 10").why, u"Commits are not delayed."_s);
-        QCOMPARE(b.said("disk 2 slow 10").why, u"Every quorum includes a slow disk, so every decision is delayed."_s);
+        QCOMPARE(b.said("disk 1 slow 10").explanation, u"Commits are not delayed."_s);
+        QCOMPARE(b.said("disk 2 slow 10").explanation,
+                 u"Every quorum includes a slow disk, so every decision is delayed."_s);
     }
 
     void only_a_quorum_of_quick_nodes_need_not_wait() {
         Bench b;
-        QCOMPARE(b.said("slow 1 5ms").why, u"Commits are not delayed, but its own clients are."_s);
-        QCOMPARE(b.said("slow 2 5ms").why, u"Every quorum includes a slow node, so every decision is delayed."_s);
+        QCOMPARE(b.said("slow 1 5ms").explanation, u"Commits are not delayed, but its own clients are."_s);
+        QCOMPARE(b.said("slow 2 5ms").explanation,
+                 u"Every quorum includes a slow node, so every decision is delayed."_s);
         b.said("slow 1,2 ok");
-        QCOMPARE(b.said("slow leader 5ms").why, u"It is the leader, so every write is delayed."_s);
+        QCOMPARE(b.said("slow leader 5ms").explanation, u"It is the leader, so every write is delayed."_s);
     }
 
     void a_healed_link_may_still_be_held() {
@@ -75,7 +77,7 @@ private slots:
         b.said("cut 1<->3");
         const CaptionText healed = b.said("heal 1<->3");
         QCOMPARE(healed.title, u"One link fault cleared"_s);
-        QCOMPARE(healed.what, u"Another fault still blocks or delays messages on 1→3."_s);
+        QCOMPARE(healed.summary, u"Another fault still blocks or delays messages on 1→3."_s);
         b.said("release 1->3");
         b.said("cut 1<->3");
         QCOMPARE(b.title("heal 1<->3"), u"All links healed"_s);
@@ -83,7 +85,7 @@ private slots:
         Bench paxos(Protocol::Paxos);
         paxos.said("hold P1->A1");
         paxos.said("cut P1<->A1");
-        QCOMPARE(paxos.said("heal P1<->A1").what, u"Another fault still blocks or delays messages on P1→A1."_s);
+        QCOMPARE(paxos.said("heal P1<->A1").summary, u"Another fault still blocks or delays messages on P1→A1."_s);
     }
 
     /// A client that is cut off from some nodes goes on at another one.
@@ -92,10 +94,10 @@ private slots:
         b.said("client a at 1");
         const CaptionText some = b.said("cut client a at 2");
         QCOMPARE(some.title, u"Client a is partly isolated"_s);
-        QVERIFY2(some.why.startsWith(u"To keep its session"_s), qPrintable(some.why));
+        QVERIFY2(some.explanation.startsWith(u"To keep its session"_s), qPrintable(some.explanation));
         const CaptionText all = b.said("cut client a");
         QCOMPARE(all.title, u"Client a is isolated"_s);
-        QVERIFY2(all.why.contains(u"expires the session"_s), qPrintable(all.why));
+        QVERIFY2(all.explanation.contains(u"expires the session"_s), qPrintable(all.explanation));
     }
 
     /// Whether the nodes run that the client could reach is another matter.
@@ -106,7 +108,7 @@ private slots:
         b.said("cut client a");
         const CaptionText healed = b.said("heal client a");
         QCOMPARE(healed.title, u"Client a is no longer isolated or delayed"_s);
-        QVERIFY2(!healed.what.contains(u"arrive"_s), qPrintable(healed.what));
+        QVERIFY2(!healed.summary.contains(u"arrive"_s), qPrintable(healed.summary));
     }
 
     void a_new_name_is_no_news_of_a_fault() {
@@ -135,9 +137,9 @@ private slots:
                                                 QRegularExpression::CaseInsensitiveOption);
         int read = 0;
         for (const Caption& caption : b.index.captions().captions()) {
-            b.index.showRecord(caption.record.seq);
+            b.index.seekToRecord(caption.record.seq);
             const CaptionText text = captionText(caption, b.index, b.requests);
-            const QString all = text.title + u". "_s + text.what + u' ' + text.why;
+            const QString all = text.title + u". "_s + text.summary + u' ' + text.explanation;
             QVERIFY2(!all.contains(foreign), qPrintable(all));
             ++read;
         }

@@ -194,9 +194,9 @@ private slots:
             if (!word.startsWith(u'>')) b.add({}, 0, trace::LinkChanged{id(other), id(one), trace::LinkState::Cut});
         }
         index.append(b.take());
-        const Reach reach = reachOf(index.shown(), index.membership()).value_or(Reach());
+        const Connectivity reach = connectivityOf(index.shown(), index.membership()).value_or(Connectivity());
         QTEST(reach.title, "title");
-        QTEST(reach.whoLeads, "whoLeads");
+        QTEST(reach.quorumSummary, "whoLeads");
     }
 };
 

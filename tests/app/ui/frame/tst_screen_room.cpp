@@ -1,7 +1,7 @@
 // Tests the place of a second window on the screen.
 #include <QTest>
 
-#include "app/ui/widgets/screen_room.h"
+#include "app/ui/widgets/window_placement.h"
 
 namespace tst_screen_room {
 

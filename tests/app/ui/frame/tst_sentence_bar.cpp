@@ -3,7 +3,7 @@
 #include <QFontMetrics>
 #include <QTest>
 
-#include "app/ui/frame/sentence_bar.h"
+#include "app/ui/frame/caption_bar.h"
 
 namespace tst_sentence_bar {
 
@@ -18,11 +18,11 @@ private slots:
         const QFontMetrics metrics{QFont()};
         const QString first = u"It leads epoch 2.1 now."_s;
         const QString both = first + u" The others follow it."_s;
-        QCOMPARE(fitting(both, metrics.horizontalAdvance(both), metrics), both);
-        QCOMPARE(fitting(both, metrics.horizontalAdvance(both) - 1, metrics), first);
-        const QString cut = fitting(both, metrics.horizontalAdvance(first) - 1, metrics);
+        QCOMPARE(fitSentences(both, metrics.horizontalAdvance(both), metrics), both);
+        QCOMPARE(fitSentences(both, metrics.horizontalAdvance(both) - 1, metrics), first);
+        const QString cut = fitSentences(both, metrics.horizontalAdvance(first) - 1, metrics);
         QVERIFY(cut.startsWith(u"It leads"_s) && cut.endsWith(u'…'));
-        QCOMPARE(fitting(u"它领导。其他节点跟随。"_s, metrics.horizontalAdvance(u"它领导。其他节点"_s), metrics),
+        QCOMPARE(fitSentences(u"它领导。其他节点跟随。"_s, metrics.horizontalAdvance(u"它领导。其他节点"_s), metrics),
                  u"它领导。"_s);
     }
 
@@ -42,12 +42,12 @@ private slots:
         QAction forward;
         QAction why(u"Why?"_s);
         QAction present(u"Go to live"_s);
-        SentenceBar bar({&back, &forward, &why, &present});
-        bar.say({u"A title."_s, u"What happened."_s, u"Why."_s});
+        CaptionBar bar({&back, &forward, &why, &present});
+        bar.setCaption({u"A title."_s, u"What happened."_s, u"Why."_s});
         const QSize hint = bar.sizeHint();
         const QSize minHint = bar.minimumSizeHint();
         const QString much = u"Many things happened to many nodes. "_s.repeated(100);
-        bar.say({much, much, much});
+        bar.setCaption({much, much, much});
         present.setEnabled(false);
         QCOMPARE(bar.sizeHint(), hint);
         QCOMPARE(bar.minimumSizeHint(), minHint);

@@ -35,16 +35,16 @@ private slots:
         QTest::newRow("empty") << QString();
         QTest::newRow("short lines") << u"one\ntwo\n"_s;
         QTest::newRow("a megabyte") << QString(1 << 20, u'x');
-        QTest::newRow("long lines") << QString(2500, u'a') + u"\n\n"_s + QString(LongLineEdit::Piece, u'b');
+        QTest::newRow("long lines") << QString(2500, u'a') + u"\n\n"_s + QString(LongLineEdit::ChunkLength, u'b');
         QTest::newRow("many lines") << u"\n\n"_s + numberedLines() + u'\n' + QString(2500, u'a') + u"\n\nb\n"_s;
-        QTest::newRow("surrogate pair at a chunk boundary") << QString(LongLineEdit::Piece - 1, u'a') + u"😀b"_s;
+        QTest::newRow("surrogate pair at a chunk boundary") << QString(LongLineEdit::ChunkLength - 1, u'a') + u"😀b"_s;
     }
     void theTextIsWhatWasSet() {
         QFETCH(QString, text);
         LongLineEdit edit;
         edit.setText(text);
         QCOMPARE(edit.text(), text);
-        QVERIFY(longestBlock(edit) <= LongLineEdit::Piece + 2);
+        QVERIFY(longestBlock(edit) <= LongLineEdit::ChunkLength + 2);
     }
 
     void aPasteIsUndoneApartFromTheKeysAroundIt() {
@@ -69,7 +69,7 @@ private slots:
         edit.paste();
         QTest::keyClick(&edit, Qt::Key_8);
         QCOMPARE(edit.text(), u'[' + line + u"8]"_s);
-        QVERIFY(longestBlock(edit) <= LongLineEdit::Piece + 4);
+        QVERIFY(longestBlock(edit) <= LongLineEdit::ChunkLength + 4);
         edit.selectAll();
         edit.copy();
         QCOMPARE(QApplication::clipboard()->text(), edit.text());
@@ -81,14 +81,14 @@ private slots:
     /// The keys work across the end of a piece, and never leave a line break in the text.
     void aPieceEndsWithoutATrace() {
         LongLineEdit edit;
-        const QString line(LongLineEdit::Piece * 2, u'x');
+        const QString line(LongLineEdit::ChunkLength * 2, u'x');
         edit.setText(line);
-        edit.goTo(1, LongLineEdit::Piece + 1);
+        edit.goTo(1, LongLineEdit::ChunkLength + 1);
         for (int i = 0; i < 6; ++i)
             QTest::keyClick(&edit, Qt::Key_Backspace);
         QCOMPARE(edit.text(), line.chopped(6));
         edit.setText(line);
-        edit.goTo(1, LongLineEdit::Piece - 1);
+        edit.goTo(1, LongLineEdit::ChunkLength - 1);
         for (int i = 0; i < 6; ++i)
             QTest::keyClick(&edit, Qt::Key_Delete);
         QCOMPARE(edit.text(), line.chopped(6));
@@ -96,7 +96,7 @@ private slots:
 
     void textTypedAtTheEndOfAPieceAddsNoLineBreak() {
         LongLineEdit edit;
-        const QString piece(LongLineEdit::Piece, u'x');
+        const QString piece(LongLineEdit::ChunkLength, u'x');
         edit.setText(piece + piece);
         edit.moveCursor(QTextCursor::EndOfBlock);
         QTest::keyClick(&edit, Qt::Key_1);
@@ -112,7 +112,7 @@ private slots:
 
     void deletingToTheEndOfAPieceAddsNoLineBreak() {
         LongLineEdit edit;
-        const QString piece(LongLineEdit::Piece, u'x');
+        const QString piece(LongLineEdit::ChunkLength, u'x');
         edit.setText(piece + piece);
         edit.goTo(1, 3);
         edit.moveCursor(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
@@ -125,7 +125,7 @@ private slots:
         edit.replaceText({}, 7);
         QTest::keyClick(&edit, Qt::Key_Return);
         QCOMPARE(edit.text(), u"\n"_s);
-        QCOMPARE(edit.mark(), 7);
+        QCOMPARE(edit.tag(), 7);
     }
 
     /// The time to fill, clear or undo a document grows with its blocks.

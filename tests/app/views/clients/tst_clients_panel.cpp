@@ -68,7 +68,7 @@ private slots:
 
     void a_session_leads_to_its_server_and_its_znode() {
         Bench b;
-        QSignalSpy chosen(b.panel.get(), &ClientsPanel::znodeChosen);
+        QSignalSpy chosen(b.panel.get(), &ClientsPanel::znodeSelected);
         b.panel->setCurrentIndex(1);
         b.panel->showSession(b.ensemble.sessionOf("ada"));
         QCOMPARE(b.panel->currentIndex(), 0);
@@ -113,7 +113,7 @@ private slots:
                 {}, trace::ClientLinkChanged{b.ensemble.text("billing"), cutFrom, VirtualTime::ofMs(delayMs)});
             b.ensemble.settle();
             b.panel->showSession(session);
-            return b.sessions->currentIndex().siblingAtColumn(SessionModel::Life).data().toString();
+            return b.sessions->currentIndex().siblingAtColumn(SessionModel::StateColumn).data().toString();
         };
         QCOMPARE(life(std::uint64_t{1} << b.ensemble.Leader.value, 0), u"isolated, ~4 s left"_s);
         QCOMPARE(life(std::uint64_t{1} << b.ensemble.Follower.value, 0), u"connected"_s);

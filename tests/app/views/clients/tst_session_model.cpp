@@ -37,7 +37,7 @@ struct Bench {
         }
         return out;
     }
-    QString life(int session) const { return model.index(session, SessionModel::Life).data().toString(); }
+    QString life(int session) const { return model.index(session, SessionModel::StateColumn).data().toString(); }
 };
 
 }  // namespace
@@ -56,13 +56,13 @@ private slots:
         QCOMPARE(b.below(0),
                  (QStringList{u"connection 2 | on node 1"_s, u"/e | ephemeral"_s, u"/e | watch: one-time data"_s}));
         QCOMPARE(b.life(0), u"connected"_s);
-        QVERIFY(!b.model.index(0, SessionModel::Life).data(SessionModel::FractionRole).isValid());
+        QVERIFY(!b.model.index(0, SessionModel::StateColumn).data(SessionModel::FractionRole).isValid());
     }
 
     void a_watch_that_fired_is_gone_from_the_session_and_stands_in_the_list() {
         Bench b;
-        FiredWatches fired(b.ensemble.index, b.clients);
-        WatchHolders holders(b.ensemble.index, b.clients);
+        FiredWatchModel fired(b.ensemble.index, b.clients);
+        ActiveWatchModel holders(b.ensemble.index, b.clients);
         const QAbstractItemModelTester firedTester(&fired, QAbstractItemModelTester::FailureReportingMode::QtTest);
         b.ensemble.run("client ada: create /a x");
         b.ensemble.run("client ada: get -w /a");
@@ -79,8 +79,8 @@ private slots:
         QCOMPARE(b.below(0), QStringList{u"connection 2 | on node 1"_s});
         QCOMPARE(holders.rowCount(), 0);
         QCOMPARE(fired.rowCount(), 1);
-        QCOMPARE(fired.index(0, FiredWatches::Event).data().toString(), u"NodeDataChanged"_s);
-        QVERIFY(fired.index(0, FiredWatches::Who).data().toString().contains(u"ada"_s));
+        QCOMPARE(fired.index(0, FiredWatchModel::Event).data().toString(), u"NodeDataChanged"_s);
+        QVERIFY(fired.index(0, FiredWatchModel::Client).data().toString().contains(u"ada"_s));
         fired.refresh("/other");
         QCOMPARE(fired.rowCount(), 0);
     }
@@ -102,13 +102,13 @@ private slots:
 
     void a_recursive_watch_covers_what_is_below() {
         Bench b;
-        WatchHolders holders(b.ensemble.index, b.clients);
+        ActiveWatchModel holders(b.ensemble.index, b.clients);
         b.ensemble.run("client ada: create /a x");
         b.ensemble.run("client ada: addwatch -r /a");
         b.refresh();
         holders.refresh("/a/b/c");
         QCOMPARE(holders.rowCount(), 1);
-        QVERIFY(holders.index(0, WatchHolders::Kind).data().toString().contains(u"/a"_s));
+        QVERIFY(holders.index(0, ActiveWatchModel::Kind).data().toString().contains(u"/a"_s));
         holders.refresh("/ab");
         QCOMPARE(holders.rowCount(), 0);
     }
@@ -139,7 +139,7 @@ private slots:
         b.ensemble.record(b.ensemble.Leader, trace::TimerFired{});
         b.refresh();
         QVERIFY2(b.life(0).contains(u"2.5 s"_s), qPrintable(b.life(0)));
-        const QVariant fraction = b.model.index(0, SessionModel::Life).data(SessionModel::FractionRole);
+        const QVariant fraction = b.model.index(0, SessionModel::StateColumn).data(SessionModel::FractionRole);
         QVERIFY(qAbs(fraction.toDouble() - 0.625) < 0.001);
         b.ensemble.pass(9000);
         const SessionId session = b.ensemble.sessionOf("ada");

@@ -52,7 +52,7 @@ public:
         for (const trace::Record& r : batch.records)
             if (const auto* killed = trace::as<trace::NodeKilled>(r)) noPower[r.node] = killed->powerFailure;
         index.append(batch);
-        history.follow();
+        history.readNewRecords();
     }
     /// All faults that last, in words.
     QString faults() const {
@@ -64,7 +64,7 @@ public:
                            .arg(off)
                            .arg(n.frozen)
                            .arg(n.cost.us)
-                           .arg(n.ahead.us)
+                           .arg(n.clockOffset.us)
                            .arg(n.clockPerMille) +
                        (n.timersHeld ? u" timers"_s : QString());
             for (const trace::DiskChanged& fault : n.disk.changes())
@@ -221,9 +221,9 @@ private slots:
         QVERIFY(!disk().any());
         b.undo();
         QCOMPARE(b.index.node(NodeId{1}).clockPerMille, std::uint32_t{1000});
-        QCOMPARE(b.index.node(NodeId{1}).ahead.ms(), 3000);
+        QCOMPARE(b.index.node(NodeId{1}).clockOffset.ms(), 3000);
         b.undo();
-        QCOMPARE(b.index.node(NodeId{1}).ahead.us, 0);
+        QCOMPARE(b.index.node(NodeId{1}).clockOffset.us, 0);
         b.undo();
         QCOMPARE(b.index.node(NodeId{2}).cost.ms(), 5);
         b.undo();

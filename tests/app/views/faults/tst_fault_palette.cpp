@@ -9,7 +9,7 @@
 #include <QTest>
 #include <QToolButton>
 
-#include "app/backend/local/local_limits.h"
+#include "app/backend/local/unsupported_commands.h"
 #include "app/views/faults/fault_palette.h"
 #include "app/views/faults/network_shapes.h"
 #include "tests/support/simulator_fixture.h"
@@ -23,16 +23,16 @@ using namespace Qt::StringLiterals;
 namespace {
 
 struct Bench : SimulatorFixture {
-    /// True: whyNot() refuses what server processes cannot do. Declared before `palette`, whose constructor calls
-    /// whyNot().
+    /// True: disabledReason() refuses what server processes cannot do. Declared before `palette`, whose constructor
+    /// calls disabledReason().
     bool local = false;
     FaultPalette palette{index, view, *this};
     QPushButton* apply = palette.findChild<QPushButton*>(u"faultApply"_s);
     QLabel* text = palette.findChild<QLabel*>(u"faultText"_s);
 
     explicit Bench(int voters = 3, int observers = 0) : SimulatorFixture(voters, observers) { palette.show(); }
-    QString whyNot(const command::Command& command) const override {
-        return local ? QString::fromStdString(localRefusal(command).english) : QString();
+    QString disabledReason(const command::Command& command) const override {
+        return local ? QString::fromStdString(localUnsupportedReason(command).english) : QString();
     }
     void take(FaultTool tool) {
         QTest::mouseClick(palette.findChildren<QToolButton*>(u"faultTool"_s).at(static_cast<int>(tool)),
@@ -85,7 +85,7 @@ private slots:
         b.write(u"faultAhead"_s, u"2s"_s);
         QTest::keyClick(b.palette.findChild<QLineEdit*>(u"faultAhead"_s), Qt::Key_Return);
         QVERIFY(b.lines.isEmpty());
-        b.take(FaultTool::Scissors);
+        b.take(FaultTool::Cut);
         QVERIFY(b.apply->isEnabled());
         QCOMPARE(b.done(), u"cut leader<->followers"_s);
     }
@@ -124,13 +124,13 @@ private slots:
 
     void hammer_and_ice() {
         Bench b;
-        b.take(FaultTool::Hammer);
+        b.take(FaultTool::Crash);
         QVERIFY(!b.box(u"faultFrom"_s)->isVisible());
         QCOMPARE(b.done(), u"kill leader"_s);
         b.pick(u"faultEnd"_s, 1);
         b.write(u"faultNodes"_s, u"any followers"_s);
         QCOMPARE(b.text->text(), u"poweroff any followers"_s);
-        b.take(FaultTool::Ice);
+        b.take(FaultTool::Freeze);
         b.write(u"faultNodes"_s, u"2"_s);
         QTest::keyClick(b.box(u"faultNodes"_s)->lineEdit(), Qt::Key_Return);
         QCOMPARE(b.lines.last(), u"freeze 2"_s);
@@ -138,7 +138,7 @@ private slots:
 
     void snail() {
         Bench b;
-        b.take(FaultTool::Snail);
+        b.take(FaultTool::Slow);
         b.write(u"faultTime"_s, u"70ms"_s);
         b.pick(u"faultSpread"_s, 1);
         QCOMPARE(b.done(), u"delay leader<->followers 70ms exp"_s);
@@ -177,18 +177,18 @@ private slots:
         Bench b;
         b.view.selectNode(NodeId{2});
         QCOMPARE(b.text->text(), u"cut 2<->all"_s);
-        b.take(FaultTool::Hammer);
+        b.take(FaultTool::Crash);
         QCOMPARE(b.text->text(), u"kill 2"_s);
     }
 
     void the_leader_alone_and_a_split() {
         Bench b(5);
         const int leader = b.simulator.leader().value;
-        QTest::mouseClick(b.shape(NetworkShape::LeaderAlone), Qt::LeftButton);
+        QTest::mouseClick(b.shape(NetworkShape::IsolatedLeader), Qt::LeftButton);
         for (int i = 1; i <= 5; ++i)
             for (int j = i + 1; j <= 5; ++j)
                 QCOMPARE(b.linked(i, j), i != leader && j != leader);
-        QTest::mouseClick(b.shape(NetworkShape::Split), Qt::LeftButton);
+        QTest::mouseClick(b.shape(NetworkShape::Partition), Qt::LeftButton);
         int cut = 0;
         for (int i = 1; i <= 5; ++i)
             for (int j = i + 1; j <= 5; ++j)
@@ -218,10 +218,10 @@ private slots:
         Bench b(3);
         QVERIFY(!b.shape(NetworkShape::Ring)->isEnabled());
         QVERIFY(b.shape(NetworkShape::Ring)->toolTip().contains(u"Requires at least"_s));
-        QVERIFY(b.shape(NetworkShape::Split)->toolTip().contains(u"cut minority<->majority"_s));
+        QVERIFY(b.shape(NetworkShape::Partition)->toolTip().contains(u"cut minority<->majority"_s));
         b.executeCommand("kill leader");
-        QVERIFY(!b.shape(NetworkShape::LeaderAlone)->isEnabled());
-        QVERIFY(b.shape(NetworkShape::LeaderAlone)->toolTip().contains(u"There is no leader"_s));
+        QVERIFY(!b.shape(NetworkShape::IsolatedLeader)->isEnabled());
+        QVERIFY(b.shape(NetworkShape::IsolatedLeader)->toolTip().contains(u"There is no leader"_s));
     }
 
     void every_input_is_named() {

@@ -70,7 +70,7 @@ private slots:
         QStringList remedies;
         for (const ActiveFault& fault : activeFaults(index)) {
             QVERIFY(!fault.label.contains(u'%') || fault.label.contains(u"110%"));
-            remedies << QString::fromStdString(command::format(fault.remedy));
+            remedies << QString::fromStdString(command::format(fault.recoveryCommand));
         }
         QCOMPARE(remedies,
                  (QStringList{u"disk 1 ok"_s, u"release timers 2"_s, u"slow 3 ok"_s, u"skew 3 0s"_s, u"drift 3 1000"_s,
@@ -85,9 +85,9 @@ private slots:
         const std::uint64_t killed = b.add(VirtualTime::ofMs(5), 3, trace::NodeKilled{});
         b.add(VirtualTime::ofMs(9), 3, trace::NodeStarted{2});
         index.append(b.take());
-        index.showRecord(1);
+        index.seekToRecord(1);
         QCOMPARE(activeFaults(index).size(), 0);
-        index.showRecord(killed);
+        index.seekToRecord(killed);
         QCOMPARE(activeFaults(index).size(), 1);
     }
 
@@ -101,7 +101,7 @@ private slots:
         b.executeCommand("cut 1->2");
         QCOMPARE(activeFaults(b.index).size(), 2);  // one for each command
         b.executeCommand("heal 1->2");
-        b.submit(activeFaults(b.index).first().remedy);
+        b.submit(activeFaults(b.index).first().recoveryCommand);
         QVERIFY(activeFaults(b.index).isEmpty());
         QVERIFY(b.refusals.isEmpty());
     }
@@ -110,22 +110,22 @@ private slots:
     void a_shape_of_the_network_is_one_fault() {
         for (const NetworkShape shape : {NetworkShape::Bridge, NetworkShape::Ring, NetworkShape::Chain}) {
             SimulatorFixture b(5);
-            for (const command::Command& each : planOf(shape, b.index, b).commands)
+            for (const command::Command& each : planShape(shape, b.index, b).commands)
                 b.submit(each);
             const auto faults = activeFaults(b.index);
             QCOMPARE(faults.size(), 1);
-            b.submit(faults.first().remedy);
+            b.submit(faults.first().recoveryCommand);
             QVERIFY(b.index.cuts().empty());
         }
         for (const char* more : {"cut 1<->2", "cut 2->3"}) {
             SimulatorFixture ring(5);
-            for (const command::Command& each : planOf(NetworkShape::Ring, ring.index, ring).commands)
+            for (const command::Command& each : planShape(NetworkShape::Ring, ring.index, ring).commands)
                 ring.submit(each);
             ring.executeCommand(more);
             const auto faults = activeFaults(ring.index);
             QCOMPARE(faults.size(), 1);
             QCOMPARE(faults.first().label, u"Ring: each node can reach only its two neighbors (1 more link(s) cut)"_s);
-            ring.submit(faults.first().remedy);
+            ring.submit(faults.first().recoveryCommand);
             QVERIFY(ring.index.cuts().empty());
         }
         SimulatorFixture b(5);
@@ -147,7 +147,7 @@ private slots:
         SimulatorFixture b(5);
         for (const char* commandText : {"kill 1", "kill 2", "freeze 3", "cut 4->5", "delay 4->3 20ms", "disk 5 full"})
             b.executeCommand(commandText);
-        const auto remedies = remediesOf(activeFaults(b.index));
+        const auto remedies = recoveryCommandsFor(activeFaults(b.index));
         QStringList texts;
         for (const command::Command& each : remedies)
             texts << QString::fromStdString(command::format(each));
@@ -160,12 +160,12 @@ private slots:
     void what_is_armed_has_a_row_of_its_own() {
         Bench b;
         const QSignalSpy disarmed(&b.panel, &FaultPanel::disarmRequested);
-        b.panel.setTrap(u"The leader will crash on its next ACK."_s);
+        b.panel.setArmedTrigger(u"The leader will crash on its next ACK."_s);
         auto* row = b.panel.findChild<QWidget*>(u"trap"_s);
         QVERIFY(row->isVisible() && !b.none->isVisible());
         QTest::mouseClick(row->findChild<QPushButton*>(), Qt::LeftButton);
         QCOMPARE(disarmed.size(), 1);
-        b.panel.setTrap({});
+        b.panel.setArmedTrigger({});
         QVERIFY(!row->isVisible() && b.none->isVisible());
     }
 
@@ -175,7 +175,7 @@ private slots:
         b.executeCommand("hold all<->all");
         const auto faults = activeFaults(b.index);
         QCOMPARE(faults.size(), 1);
-        b.submit(faults.first().remedy);
+        b.submit(faults.first().recoveryCommand);
         QVERIFY(b.refusals.isEmpty());
         QVERIFY(activeFaults(b.index).isEmpty());
     }

@@ -7,8 +7,8 @@
 #include <QTextDocumentFragment>
 #include <QToolButton>
 
-#include "app/views/invariants/lamp_row.h"
-#include "app/views/invariants/lamps_panel.h"
+#include "app/views/invariants/invariant_row.h"
+#include "app/views/invariants/invariants_panel.h"
 
 namespace tst_lamps_panel {
 
@@ -23,7 +23,7 @@ trace::CheckerStatus status(std::uint64_t evaluated, std::uint64_t premise, std:
 }
 
 struct Bench {
-    LampsPanel panel;
+    InvariantsPanel panel;
     Bench() { panel.show(); }
     QString stateText() { return panel.findChild<QLabel*>(u"invariantState"_s)->text(); }
     QString sentence() { return panel.findChild<QLabel*>(u"invariantMessage"_s)->text(); }
@@ -50,7 +50,7 @@ private slots:
 
     void a_violation_shows_its_sentence_and_jumps_to_the_first_record() {
         Bench b;
-        QSignalSpy jumps(&b.panel, &LampsPanel::jumpRequested);
+        QSignalSpy jumps(&b.panel, &InvariantsPanel::jumpRequested);
         b.panel.setChecks({status(500, 20, 2)});
         b.panel.addViolations({{"Z-03", 41, "2 delivered 1:5 twice"}, {"Z-03", 99, "a later one"}});
         QCOMPARE(b.stateText(), u"violated"_s);
@@ -74,11 +74,11 @@ private slots:
         QCOMPARE(summary(), u"1 violated · 0 hold · 1 not tested yet"_s);
         QTest::mouseClick(b.panel.findChild<QToolButton*>(u"invariantsUntested"_s), Qt::LeftButton);
         QApplication::processEvents();
-        const auto rows = b.panel.findChildren<LampRow*>();
+        const auto rows = b.panel.findChildren<InvariantRow*>();
         QCOMPARE(rows.size(), 2);
-        const auto y = [](const LampRow* row) { return row->geometry().top(); };
-        for (const LampRow* row : rows)
-            QVERIFY((row->state() == LampState::Violated) == (y(row) == std::min(y(rows[0]), y(rows[1]))));
+        const auto y = [](const InvariantRow* row) { return row->geometry().top(); };
+        for (const InvariantRow* row : rows)
+            QVERIFY((row->state() == InvariantState::Violated) == (y(row) == std::min(y(rows[0]), y(rows[1]))));
     }
 
     /// A panel that is made late shows the checks and findings so far, and those that follow.
@@ -88,7 +88,7 @@ private slots:
         batch.checkers = {status(500, 20, 0)};
         index.append(batch);
         Bench b;
-        b.panel.follow(index);
+        b.panel.setTraceIndex(index);
         QCOMPARE(b.stateText(), u"holds"_s);
         batch.violations = {{"Z-03", 41, "2 delivered 1:5 twice"}};
         index.append(batch);
@@ -102,8 +102,8 @@ private slots:
         other.id = "Z-01";
         b.panel.setChecks({other, status(9, 9, 0)});
         const auto shown = [&b] {
-            const auto rows = b.panel.findChildren<LampRow*>();
-            return std::count_if(rows.begin(), rows.end(), [](const LampRow* row) { return row->isVisible(); });
+            const auto rows = b.panel.findChildren<InvariantRow*>();
+            return std::count_if(rows.begin(), rows.end(), [](const InvariantRow* row) { return row->isVisible(); });
         };
         QCOMPARE(shown(), 1);
         QTest::mouseClick(b.panel.findChild<QToolButton*>(u"invariantsUntested"_s), Qt::LeftButton);
@@ -120,9 +120,9 @@ private slots:
         Bench b;
         b.panel.setChecks({status(9, 9, 0)});
         const auto summary = [&] { return b.panel.findChild<QLabel*>(u"invariantSummary"_s)->text(); };
-        b.panel.setPast(true);
+        b.panel.setViewingHistory(true);
         QCOMPARE(summary(), u"Entire run: 1 hold"_s);
-        b.panel.setPast(false);
+        b.panel.setViewingHistory(false);
         QCOMPARE(summary(), u"1 hold"_s);
     }
 
@@ -130,13 +130,13 @@ private slots:
         Bench b;
         b.panel.setChecks({status(1, 1, 0)});
         b.panel.setChecks({status(2, 2, 0)});
-        QCOMPARE(b.panel.findChildren<LampRow*>().size(), 1);
+        QCOMPARE(b.panel.findChildren<InvariantRow*>().size(), 1);
     }
 
     void accessibleNameIncludesState() {
         Bench b;
         b.panel.setChecks({status(1, 1, 0)});
-        QCOMPARE(b.panel.findChild<LampRow*>()->accessibleName(), u"Agreement: holds"_s);
+        QCOMPARE(b.panel.findChild<InvariantRow*>()->accessibleName(), u"Agreement: holds"_s);
     }
 };
 

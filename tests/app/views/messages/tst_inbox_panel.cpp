@@ -62,7 +62,7 @@ struct Bench : SimulatorFixture {
     const InboxItem* choose(InboxItem::State state) {
         return choose([state](const InboxItem& item) { return item.state == state; });
     }
-    std::size_t waiting() const { return index.flights().size(); }
+    std::size_t waiting() const { return index.inFlightMessages().size(); }
 };
 
 }  // namespace
@@ -76,7 +76,7 @@ private slots:
         b.executeCommand("hold all->all");
         b.pass(3000);
         b.panel.refreshNow();
-        const quint64 sent = b.index.flights().begin()->first;
+        const quint64 sent = b.index.inFlightMessages().begin()->first;
         b.view.selectRecord(sent);
         const InboxItem* item = b.model().itemAt(b.tree->currentIndex());
         QVERIFY(item && item->sent == sent);
@@ -161,7 +161,7 @@ private slots:
         const std::uint64_t sent = first->sent;
         QVERIFY(b.button(u"inboxDeliver"_s)->isEnabled());
         QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().startsWith(u"deliver PING "_s));
-        const InboxItem* behind = b.choose(InboxItem::State::Behind);
+        const InboxItem* behind = b.choose(InboxItem::State::BehindHeld);
         QVERIFY(behind);
         QVERIFY(!b.button(u"inboxDeliver"_s)->isEnabled());
         QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().contains(u"Connections are FIFO"_s));
@@ -169,7 +169,7 @@ private slots:
         QTest::mouseClick(b.button(u"inboxDeliver"_s), Qt::LeftButton);
         b.pass(0);
         QVERIFY(b.refusals.isEmpty());
-        QVERIFY(!b.index.flights().contains(sent));
+        QVERIFY(!b.index.inFlightMessages().contains(sent));
     }
 
     void a_message_on_its_way_can_be_held_and_released() {
@@ -178,7 +178,7 @@ private slots:
         b.pass(100);
         b.executeCommand("client x: create /a");
         const auto onItsWay = [](const InboxItem& item) {
-            return item.state == InboxItem::State::OnItsWay && item.message.kind == MessageKind::Proposal;
+            return item.state == InboxItem::State::InFlight && item.message.kind == MessageKind::Proposal;
         };
         for (int i = 0; i < 200 && !b.choose(onItsWay); ++i)
             b.simulator.step(), b.observe();
@@ -189,12 +189,12 @@ private slots:
         QVERIFY(b.button(u"inboxHold"_s)->toolTip().contains(u"zxid=1:"_s));
         QTest::mouseClick(b.button(u"inboxHold"_s), Qt::LeftButton);
         b.pass(500);
-        QVERIFY(b.index.flights().at(sent).held);
+        QVERIFY(b.index.inFlightMessages().at(sent).held);
         b.choose([&](const InboxItem& each) { return each.sent == sent; });
         QCOMPARE(b.view.selectedRecord(), quint64{sent});
         QTest::mouseClick(b.button(u"inboxRelease"_s), Qt::LeftButton);
         b.pass(500);
-        QVERIFY(!b.index.flights().contains(sent));
+        QVERIFY(!b.index.inFlightMessages().contains(sent));
         QVERIFY(b.refusals.isEmpty());
     }
 
@@ -207,7 +207,7 @@ private slots:
         for (int i = 0; !proposal && i < 500 && b.simulator.step(); ++i) {
             b.observe();
             proposal = b.choose(
-                [&](const InboxItem& item) { return isProposal(item) && item.state == InboxItem::State::OnItsWay; });
+                [&](const InboxItem& item) { return isProposal(item) && item.state == InboxItem::State::InFlight; });
         }
         QVERIFY(proposal);
         const std::uint64_t sent = proposal->sent;
@@ -215,7 +215,7 @@ private slots:
         QTest::mouseClick(b.button(u"inboxDeliver"_s), Qt::LeftButton);
         QVERIFY2(b.refusals.isEmpty(), qPrintable(b.refusals.join(u'\n')));
         b.pass(0);
-        QVERIFY(!b.index.flights().contains(sent));
+        QVERIFY(!b.index.inFlightMessages().contains(sent));
         QCOMPARE(b.simulator.now().us, then.us);
     }
 
@@ -295,7 +295,7 @@ private slots:
         QVERIFY(b.choose(InboxItem::State::Held));
         QVERIFY(!b.button(u"inboxDeliver"_s)->isEnabled());
         QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().contains(u"viewing history"_s));
-        b.index.showLive();
+        b.index.goLive();
         QVERIFY(b.button(u"inboxDeliver"_s)->isEnabled());
     }
 
@@ -305,9 +305,9 @@ private slots:
         const auto isPing = [](const InboxItem& item) {
             return !item.isTimer() && item.message.kind == MessageKind::Ping;
         };
-        QVERIFY(!b.view.shows(MessageKind::Ping));
+        QVERIFY(!b.view.isShown(MessageKind::Ping));
         const auto onItsWay = [&b] {
-            const auto& flights = b.index.flights();
+            const auto& flights = b.index.inFlightMessages();
             return std::any_of(flights.begin(), flights.end(),
                                [](const auto& f) { return f.second.message.kind == MessageKind::Ping; });
         };

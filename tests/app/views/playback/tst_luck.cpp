@@ -4,7 +4,7 @@
 #include <QTest>
 #include <QWidget>
 
-#include "app/views/playback/luck.h"
+#include "app/views/playback/fault_trigger.h"
 #include "tests/support/simulator_fixture.h"
 
 namespace tst_luck {
@@ -20,15 +20,15 @@ struct Stage {
     SimulatorFixture bench;
     LiveStatus live;
     QWidget window;
-    Transport bar{bench.index, bench.view, live, window};
-    Luck luck{bar, bench, bench.index, live};
-    QSignalSpy said{&live, &LiveStatus::noticed};
+    PlaybackController bar{bench.index, bench.view, live, window};
+    FaultTrigger luck{bar, bench, bench.index, live};
+    QSignalSpy said{&live, &LiveStatus::noticePosted};
     std::optional<RunGoal> goal;
     std::uint64_t metAt = 0;
 
     explicit Stage(int voters = 3) : bench(voters) {
-        QObject::connect(&bar, &Transport::goalChosen, [this](const RunGoal& g) { goal = g; });
-        QObject::connect(&bar, &Transport::speedRequested, [this] { goal.reset(); });
+        QObject::connect(&bar, &PlaybackController::goalRequested, [this](const RunGoal& g) { goal = g; });
+        QObject::connect(&bar, &PlaybackController::speedRequested, [this] { goal.reset(); });
     }
 
     NodeId leader() const { return bench.index.live().leader(); }
@@ -44,7 +44,7 @@ struct Stage {
             if (!goal || !goal->metBy(record)) continue;
             goal.reset();
             metAt = record.seq;
-            bar.showStopped();
+            bar.handleGoalReached();
             return;
         }
     }
@@ -68,7 +68,7 @@ private slots:
         s.bench.executeCommand("client ada at all");
         s.bench.pass(500);
         s.luck.killLeaderAtNextAck();
-        QVERIFY(s.luck.pending());
+        QVERIFY(s.luck.isArmed());
         QVERIFY(s.said.last().first().toString().contains(QString::number(leader.value)));
         s.bench.executeCommand("client ada: create /x \"1\"");
         s.pass(200);
@@ -79,8 +79,8 @@ private slots:
         QVERIFY(kill);
         QVERIFY(kill->at == records.at(s.metAt).at);
         QVERIFY(!s.bench.simulator.alive(leader));
-        QVERIFY(!s.luck.pending());
-        QVERIFY(s.live.trap().isEmpty());
+        QVERIFY(!s.luck.isArmed());
+        QVERIFY(s.live.armedTrigger().isEmpty());
         QVERIFY2(!s.bar.pace().paused, "the run must resume automatically");
     }
 
@@ -116,9 +116,9 @@ private slots:
     void what_is_armed_is_a_fault_that_can_be_disarmed() {
         Stage s;
         s.luck.killLeaderAtNextAck();
-        QVERIFY(!s.live.trap().isEmpty());
+        QVERIFY(!s.live.armedTrigger().isEmpty());
         emit s.live.disarmRequested();
-        QVERIFY(s.live.trap().isEmpty() && !s.luck.pending());
+        QVERIFY(s.live.armedTrigger().isEmpty() && !s.luck.isArmed());
         QVERIFY(!s.goal);
         s.bench.executeCommand("client ada at all");
         s.bench.executeCommand("client ada: create /x \"1\"");
@@ -134,12 +134,12 @@ private slots:
         s.luck.withholdBestVote();
         s.bar.setPaused(true);
         QVERIFY(!s.goal);
-        QVERIFY(s.luck.pending());
+        QVERIFY(s.luck.isArmed());
         s.bar.setPaused(false);
         QTRY_VERIFY(s.goal);
         s.pass(5000);
         QCOMPARE(int(s.leader().value), 2);
-        QVERIFY(!s.luck.pending());
+        QVERIFY(!s.luck.isArmed());
     }
 
     void arranged_in_a_pause_it_waits_for_the_run() {
@@ -155,11 +155,11 @@ private slots:
         Stage s;
         s.bar.setPaused(true);
         s.luck.withholdBestVote();
-        for (int i = 0; i < 100'000 && s.luck.pending(); ++i) {
+        for (int i = 0; i < 100'000 && s.luck.isArmed(); ++i) {
             s.bench.simulator.step();
             s.bench.observe();
         }
-        QVERIFY(!s.luck.pending());
+        QVERIFY(!s.luck.isArmed());
         QVERIFY2(s.bar.pace().paused, "stepping must leave the run paused");
     }
 
@@ -167,7 +167,7 @@ private slots:
         Stage s;
         s.luck.killLeaderAtNextAck();
         RunGoal other;
-        other.what = RunGoal::What::RoleChange;
+        other.kind = RunGoal::Kind::RoleChange;
         s.bar.runUntil(other);
         s.bench.executeCommand("kill leader");
         s.pass(5000);
@@ -180,7 +180,7 @@ private slots:
         s.bench.executeCommand("kill all");
         s.luck.killLeaderAtNextAck();
         s.luck.withholdBestVote();
-        QVERIFY(!s.luck.pending());
+        QVERIFY(!s.luck.isArmed());
         QCOMPARE(s.said.size(), 2);
         QVERIFY(s.bench.lines.isEmpty());
         QVERIFY(!s.goal);

@@ -33,42 +33,42 @@ void waitForRefresh() {
     QCoreApplication::processEvents();  // qWait() may end with a sleep during which the timer expired.
 }
 
-const ProposalView* proposalOf(trace::TxnRef txn, const ClusterState& state) {
-    for (const ProposalView& p : state.zab().proposals()) {
+const ProposalState* proposalOf(trace::TxnRef txn, const ClusterState& state) {
+    for (const ProposalState& p : state.zab().proposals()) {
         if (p.txn == txn) return &p;
     }
     return nullptr;
 }
 
-bool all(NodeSet nodes, const ClusterState& state, const std::function<bool(const NodeView&)>& holds) {
+bool all(NodeSet nodes, const ClusterState& state, const std::function<bool(const NodeState&)>& holds) {
     const std::vector<NodeId> ids = nodes.nodes();
     return std::all_of(ids.begin(), ids.end(), [&](NodeId id) { return holds(state.node(id)); });
 }
 
 /// Whether caption `c` is true of `p`, the picture right after the caption's record.
 bool holds(const Caption& c, const ClusterState& p, const Membership& membership) {
-    const NodeView* node = c.node ? &p.node(c.node) : nullptr;
+    const NodeState* node = c.node ? &p.node(c.node) : nullptr;
     const auto cut = [&](const Link& link) { return p.cuts().contains(link); };
     switch (c.kind) {
-        case CaptionKind::ElectionBegun:
-            return all(c.nodes, p, [](const NodeView& n) { return n.alive && n.zab.role == trace::Role::Looking; });
+        case CaptionKind::ElectionStarted:
+            return all(c.nodes, p, [](const NodeState& n) { return n.alive && n.zab.role == trace::Role::Looking; });
         case CaptionKind::VotesChanged:
-            return all(c.nodes, p, [&](const NodeView& n) { return n.zab.vote.leader == c.about; });
+            return all(c.nodes, p, [&](const NodeState& n) { return n.zab.vote.leader == c.otherNode; });
         case CaptionKind::LeaderElected:
             return node->zab.role == trace::Role::Leading && !node->serving;
         case CaptionKind::EpochEstablished:
             return c.quorum == membership.isQuorum(c.nodes) && node->zab.role == trace::Role::Leading;
         case CaptionKind::Joined:
-            return all(c.nodes, p, [&](const NodeView& n) { return n.serving && n.zab.leader == c.about; });
+            return all(c.nodes, p, [&](const NodeState& n) { return n.serving && n.zab.leader == c.otherNode; });
         case CaptionKind::FirstProposal:
-        case CaptionKind::Stranded: {
-            const ProposalView* proposal = proposalOf(std::get<trace::Proposed>(c.record.event).txn, p);
-            const bool linked = membership.isQuorum(linkedWith(c.node, p, p.cuts()));
+        case CaptionKind::ProposalWithoutQuorum: {
+            const ProposalState* proposal = proposalOf(std::get<trace::Proposed>(c.record.event).txn, p);
+            const bool linked = membership.isQuorum(reachableVoters(c.node, p, p.cuts()));
             return proposal && !proposal->committed && linked == (c.kind == CaptionKind::FirstProposal);
         }
         case CaptionKind::Committed:
         case CaptionKind::SessionClosed: {
-            const ProposalView* proposal = proposalOf(std::get<trace::Committed>(c.record.event).txn, p);
+            const ProposalState* proposal = proposalOf(std::get<trace::Committed>(c.record.event).txn, p);
             return proposal && proposal->committed && c.quorum == membership.isQuorum(c.nodes);
         }
         case CaptionKind::SessionExpired:
@@ -92,35 +92,35 @@ bool holds(const Caption& c, const ClusterState& p, const Membership& membership
     }
 }
 
-/// The reason that the replica notes in the trace for its new election. GiveUp::Unknown: the replica notes no reason,
-/// or one for which captions have no words.
-GiveUp notedReason(const Caption& c, const TraceIndex& index) {
-    static const std::map<Phrase, GiveUp> Known{
-        {Phrase::LeaderTimedOut, GiveUp::LeaderSilent},
-        {Phrase::LeaderConnectionLost, GiveUp::ConnectionLost},
-        {Phrase::NoQuorumWithinSyncLimit, GiveUp::NoQuorumHeard},
-        {Phrase::NoQuorumWithinInitLimit, GiveUp::NoFollowers},
-        {Phrase::NotSynchronized, GiveUp::NotSynchronised},
-        {Phrase::LeaderUnreachable, GiveUp::NoConnection},
-        {Phrase::CounterExhausted, GiveUp::CounterUsedUp},
+/// The reason that the replica notes in the trace for its new election. StepDownReason::Unknown: the replica notes no
+/// reason, or one for which captions have no words.
+StepDownReason notedReason(const Caption& c, const TraceIndex& index) {
+    static const std::map<Phrase, StepDownReason> Known{
+        {Phrase::LeaderTimedOut, StepDownReason::LeaderTimeout},
+        {Phrase::LeaderConnectionLost, StepDownReason::ConnectionLost},
+        {Phrase::NoQuorumWithinSyncLimit, StepDownReason::QuorumLost},
+        {Phrase::NoQuorumWithinInitLimit, StepDownReason::NoFollowers},
+        {Phrase::NotSynchronized, StepDownReason::SyncTimeout},
+        {Phrase::LeaderUnreachable, StepDownReason::ConnectionRefused},
+        {Phrase::CounterExhausted, StepDownReason::ZxidRollover},
     };
     for (std::uint64_t seq = c.record.seq - 1; seq > c.record.cause; --seq) {
         const trace::Record& r = index.records().at(seq);
         const auto* note = trace::as<trace::Notice>(r);
         if (!note || r.node != c.record.node || r.cause != c.record.cause) continue;
         const auto it = Known.find(index.tables().translatableText(note->text).phrase);
-        return it == Known.end() ? GiveUp::Unknown : it->second;
+        return it == Known.end() ? StepDownReason::Unknown : it->second;
     }
-    return GiveUp::Unknown;
+    return StepDownReason::Unknown;
 }
 
 /// Whether the caption gives the reason that the replica noted. If the connection broke while the replica handled a
 /// message, the caption may give no reason instead.
 bool reasonHolds(const Caption& c, const TraceIndex& index) {
-    const GiveUp noted = notedReason(c, index);
-    if (c.why == noted) return true;
+    const StepDownReason noted = notedReason(c, index);
+    if (c.reason == noted) return true;
     const bool inPacket = c.record.cause != 0 && trace::as<trace::MessageReceived>(index.records().at(c.record.cause));
-    return c.why == GiveUp::Unknown && noted == GiveUp::ConnectionLost && inPacket;
+    return c.reason == StepDownReason::Unknown && noted == StepDownReason::ConnectionLost && inPacket;
 }
 
 /// A narrator over a run in which node 1 is killed at 1 s and restarted at 11 s.
@@ -141,15 +141,15 @@ struct Bench {
         narrator = std::make_unique<Narrator>(Context{run, sink, live});
         QObject::connect(&run.state, &ViewState::cursorChanged, &run.index, [this] {
             if (run.state.cursor()) {
-                run.index.showRecord(run.state.cursor()->record);
+                run.index.seekToRecord(run.state.cursor()->record);
             } else {
-                run.index.showLive();
+                run.index.goLive();
             }
         });
     }
     QString captionText() const {
         const Narrator::Text& text = narrator->captionText();
-        return text.title + u' ' + text.what + u' ' + text.why;
+        return text.title + u' ' + text.description + u' ' + text.explanation;
     }
 };
 
@@ -186,14 +186,14 @@ private slots:
             for (const Caption& caption : captions) {
                 QVERIFY(caption.record.seq > previous);
                 previous = caption.record.seq;
-                index.showRecord(previous);
+                index.seekToRecord(previous);
                 const CaptionText text = captionText(caption, index, {});
-                const QString whole = text.title + u" | "_s + text.what + u" | "_s + text.why;
+                const QString whole = text.title + u" | "_s + text.summary + u" | "_s + text.explanation;
                 const QString context = u"#%1 at %2: %3"_s.arg(previous).arg(caption.record.at.ms()).arg(whole);
                 QVERIFY2(holds(caption, index.shown(), index.membership()), qPrintable(context));
-                QVERIFY2(caption.kind != CaptionKind::ElectionBegun || reasonHolds(caption, index),
+                QVERIFY2(caption.kind != CaptionKind::ElectionStarted || reasonHolds(caption, index),
                          qPrintable(context));
-                QVERIFY2(!text.title.isEmpty() && !text.what.isEmpty(), qPrintable(context));
+                QVERIFY2(!text.title.isEmpty() && !text.summary.isEmpty(), qPrintable(context));
                 QVERIFY2(!Unfilled.match(whole).hasMatch(), qPrintable(context));
             }
         }
@@ -202,26 +202,26 @@ private slots:
     void back_and_forward_walk_through_the_run() {
         Bench b;
         QVERIFY(b.captionText().contains(u"restarted"_s));
-        QVERIFY(!b.narrator->present()->isEnabled());
+        QVERIFY(!b.narrator->goToLiveAction()->isEnabled());
         QSignalSpy next(&b.live, &LiveStatus::nextCaptionRequested);
-        b.narrator->forward()->trigger();  // in the present, the run goes on to the next sentence
+        b.narrator->forwardAction()->trigger();  // in the present, the run goes on to the next sentence
         QCOMPARE(next.size(), 1);
         b.live.setCapabilities({});
-        QVERIFY(!b.narrator->forward()->isEnabled());
+        QVERIFY(!b.narrator->forwardAction()->isEnabled());
         b.live.setCapabilities(SimulatorCapabilities);
-        b.narrator->back()->trigger();
+        b.narrator->backAction()->trigger();
         QVERIFY(b.captionText().contains(u"crashed"_s));
         QVERIFY(!b.run.index.isLive());
         QVERIFY(!b.run.index.node(NodeId{1}).alive);
         QCOMPARE(b.run.state.selectedRecord(), quint64(4));
-        QVERIFY(!b.narrator->back()->isEnabled());
-        b.narrator->forward()->trigger();
+        QVERIFY(!b.narrator->backAction()->isEnabled());
+        b.narrator->forwardAction()->trigger();
         QVERIFY(b.captionText().contains(u"restarted"_s));
         QVERIFY(!b.run.index.isLive());
-        b.narrator->forward()->trigger();
+        b.narrator->forwardAction()->trigger();
         QVERIFY(b.run.index.isLive());
-        b.narrator->back()->trigger();
-        b.narrator->present()->trigger();
+        b.narrator->backAction()->trigger();
+        b.narrator->goToLiveAction()->trigger();
         QVERIFY(b.run.index.isLive());
     }
 
@@ -241,18 +241,18 @@ private slots:
         b.run.append(said);
         QTRY_VERIFY(b.captionText().contains(u"Who <leads> now?"_s));
         QVERIFY(b.captionText().contains(u"restarted"_s));
-        b.narrator->back()->trigger();
+        b.narrator->backAction()->trigger();
         QVERIFY(b.captionText().contains(u"restarted"_s));
         QVERIFY(!b.captionText().contains(u"now?"_s));
-        b.narrator->forward()->trigger();
+        b.narrator->forwardAction()->trigger();
         QVERIFY(b.captionText().contains(u"now?"_s));
         b.run.state.setCursor({});
         // The node freezes by itself: the answer stays, and the event stands below it.
         b.b.add(VirtualTime::ofMs(40'000), 2, trace::NodeFrozen{});
         b.run.append(b.b.take());
         b.narrator->refreshNow();
-        QVERIFY(b.narrator->captionText().what.contains(u"now?"_s));
-        QVERIFY(b.narrator->captionText().why.contains(u"frozen"_s));
+        QVERIFY(b.narrator->captionText().description.contains(u"now?"_s));
+        QVERIFY(b.narrator->captionText().explanation.contains(u"frozen"_s));
         b.b.add(VirtualTime::ofMs(41'000), 0, trace::CommandIssued{trace::CommandSource::User, {}});
         b.run.append(b.b.take());
         b.narrator->refreshNow();
@@ -266,9 +266,9 @@ private slots:
         found.violations.push_back({"Z-01", 5, "two leaders in one epoch"});
         b.run.append(found);
         b.narrator->refreshNow();
-        QVERIFY(b.narrator->captionText().why.contains(u"two leaders"_s));
+        QVERIFY(b.narrator->captionText().explanation.contains(u"two leaders"_s));
         b.run.state.setCursor(Cursor{VirtualTime::ofMs(1000), 4});
-        QVERIFY(!b.narrator->captionText().why.contains(u"two leaders"_s));
+        QVERIFY(!b.narrator->captionText().explanation.contains(u"two leaders"_s));
     }
 
     void new_captions_are_said_while_the_present_is_shown() {
@@ -354,14 +354,14 @@ private slots:
         batch.violations.push_back({"P-06", 1, "P2 proposes coffee"});
         run.append(batch);
         const Narrator narrator(Context{run, sink, live});
-        const QString why = narrator.captionText().why;
+        const QString why = narrator.captionText().explanation;
         QVERIFY2(why.startsWith(u"Safety violated: "_s) && why.endsWith(u'.'), qPrintable(why));
     }
 
     /// A notice can be read even if events follow at once, and gives way to them after that.
     void a_notice_stands_until_the_next_event() {
         Bench b;
-        emit b.live.noticed(u"Saved: some file"_s);
+        emit b.live.noticePosted(u"Saved: some file"_s);
         QCOMPARE(b.narrator->notice(), u"Saved: some file."_s);
         QVERIFY(b.captionText().contains(u"restarted"_s) && !b.captionText().contains(u"Saved"_s));
         b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
@@ -374,7 +374,7 @@ private slots:
 
     void a_notice_is_a_sentence_and_goes_with_the_next_act() {
         const auto noticed = [](Bench& b) {
-            emit b.live.noticed(u"no messages are in flight"_s);
+            emit b.live.noticePosted(u"no messages are in flight"_s);
             return b.narrator->notice();
         };
         Bench b;
@@ -406,10 +406,10 @@ private slots:
         b.b.add(VirtualTime::ofMs(23'000), 2, trace::Committed{txn, zxid, 0}, proposed);
         b.run.append(b.b.take());
         b.narrator->refreshNow();
-        QVERIFY2(b.narrator->why()->isEnabled(), qPrintable(b.captionText()));
-        b.narrator->why()->trigger();
+        QVERIFY2(b.narrator->whyAction()->isEnabled(), qPrintable(b.captionText()));
+        b.narrator->whyAction()->trigger();
         QCOMPARE(b.run.state.selectedRecord(), quint64{proposed});
-        QVERIFY(!b.narrator->why()->isEnabled());
+        QVERIFY(!b.narrator->whyAction()->isEnabled());
     }
 
     /// Each way of causes through a split ends at the command that made it, or at the start of the nodes.
@@ -435,7 +435,7 @@ private slots:
         run.append(simulator.takeBatch());
         Narrator narrator(Context{run, sink, live});
         QObject::connect(&run.state, &ViewState::cursorChanged, &run.index, [&run] {
-            if (run.state.cursor()) run.index.showRecord(run.state.cursor()->record);
+            if (run.state.cursor()) run.index.seekToRecord(run.state.cursor()->record);
         });
         int ends = 0;
         for (const Caption& caption : run.index.captions().captions()) {
@@ -443,8 +443,8 @@ private slots:
             run.state.setCursor(Cursor{caption.record.at, caption.record.seq});
             const QString event = narrator.captionText().title;
             quint64 at = caption.record.seq;
-            while (narrator.why()->isEnabled()) {
-                narrator.why()->trigger();
+            while (narrator.whyAction()->isEnabled()) {
+                narrator.whyAction()->trigger();
                 QVERIFY2(run.state.selectedRecord() < at, qPrintable(event));
                 at = run.state.selectedRecord();
             }
@@ -471,11 +471,11 @@ private slots:
             if (!isCommitted && each.kind != CaptionKind::FirstProposal) continue;
             ++sentences;
             const Cursor moment = log.cursorFor(each);
-            bench.index.showRecord(moment.record);
+            bench.index.seekToRecord(moment.record);
             QCOMPARE(log.at(moment.record)->record.seq, each.record.seq);
             const MessageKind kind = isCommitted ? MessageKind::Commit : MessageKind::Proposal;
             const auto isOfIt = [kind](const auto& flight) { return flight.second.message.kind == kind; };
-            QCOMPARE(std::ranges::count_if(bench.index.flights(), isOfIt), 2);
+            QCOMPARE(std::ranges::count_if(bench.index.inFlightMessages(), isOfIt), 2);
         }
         QVERIFY(sentences >= 2);
     }
@@ -511,12 +511,12 @@ private slots:
         Narrator narrator(Context{run, sink, live});
         QTEST(narrator.captionText().title, "title");
         QObject::connect(&run.state, &ViewState::cursorChanged, &run.index, [&run] {
-            if (run.state.cursor()) run.index.showRecord(run.state.cursor()->record);
+            if (run.state.cursor()) run.index.seekToRecord(run.state.cursor()->record);
         });
-        while (narrator.why()->isEnabled())
-            narrator.why()->trigger();
+        while (narrator.whyAction()->isEnabled())
+            narrator.whyAction()->trigger();
         const Narrator::Text& text = narrator.captionText();
-        QTEST(QStringList({text.title, text.what, text.why}).join(u' '), "cause");
+        QTEST(QStringList({text.title, text.description, text.explanation}).join(u' '), "cause");
     }
 
     void a_failure_stays() {

@@ -13,7 +13,7 @@
 #include <QTimer>
 #include <QToolButton>
 
-#include "app/views/playback/past_player.h"
+#include "app/views/playback/history_player.h"
 #include "app/views/playback/run_until_dialog.h"
 #include "app/views/playback/time_controls.h"
 #include "engine/base/phrases.h"
@@ -32,10 +32,10 @@ struct Bench {
     LiveStatus live;
     QWidget window;
     ViewState state;
-    Transport& time = *new Transport(index, state, live, window);
+    PlaybackController& time = *new PlaybackController(index, state, live, window);
     TimeControls& row = *new TimeControls(index, live, time, &window);
-    QSignalSpy paces{&time, &Transport::speedRequested};
-    QSignalSpy goals{&time, &Transport::goalChosen};
+    QSignalSpy paces{&time, &PlaybackController::speedRequested};
+    QSignalSpy goals{&time, &PlaybackController::goalRequested};
     QPushButton* pause = row.findChild<QPushButton*>(u"timePause"_s);
     QPushButton* step = row.findChild<QPushButton*>(u"timeStep"_s);
     QLabel* shown = row.findChild<QLabel*>(u"timeShown"_s);
@@ -71,7 +71,7 @@ private slots:
         b.time.setPaused(true);
         b.time.changeSpeed(1);
         b.time.step();
-        b.time.runUntil(RunGoal{RunGoal::What::RoleChange});
+        b.time.runUntil(RunGoal{RunGoal::Kind::RoleChange});
         QVERIFY(!b.time.pace().paused);
         QVERIFY(b.paces.isEmpty() && b.goals.isEmpty());
     }
@@ -93,7 +93,7 @@ private slots:
 
     void a_step_pauses_first() {
         Bench b;
-        const QSignalSpy messages(&b.time, &Transport::stepMessageRequested);
+        const QSignalSpy messages(&b.time, &PlaybackController::stepMessageRequested);
         b.click(b.step);
         QVERIFY(b.time.pace().paused);
         QCOMPARE(messages.size(), 0);
@@ -108,18 +108,19 @@ private slots:
         SimulatorFixture bench(paxos);
         LiveStatus live;
         QWidget window;
-        Transport time(bench.index, bench.view, live, window);
-        QObject::connect(&time, &Transport::manualStepRequested, [&](const command::Command& it) { bench.submit(it); });
-        time.setByHand(true);
-        const QSignalSpy said(&live, &LiveStatus::noticed);
+        PlaybackController time(bench.index, bench.view, live, window);
+        QObject::connect(&time, &PlaybackController::manualStepRequested,
+                         [&](const command::Command& it) { bench.submit(it); });
+        time.setManualDelivery(true);
+        const QSignalSpy said(&live, &LiveStatus::noticePosted);
         time.step();
         QCOMPARE(said.size(), 1);
         bench.executeCommand("propose P1 tea");
         bench.simulator.settle();  // the round is on disk
         bench.observe();
-        QVERIFY(bench.index.flights().size() >= 2);
-        const std::uint64_t first = bench.index.flights().begin()->first;
-        const std::uint64_t last = bench.index.flights().rbegin()->first;
+        QVERIFY(bench.index.inFlightMessages().size() >= 2);
+        const std::uint64_t first = bench.index.inFlightMessages().begin()->first;
+        const std::uint64_t last = bench.index.inFlightMessages().rbegin()->first;
         time.step();
         QCOMPARE(bench.lines.size(), 1);
         QVERIFY2(bench.lines.first().endsWith(u"sent=%1"_s.arg(first)), qPrintable(bench.lines.first()));
@@ -164,15 +165,15 @@ private slots:
         Bench b;
         for (const QString& other : {u"Slow &motion while messages are in flight"_s, u"&Real time"_s}) {
             b.choose(u"Manual delivery: &hold every message"_s);
-            QVERIFY(b.time.pace().byHand && b.time.pace().paused);
+            QVERIFY(b.time.pace().manualDelivery && b.time.pace().paused);
             QCOMPARE(b.speed->text(), u"manual"_s);
             QCOMPARE(b.pause->text(), u"Resume"_s);
             b.choose(other);
-            QVERIFY(!b.time.pace().byHand && !b.time.pace().paused);
+            QVERIFY(!b.time.pace().manualDelivery && !b.time.pace().paused);
         }
-        b.time.setByHand(true);
+        b.time.setManualDelivery(true);
         b.click(b.pause);
-        QVERIFY(!b.time.pace().byHand && !b.time.pace().paused);
+        QVERIFY(!b.time.pace().manualDelivery && !b.time.pace().paused);
         QCOMPARE(b.speed->text(), u"real time"_s);
     }
 
@@ -180,7 +181,7 @@ private slots:
         SimulatorFixture bench;
         LiveStatus live;
         QWidget window;
-        Transport time(bench.index, bench.view, live, window);
+        PlaybackController time(bench.index, bench.view, live, window);
         bench.executeCommand("kill 1");
         QVERIFY(!time.pace().paused);
         live.setSpeedSetting({false, true, 1, false, true});
@@ -203,18 +204,18 @@ private slots:
         SimulatorFixture bench;
         LiveStatus live;
         QWidget window;
-        Transport time(bench.index, bench.view, live, window);
+        PlaybackController time(bench.index, bench.view, live, window);
         time.setPaused(true);
         emit live.nextCaptionRequested();
-        QVERIFY(!time.pace().paused && time.pace().stopsAtSentences);
+        QVERIFY(!time.pace().paused && time.pace().pausesAtCaptions);
         bench.executeCommand("kill 1");
-        QVERIFY(time.pace().paused && !time.pace().stopsAtSentences);
+        QVERIFY(time.pace().paused && !time.pace().pausesAtCaptions);
         time.setPaused(false);
         bench.executeCommand("freeze 2");
         QVERIFY(!time.pace().paused);  // it was one sentence, not each
         emit live.nextCaptionRequested();
         time.setPaused(true);
-        QVERIFY(!time.pace().stopsAtSentences);
+        QVERIFY(!time.pace().pausesAtCaptions);
     }
 
     /// Nothing happens behind the back of somebody who looks at the past.
@@ -222,7 +223,7 @@ private slots:
         Bench b;
         connect(&b.state, &ViewState::cursorChanged, &b.index, [&b] {
             if (b.state.cursor()) return b.index.seekToTime(b.state.cursor()->time);
-            b.index.showLive();
+            b.index.goLive();
         });
         trace::Batch batch;
         batch.endTime = VirtualTime::ofMs(5000);
@@ -242,7 +243,7 @@ private slots:
         b.state.setCursor(past);
         b.click(b.step);
         QVERIFY(b.time.pace().paused && b.index.isLive());
-        QSignalSpy steps(&b.time, &Transport::stepEventRequested);
+        QSignalSpy steps(&b.time, &PlaybackController::stepEventRequested);
         b.state.setCursor(past);
         b.window.findChild<QAction*>(u"transportStepEvent"_s)->trigger();
         QVERIFY2(b.index.isLive() && steps.isEmpty(), "a step while viewing history must only go live");
@@ -253,11 +254,11 @@ private slots:
         SimulatorFixture bench;
         LiveStatus live;
         QWidget window;
-        Transport time(bench.index, bench.view, live, window);
+        PlaybackController time(bench.index, bench.view, live, window);
         connect(&bench.view, &ViewState::cursorChanged, &bench.index, [&bench] {
             const auto& cursor = bench.view.cursor();
-            if (!cursor) return bench.index.showLive();
-            if (cursor->record) return bench.index.showRecord(cursor->record);
+            if (!cursor) return bench.index.goLive();
+            if (cursor->record) return bench.index.seekToRecord(cursor->record);
             bench.index.seekToTime(cursor->time);
         });
         const VirtualTime written = bench.simulator.now();
@@ -265,7 +266,7 @@ private slots:
         bench.executeCommand("client ada: create /a");
         bench.pass(60'000);
         const std::uint64_t end = bench.index.live().seq();
-        PastPlayer past(bench.index, bench.view, live, &window);
+        HistoryPlayer past(bench.index, bench.view, live, &window);
         bench.view.setCursor(Cursor{written, 0});
         QVERIFY(live.speedSetting().paused);
         past.play();
@@ -279,8 +280,8 @@ private slots:
             const auto isProposal = [](const auto& each) {
                 return each.second.message.kind == MessageKind::Proposal && !each.second.message.opensSession;
             };
-            if (std::ranges::any_of(bench.index.flights(), isProposal)) onTheWay += 20;
-            past.goOn(20'000);
+            if (std::ranges::any_of(bench.index.inFlightMessages(), isProposal)) onTheWay += 20;
+            past.advance(20'000);
         }
         QVERIFY2(wallMs > 3000 && wallMs < 10'000,
                  qPrintable(QString::number(wallMs)));  // the minute after it is folded
@@ -293,7 +294,7 @@ private slots:
         bench.view.setCursor(Cursor{written, 0});
         past.play();
         for (int i = 0; i < 1000 && past.isPlaying(); ++i)
-            past.goOn(20'000);
+            past.advance(20'000);
         QVERIFY(!past.isPlaying() && !bench.index.isLive());
         const Caption* told = bench.index.captions().at(bench.index.shown().seq());
         QVERIFY(told);
@@ -305,12 +306,12 @@ private slots:
         Bench b;
         connect(&b.state, &ViewState::cursorChanged, &b.index, [&b] {
             if (b.state.cursor()) return b.index.seekToTime(b.state.cursor()->time);
-            b.index.showLive();
+            b.index.goLive();
         });
         trace::Batch batch;
         batch.endTime = VirtualTime::ofMs(5000);
         b.index.append(batch);
-        b.time.choose({false, false, 0.5});
+        b.time.requestSpeed({false, false, 0.5});
         b.state.setCursor(Cursor{VirtualTime::ofMs(1000), 0});
         QVERIFY2(b.pause->toolTip().contains(u"Replay from here"_s), qPrintable(b.pause->toolTip()));
         b.click(b.pause);
@@ -345,7 +346,7 @@ private slots:
         batch.endTime = VirtualTime::ofMs(5000);
         b.index.append(batch);
         b.state.setCursor(Cursor{VirtualTime::ofMs(1000), 0});
-        b.time.showStopped();
+        b.time.handleGoalReached();
         b.state.setCursor({});
         QVERIFY(b.time.pace().paused);
     }
@@ -380,19 +381,19 @@ private slots:
     void slower_and_faster_go_by_1_2_and_5_and_stop_at_the_ends() {
         Bench b;
         b.time.changeSpeed(1);
-        QCOMPARE(b.time.pace().speed, 2.0);
+        QCOMPARE(b.time.pace().factor, 2.0);
         for (const auto& [direction, wanted] : {std::pair(1, 5.0), std::pair(-1, 2.0)}) {
             b.live.setSpeedSetting({false, false, 3.0});
             b.time.changeSpeed(direction);
-            QCOMPARE(b.time.pace().speed, wanted);
+            QCOMPARE(b.time.pace().factor, wanted);
         }
         for (int i = 0; i < 50; ++i)
             b.time.changeSpeed(-1);
-        QCOMPARE(b.time.pace().speed, 0.01);
+        QCOMPARE(b.time.pace().factor, 0.01);
         QCOMPARE(b.speed->text(), u"1/100x"_s);
         for (int i = 0; i < 50; ++i)
             b.time.changeSpeed(1);
-        QCOMPARE(b.time.pace().speed, 1000.0);
+        QCOMPARE(b.time.pace().factor, 1000.0);
     }
 
     void a_goal_of_the_menu_runs_a_paused_ensemble() {
@@ -406,9 +407,9 @@ private slots:
         const auto goal = [&](int i) { return b.goals.at(i).first().value<RunGoal>(); };
         QVERIFY(goal(0).metBy({1, {}, 0, NodeId{1}, trace::EpochEstablished{}}));
         QVERIFY(!goal(0).metBy({1, {}, 0, NodeId{1}, trace::Committed{}}));
-        QCOMPARE(goal(5).what, RunGoal::What::Violation);
+        QCOMPARE(goal(5).kind, RunGoal::Kind::Violation);
         QCOMPARE(goal(7).time.ms(), 10'000);
-        b.time.showStopped();
+        b.time.handleGoalReached();
         QVERIFY(b.time.pace().paused);
     }
 
@@ -435,14 +436,14 @@ private slots:
         b.window.findChild<QMenu*>(u"transportUntilMenu"_s)->actions().last()->trigger();
         QCOMPARE(b.goals.size(), 1);
         const auto goal = b.goals.first().first().value<RunGoal>();
-        QVERIFY(goal.what == RunGoal::What::Committed);
+        QVERIFY(goal.kind == RunGoal::Kind::Committed);
         QVERIFY(goal.zxid == Zxid::of(Epoch{2}, 7));
-        QVERIFY(goal.flatOut);
+        QVERIFY(goal.fullSpeed);
     }
 
     void a_recording_begins_and_is_saved() {
         Bench b;
-        QSignalSpy asked(&b.time, &Transport::recordingRequested);
+        QSignalSpy asked(&b.time, &PlaybackController::recordingRequested);
         b.time.recordAction()->trigger();
         QVERIFY(b.live.isRecording());
         b.time.recordAction()->trigger();

@@ -56,7 +56,7 @@ private slots:
         b.pass(1000);
         std::vector<bool> known;
         connect(&b.run.clients, &ClientInfo::responseReceived, &b.window,
-                [&](const RequestOutcome& response) { known.push_back(response.known); });
+                [&](const RequestOutcome& response) { known.push_back(response.isOutcomeKnown); });
         b.executeCommand("kill 1");  // the writer connects to node 1
         b.writer.writeNext();
         b.pass(3000);
@@ -87,7 +87,7 @@ private slots:
         b.pass(3000);
         b.writer.writeNextAt(node);
         b.pass(3000);
-        QVERIFY(b.lastAt(node).withdrawn == trace::AbandonReason::NoQuorum);
+        QVERIFY(b.lastAt(node).canceled == trace::AbandonReason::NoQuorum);
         b.executeCommand("heal all");
         b.pass(5000);
         QCOMPARE(b.hello(), std::string());
@@ -108,7 +108,7 @@ private slots:
         QCOMPARE(offered(), u"any node"_s);
         b.writer.writeNext();
         b.pass(1000);
-        const NodeId node = nodeOf(WindowClient::ClientName, b.run.index.live(), b.run.clients.requests);
+        const NodeId node = nodeOf(GuiClient::ClientName, b.run.index.live(), b.run.clients.requests);
         QVERIFY(node);
         QCOMPARE(offered(), u"node %1"_s.arg(node.value));
     }
@@ -116,21 +116,21 @@ private slots:
     void a_proposed_write_is_not_refused() {
         RunBench b(5);
         const NodeId leader = b.simulator.leader();
-        b.writer.putClientAt(leader);
+        b.writer.addClientAt(leader);
         b.pass(500);
         b.executeCommand("cut minority<->majority");
         b.writer.writeNextAt(leader);
         b.pass(100);
         QVERIFY(b.lastAt(leader).at.isNever());
         b.pass(4000);
-        QVERIFY(!b.lastAt(leader).known);
-        QVERIFY(!b.lastAt(leader).withdrawn);
+        QVERIFY(!b.lastAt(leader).isOutcomeKnown);
+        QVERIFY(!b.lastAt(leader).canceled);
     }
 
     /// By its menu alone, a client writes, and its ephemeral znodes go with its session.
     void a_client_has_a_menu_of_its_own() {
         RunBench b;
-        b.writer.putClientAt(NodeId{2});
+        b.writer.addClientAt(NodeId{2});
         b.pass(500);
         b.executeCommand("client ben: create -e /lock");
         b.pass(500);
@@ -172,7 +172,7 @@ private slots:
             const auto found = std::ranges::find(actions, text, &QAction::text);
             return found != actions.end() && (*found)->isEnabled();
         };
-        b.writer.putClientAt(NodeId{2});
+        b.writer.addClientAt(NodeId{2});
         b.executeCommand("recipe lock /locks clients=2");
         b.pass(2000);
         QVERIFY(offers("ben", u"Close session"_s));
@@ -187,7 +187,7 @@ private slots:
     /// A client that was frozen for longer than its timeout learns that, and carries out what it is asked to.
     void expiredClientAcceptsRequestImmediately() {
         RunBench b;
-        b.writer.putClientAt(NodeId{2});
+        b.writer.addClientAt(NodeId{2});
         b.pass(500);
         b.executeCommand("freeze client ben");
         b.pass(20'000);
@@ -195,9 +195,9 @@ private slots:
         b.pass(60);
         b.executeCommand("client ben: close");
         b.pass(3000);
-        QVERIFY(b.run.clients.requests.clients().at("ben").leaves);
+        QVERIFY(b.run.clients.requests.clients().at("ben").isClosing);
         const auto last = b.run.clients.requests.history().last("ben", b.run.index.now());
-        QVERIFY(last && !last->withdrawn && last->known && last->error == tree::ErrorCode::Ok);
+        QVERIFY(last && !last->canceled && last->isOutcomeKnown && last->error == tree::ErrorCode::Ok);
     }
 
     /// The window goes on writing through another client when the session of its own was closed.
@@ -205,13 +205,13 @@ private slots:
         RunBench b;
         b.writer.writeNext();
         b.pass(1000);
-        b.submit(closeRequest(WindowClient::ClientName));
+        b.submit(closeRequest(GuiClient::ClientName));
         b.pass(1);
         b.writer.writeNext();  // before the session is closed
         b.pass(1000);
         QCOMPARE(b.hello(), std::string("b"));
         QCOMPARE(b.lines.last(), u"client you-2: set /hello \"b\""_s);
-        QVERIFY(isWindowClient("you-2") && !isWindowClient("you-cleaner") && !isWindowClient("yours"));
+        QVERIFY(isGuiClient("you-2") && !isGuiClient("you-cleaner") && !isGuiClient("yours"));
     }
 
     /// A client that lost its session while its node was frozen opens a new one elsewhere. It stands there alone.
@@ -240,7 +240,7 @@ private slots:
         const NodeId follower{b.simulator.leader() == NodeId{2} ? NodeId{3}
                                                                 : NodeId{2}};  // the writer connects to node 1
         b.writer.writeNext();
-        b.writer.putClientAt(follower);
+        b.writer.addClientAt(follower);
         b.pass(500);
         b.executeCommand(("cut " + toString(follower) + "<->all").c_str());
         b.writer.writeNext();
@@ -251,7 +251,7 @@ private slots:
         const auto read = b.lastAt(follower).read;
         QVERIFY(read);
         QCOMPARE(read->data, std::optional<std::string>("a"));
-        QCOMPARE(read->behind, 2);
+        QCOMPARE(read->missedWrites, 2);
     }
 
     /// Each further client at a node has a name of its own, and requests go through the newest.
@@ -274,7 +274,7 @@ private slots:
         b.writer.readAt(NodeId{3});
         QCOMPARE(b.lines.last(), u"client cleo-2: get /hello"_s);
         b.pass(2000);
-        QVERIFY(b.lastAt(NodeId{3}).withdrawn == trace::AbandonReason::NoServer);
+        QVERIFY(b.lastAt(NodeId{3}).canceled == trace::AbandonReason::NoServer);
     }
 };
 

@@ -64,12 +64,12 @@ private slots:
         const auto row = [](int what, const QString& text, ResponseStatus sign) {
             QTest::addRow("%s", qPrintable(text)) << what << text << static_cast<int>(sign);
         };
-        row(0, u"committed"_s, ResponseStatus::Good);
-        row(1, u"pending"_s, ResponseStatus::Waits);
+        row(0, u"committed"_s, ResponseStatus::Success);
+        row(1, u"pending"_s, ResponseStatus::Pending);
         row(2, u"outcome unknown"_s, ResponseStatus::Unknown);
-        row(3, u"refused: no quorum"_s, ResponseStatus::Bad);
-        row(4, u"refused: node unreachable"_s, ResponseStatus::Bad);
-        row(5, u"read \"a\": 2 write(s) behind"_s, ResponseStatus::Good);
+        row(3, u"refused: no quorum"_s, ResponseStatus::Failure);
+        row(4, u"refused: node unreachable"_s, ResponseStatus::Failure);
+        row(5, u"read \"a\": 2 write(s) behind"_s, ResponseStatus::Success);
     }
     void describesResponses() {
         QFETCH(int, what);
@@ -78,15 +78,15 @@ private slots:
         PlacedClient ada = client("ada");
         RequestOutcome& last = *ada.last;
         if (what == 1) last.at = VirtualTime::never();
-        if (what == 2) last.known = false;
-        if (what == 3) last.withdrawn = trace::AbandonReason::NoQuorum;
-        if (what == 4) last.withdrawn = trace::AbandonReason::NoServer;
+        if (what == 2) last.isOutcomeKnown = false;
+        if (what == 3) last.canceled = trace::AbandonReason::NoQuorum;
+        if (what == 4) last.canceled = trace::AbandonReason::NoServer;
         if (what == 5) last.read = ReadResult{"a", 2};
         const ClientCard card = cardsOf({ada}).at(0);
         QCOMPARE(card.client, u"client ada, on node 4"_s);
         QCOMPARE(card.request, u"set /hello \"c\""_s);
         QCOMPARE(card.response, text);
-        QCOMPARE(static_cast<int>(card.sign), sign);
+        QCOMPARE(static_cast<int>(card.status), sign);
     }
 
     void a_card_without_news_is_folded_unless_its_node_is_selected() {
@@ -106,7 +106,7 @@ private slots:
 
     void a_refusal_is_news_until_the_client_is_served_again() {
         PlacedClient amy = client("amy", VirtualTime::ofMs(2000));
-        amy.last->withdrawn = trace::AbandonReason::NoQuorum;
+        amy.last->canceled = trace::AbandonReason::NoQuorum;
         QCOMPARE(cardsOf({amy}).size(), std::size_t{1});
         QCOMPARE(cardsOf({amy}).at(0).response, u"refused: no quorum"_s);
         amy.since = VirtualTime::ofMs(13'000);
@@ -114,8 +114,8 @@ private slots:
         QCOMPARE(cardsOf({amy}).at(0).response, u"was refused: no quorum"_s);
         amy.since = VirtualTime::ofMs(11'000);
         QVERIFY(cardsOf({amy}).empty());
-        amy.last->withdrawn.reset();
-        amy.last->known = false;
+        amy.last->canceled.reset();
+        amy.last->isOutcomeKnown = false;
         QCOMPARE(cardsOf({amy}).size(), std::size_t{1});  // nothing that happens by itself makes it known
         PlacedClient program = client("python3", VirtualTime::ofMs(2000));
         program.external = true;
@@ -129,7 +129,7 @@ private slots:
         ada.lostAt = VirtualTime::ofMs(8000);
         const ClientCard card = cardsOf({ada}).at(0);
         QCOMPARE(card.response, u"committed; session lost"_s);
-        QCOMPARE(static_cast<int>(card.sign), static_cast<int>(ResponseStatus::Bad));
+        QCOMPARE(static_cast<int>(card.status), static_cast<int>(ResponseStatus::Failure));
         ada.since = VirtualTime::ofMs(11'000);
         QVERIFY(cardsOf({ada}).empty());
     }
@@ -140,7 +140,7 @@ private slots:
         const auto cards = takeCards(clients, {Now}, {});
         QCOMPARE(cards.size(), std::size_t{1});
         QCOMPARE(cards[0].client, u"client bob, on node 4"_s);
-        QCOMPARE(cards[0].others, 1);
+        QCOMPARE(cards[0].otherClients, 1);
         QCOMPARE(clients.size(), std::size_t{2});  // the others keep their symbols
     }
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <map>
 
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/views/topology/flight_layer.h"
 #include "app/views/topology/scene_painter.h"
 #include "tests/support/simulator_fixture.h"
@@ -31,11 +31,11 @@ struct Bench {
         : simulator(voters),
           layout(layoutOf(simulator.index.membership(), {}, size)),
           image(size, QImage::Format_ARGB32_Premultiplied) {
-        flights.reset(lightTheme(), typeFont(Type::Table), 1, 1);
+        flights.reset(lightTheme(), uiFont(FontSize::Table), 1, 1);
     }
     const std::vector<LabelPlacer::Label>& labels() {
         scene = sceneOf(simulator.index, simulator.view, {});
-        taken = takenBoxes(scene, layout);
+        taken = occupiedBoxes(scene, layout);
         QPainter p(&image);
         flights.paint(p, {scene, layout, {}, simulator.index.now(), taken, {}, {}});
         return flights.labels();
@@ -43,9 +43,10 @@ struct Bench {
     /// Number of links on which a message with a label is on its way.
     std::size_t labeledLinkCount() const {
         std::set<DirectedLink> out;
-        for (const auto& [sent, flight] : simulator.index.flights()) {
+        for (const auto& [sent, flight] : simulator.index.inFlightMessages()) {
             const bool hasLabel = shapeOf(flight.message.kind) != MessageShape::Vote && !labelOf(flight).isEmpty();
-            if (hasLabel && scene.passages.shows(flight, simulator.view)) out.insert({flight.from, flight.message.to});
+            if (hasLabel && scene.visibleLinks.shows(flight, simulator.view))
+                out.insert({flight.from, flight.message.to});
         }
         return out.size();
     }

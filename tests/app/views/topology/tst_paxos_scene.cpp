@@ -5,9 +5,9 @@
 #include <QTest>
 
 #include "app/model/history/caption_causes.h"
-#include "app/model/run/arrival.h"
+#include "app/model/run/manual_delivery.h"
 #include "app/model/text/paxos_text.h"
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/views/topology/message_cards.h"
 #include "app/views/topology/paxos_layout.h"
 #include "app/views/topology/paxos_painter.h"
@@ -77,7 +77,8 @@ private slots:
         std::size_t maxCards = 0;
         for (int i = 0; i < 200; ++i) {
             bench.pass(1);
-            cards.place(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Moves);
+            cards.placeAll(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(),
+                           MessageCards::Motion::Moving);
             maxCards = std::max(maxCards, cards.cards().size());
             for (std::size_t a = 0; a < cards.cards().size(); ++a) {
                 for (std::size_t b = 0; b < a; ++b)
@@ -113,9 +114,9 @@ private slots:
         // The nodes, and two lines below each proposer and the learner.
         QCOMPARE(taken.size(), scene.nodes.size() + 6);
         MessageCards cards(bench.index, bench.view);
-        cards.place(scene, layout, bench.index.now(), MessageCards::Motion::Stands, 0, taken);
-        QCOMPARE(int(cards.cards().size()) + cards.leftOut(), 2 * acceptors);
-        QVERIFY(cards.leftOut() <= (acceptors > 5 ? 2 : 0));
+        cards.placeAll(scene, layout, bench.index.now(), MessageCards::Motion::Paused, 0, taken);
+        QCOMPARE(int(cards.cards().size()) + cards.omittedCount(), 2 * acceptors);
+        QVERIFY(cards.omittedCount() <= (acceptors > 5 ? 2 : 0));
         for (const MessageCards::Card& card : cards.cards()) {
             QVERIFY(card.box.top() > layout.headline.bottom() && card.box.bottom() < layout.tallies.top());
             for (const QRectF& box : taken)
@@ -150,7 +151,7 @@ private slots:
             QCOMPARE(promised(), u"1.1"_s);
             bench.executeCommand("kill A1");
             QCOMPARE(promised(), variant == ProtocolVariant::None ? u"1.1"_s : QString());
-            QVERIFY(!explainPaxosNode(NodeId{3}, bench.index).contains(u"Promised to reject"_s));
+            QVERIFY(!paxosNodeToolTip(NodeId{3}, bench.index).contains(u"Promised to reject"_s));
         }
     }
 
@@ -160,14 +161,14 @@ private slots:
         bench.executeCommand("propose P1 tea");
         bench.executeCommand("propose P2 coffee");
         bench.pass(2000);
-        QVERIFY(bench.index.flights().size() > 12);
+        QVERIFY(bench.index.inFlightMessages().size() > 12);
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
         MessageCards cards(bench.index, bench.view);
-        cards.place(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Moves);
+        cards.placeAll(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Moving);
         QCOMPARE(cards.cards().size(), std::size_t{6});  // PREPARE of each proposer to each acceptor
         for (const MessageCards::Card& card : cards.cards()) {
             QVERIFY(card.count > 1);
-            const FlightView& flight = bench.index.flights().at(card.sent);
+            const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sent);
             const QLineF line = linkLine(layout, {flight.from, flight.message.to});
             const double part = (card.box.center().x() - line.x1()) / line.dx();
             QVERIFY(std::abs(line.pointAt(part).y() - card.box.center().y()) < card.box.height());
@@ -182,14 +183,14 @@ private slots:
         bench.executeCommand("hold all->all");
         bench.executeCommand("propose P2 coffee");
         bench.pass(2000);
-        const std::uint64_t last = bench.index.flights().rbegin()->first;
+        const std::uint64_t last = bench.index.inFlightMessages().rbegin()->first;
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
         MessageCards cards(bench.index, bench.view);
-        cards.place(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Stands,
-                    last);
+        cards.placeAll(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Paused,
+                       last);
         bool isThere = false;
         for (const MessageCards::Card& card : cards.cards()) {
-            const FlightView& flight = bench.index.flights().at(card.sent);
+            const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sent);
             const QPointF way = layout.centers.at(flight.message.to) - layout.centers.at(flight.from);
             QCOMPARE(std::cos(card.heading) > 0, way.x() > 0);
             isThere = isThere || card.sent == last;
@@ -219,14 +220,14 @@ private slots:
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, size, 1);
         const Scene scene = sceneOf(bench.index, bench.view, {});
         MessageCards cards(bench.index, bench.view);
-        cards.place(scene, layout, bench.index.now(), MessageCards::Motion::Stands);
+        cards.placeAll(scene, layout, bench.index.now(), MessageCards::Motion::Paused);
         int named = 0;
         for (const MessageCards::Card& card : cards.cards()) {
-            const FlightView& flight = bench.index.flights().at(card.sent);
+            const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sent);
             const QString way =
                 nameOf(flight.from, bench.index.tables()) + u"→"_s + nameOf(flight.message.to, bench.index.tables());
-            QCOMPARE(card.text.startsWith(way + u' '), card.isNamed);
-            if (card.isNamed) {
+            QCOMPARE(card.text.startsWith(way + u' '), card.showsRoute);
+            if (card.showsRoute) {
                 ++named;
                 continue;
             }
@@ -256,11 +257,12 @@ private slots:
         };
         const auto forced = std::ranges::find_if(captions, isForced);
         QVERIFY(forced != captions.end());
-        bench.index.showRecord(forced->record.seq);
+        bench.index.seekToRecord(forced->record.seq);
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
         MessageCards cards(bench.index, bench.view);
         const auto promiseOf = [&](NodeId acceptor) {
-            cards.place(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Stands);
+            cards.placeAll(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(),
+                           MessageCards::Motion::Paused);
             return std::ranges::count_if(cards.cards(), [&](const MessageCards::Card& card) {
                 const trace::Record& r = bench.index.records().at(card.sent);
                 const auto& sent = std::get<trace::MessageSent>(r.event);
@@ -268,10 +270,10 @@ private slots:
             });
         };
         const NodeId reporter = trace::as<trace::ValueProposed>(forced->record)->reporter;
-        QVERIFY(
-            !bench.index.flights().contains(messagesOf(*forced, bench.index.records(), forced->record.seq).front()));
+        QVERIFY(!bench.index.inFlightMessages().contains(
+            messagesOf(*forced, bench.index.records(), forced->record.seq).front()));
         QCOMPARE(promiseOf(reporter), 1);
-        bench.index.showLive();
+        bench.index.goLive();
         QCOMPARE(promiseOf(reporter), 0);
     }
 
@@ -288,12 +290,13 @@ private slots:
             const bool isBegun = trace::as<trace::BallotStarted>(each.record) != nullptr;
             if (!isBegun && !trace::as<trace::BallotPromised>(each.record)) continue;
             ++sentences;
-            bench.index.showRecord(bench.index.captions().cursorFor(each).record);
+            bench.index.seekToRecord(bench.index.captions().cursorFor(each).record);
             QCOMPARE(bench.index.captions().at(bench.index.shown().seq())->record.seq, each.record.seq);
             const auto told = messagesOf(each, bench.index.records(), bench.index.shown().seq());
             QCOMPARE(static_cast<int>(told.size()), isBegun ? 3 : each.nodes.size());
             MessageCards cards(bench.index, bench.view);
-            cards.place(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Stands);
+            cards.placeAll(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(),
+                           MessageCards::Motion::Paused);
             for (const std::uint64_t sent : told)
                 QVERIFY(std::ranges::count(cards.cards(), sent, &MessageCards::Card::sent) == 1);
         }
@@ -304,20 +307,20 @@ private slots:
     void aCommandTellsOfNoMessages() {
         SimulatorFixture bench(paxos());
         bench.executeCommand("propose P1 tea");
-        for (int ms = 0; ms < 100 && bench.index.flights().empty(); ++ms)
+        for (int ms = 0; ms < 100 && bench.index.inFlightMessages().empty(); ++ms)
             bench.pass(1);
         bench.executeCommand("propose P2 coffee");
         bench.pass(3000);
         std::uint64_t command = bench.index.records().size();
         while (!trace::as<trace::CommandIssued>(bench.index.records().at(command)))
             --command;
-        bench.index.showRecord(command);
+        bench.index.seekToRecord(command);
         const Caption* before = bench.index.captions().at(command);
         QVERIFY(before && !messagesOf(*before, bench.index.records(), command).empty());
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
         MessageCards cards(bench.index, bench.view);
-        cards.place(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Stands);
-        QCOMPARE(std::ranges::count_if(cards.cards(), [&](const auto& card) { return cards.standsOut(card); }), 0);
+        cards.placeAll(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Paused);
+        QCOMPARE(std::ranges::count_if(cards.cards(), [&](const auto& card) { return cards.isHighlighted(card); }), 0);
     }
 
     /// Whoever delivers one message finds the others where they were.
@@ -330,14 +333,15 @@ private slots:
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(844, 456), 1);
         MessageCards cards(bench.index, bench.view);
         const auto place = [&] {
-            cards.place(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Stands);
+            cards.placeAll(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(),
+                           MessageCards::Motion::Paused);
             return cards.cards();
         };
         auto before = place();
         QCOMPARE(before.size(), std::size_t{6});
         while (!before.empty()) {
-            const FlightView first = bench.index.flights().at(before.front().sent);
-            bench.submit(command::Drop{arrivalOf(first.from, first.message, first.sent).messages});
+            const InFlightMessage first = bench.index.inFlightMessages().at(before.front().sent);
+            bench.submit(command::Drop{deliverCommand(first.from, first.message, first.sent).messages});
             const auto after = place();
             QCOMPARE(after.size(), before.size() - 1);
             for (const MessageCards::Card& card : after)
@@ -355,7 +359,7 @@ private slots:
                 tallies.back().isChosen = isChosen;
             }
             QString out;
-            for (const TallyItem& tally : talliesIn(room, tallies))
+            for (const TallyItem& tally : selectTallies(room, tallies))
                 out += tally.title;
             return out;
         };
@@ -379,7 +383,7 @@ private slots:
         QPoint at;
         for (int x = 0; x < canvas.width() && at.isNull(); x += 4)
             for (int y = 0; y < canvas.height() && at.isNull(); y += 4)
-                if (canvas.explain(QPointF(x, y)).contains(u"PREPARE"_s)) at = {x, y};
+                if (canvas.toolTipFor(QPointF(x, y)).contains(u"PREPARE"_s)) at = {x, y};
         QVERIFY(!at.isNull());
         QTest::mouseClick(&canvas, Qt::LeftButton, {}, at);
         QCOMPARE(bench.lines, QStringList());
@@ -389,12 +393,12 @@ private slots:
         QCOMPARE(bench.lines.size(), 1);
         QCOMPARE(bench.refusals, QStringList());
         bench.pass(1);
-        QVERIFY(!bench.index.flights().contains(sent));
+        QVERIFY(!bench.index.inFlightMessages().contains(sent));
         // A right click offers the same, and to lose the message.
         bench.lines.clear();
         canvas.setTime(bench.index.now());
         canvas.grab();
-        const auto isThere = [&](int x, int y) { return canvas.explain(QPointF(x, y)).contains(u"PREPARE"_s); };
+        const auto isThere = [&](int x, int y) { return canvas.toolTipFor(QPointF(x, y)).contains(u"PREPARE"_s); };
         for (int i = 0; i < canvas.width() / 4 * (canvas.height() / 4) && !isThere(at.x(), at.y()); ++i)
             at = {i % (canvas.width() / 4) * 4, i / (canvas.width() / 4) * 4};
         QContextMenuEvent asked(QContextMenuEvent::Mouse, at, canvas.mapToGlobal(at));
@@ -404,10 +408,10 @@ private slots:
         const auto actions = menu->actions();
         const auto lose = std::ranges::find(actions, u"Drop"_s, &QAction::text);
         QVERIFY(lose != actions.end());
-        const std::size_t before = bench.index.flights().size();
+        const std::size_t before = bench.index.inFlightMessages().size();
         (*lose)->trigger();
         QCOMPARE(bench.refusals, QStringList());
-        QCOMPARE(bench.index.flights().size(), before - 1);
+        QCOMPARE(bench.index.inFlightMessages().size(), before - 1);
     }
 
     void linksAreBetweenRoles() {

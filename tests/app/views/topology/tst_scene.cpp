@@ -5,7 +5,7 @@
 
 #include "app/model/run/run.h"
 #include "app/model/store/text.h"
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/views/topology/scene_painter.h"
 #include "app/views/topology/topology_canvas.h"
 #include "tests/support/simulator_fixture.h"
@@ -42,7 +42,7 @@ private slots:
         focus.hovered = {NodeId::fromByte(static_cast<std::uint8_t>(hovered)), {}};
         QStringList links;
         for (const LinkItem& link : sceneOf(bench.index, bench.view, focus).links) {
-            const QString sign = link.cutThere && link.cutBack ? u"x"_s : link.cutThere ? u">"_s : u"<"_s;
+            const QString sign = link.cutForward && link.cutBackward ? u"x"_s : link.cutForward ? u">"_s : u"<"_s;
             links << u"%1%2%3"_s.arg(link.from.value).arg(link.isCut() ? sign : u"-"_s).arg(link.to.value);
         }
         links.sort();
@@ -73,8 +73,8 @@ private slots:
                 bench.pass(1);
                 const Scene scene = sceneOf(bench.index, bench.view, {});
                 pies = std::max(pies, scene.pies.size());
-                for (const auto& [sent, flight] : bench.index.flights())
-                    if (scene.passages.shows(flight, bench.view)) seen.insert(flight.message.kind);
+                for (const auto& [sent, flight] : bench.index.inFlightMessages())
+                    if (scene.visibleLinks.shows(flight, bench.view)) seen.insert(flight.message.kind);
             }
             return std::pair(seen, pies);
         };
@@ -171,7 +171,7 @@ private slots:
                 for (const auto& [node, center] : layout.centers)
                     pie.slices.push_back({1, false, false, node});
                 const QPointF middle = piePoint(layout, {pie}, 0);
-                qreal angle = turnToNodes(pie.slices, middle, layout);
+                qreal angle = alignSlicesToVoters(pie.slices, middle, layout);
                 const qreal width = 2 * M_PI / voters;
                 for (const SliceItem& slice : pie.slices) {
                     const QPointF way = layout.centers.at(slice.voter) - middle;
@@ -188,7 +188,7 @@ private slots:
     /// A long zxid keeps its last digits, which tell it from those beside it.
     void proposalTitleFitsBelowPie() {
         const auto fits = [](const QString& text, qreal width) {
-            return QFontMetricsF(typeFont(Type::Table, true)).horizontalAdvance(text) <= width;
+            return QFontMetricsF(uiFont(FontSize::Table, true)).horizontalAdvance(text) <= width;
         };
         const Layout layout = layoutOf(Membership::ofSize(3, 0), {}, QSizeF(1204, 456));
         std::vector<PieItem> pies;
@@ -196,7 +196,7 @@ private slots:
         for (const char* zxid : {"1:4294967291", "1:4294967292", "1:4294967293"}) {
             PieItem pie;
             pie.leader = NodeId{3};
-            pie.zxid = latin(zxid);
+            pie.zxid = fromLatin1(zxid);
             pie.title = pie.zxid + u" committed"_s;
             pies.push_back(pie);
         }
@@ -251,7 +251,7 @@ private slots:
             QCOMPARE(bool(node), commandText != std::string_view("client ben at 2"));
             for (const NodeItem& item : sceneOf(bench.index, bench.view, {}, tracker).nodes)
                 for (const ClientItem& client : item.clients)
-                    QCOMPARE(client.writes, item.id == node);
+                    QCOMPARE(client.isGuiClient, item.id == node);
         }
     }
 
@@ -283,7 +283,7 @@ private slots:
         const auto isShown = [&canvas] {
             for (int y = 0; y < canvas.height(); y += 6)
                 for (int x = 0; x < canvas.width(); x += 6)
-                    if (canvas.explain(QPointF(x, y)).startsWith(u"client ada, on node"_s)) return true;
+                    if (canvas.toolTipFor(QPointF(x, y)).startsWith(u"client ada, on node"_s)) return true;
             return false;
         };
         execute("client ada at " + node);
@@ -304,7 +304,7 @@ private slots:
         canvas.resize(1300, 700);
         bench.executeCommand("kill leader");
         const auto votes = [&bench] {
-            return std::ranges::count_if(bench.index.flights(), [](const auto& flight) {
+            return std::ranges::count_if(bench.index.inFlightMessages(), [](const auto& flight) {
                 return flight.second.message.kind == MessageKind::Notification;
             });
         };
@@ -336,8 +336,8 @@ private slots:
             int waiting = 0;
             for (int i = 0; i < 500; ++i) {
                 bench.pass(20);
-                const Passages passages = sceneOf(bench.index, bench.view, {}).passages;
-                for (const auto& [sent, flight] : bench.index.flights()) {
+                const VisibleLinks passages = sceneOf(bench.index, bench.view, {}).visibleLinks;
+                for (const auto& [sent, flight] : bench.index.inFlightMessages()) {
                     if (!bench.index.linkCut(flight.from, flight.message.to)) continue;
                     if (flight.message.kind != MessageKind::Notification) continue;
                     ++waiting;

@@ -287,8 +287,8 @@ private slots:
         const auto sent = f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
         f.canvas.setTime(VirtualTime::ofMs(15));
         const QPoint at = f.canvas.pointOf({NodeId{1}, NodeId{2}}, 0.5).toPoint();
-        QVERIFY(f.canvas.explain(at).contains(QStringLiteral("PROPOSAL 1:5")));
-        QVERIFY(f.canvas.explain(at).contains(QStringLiteral("Arrives in 5 ms")));
+        QVERIFY(f.canvas.toolTipFor(at).contains(QStringLiteral("PROPOSAL 1:5")));
+        QVERIFY(f.canvas.toolTipFor(at).contains(QStringLiteral("Arrives in 5 ms")));
         QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, at);
         QCOMPARE(f.state.selectedRecord(), quint64{sent});
     }
@@ -301,10 +301,10 @@ private slots:
         f.canvas.setTime(VirtualTime::ofMs(15));
         const QPoint at = f.canvas.pointOf({NodeId{1}, NodeId{2}}, 0.5).toPoint();
         QCOMPARE(f.canvas.grab().toImage(), nothing);
-        QVERIFY(!f.canvas.explain(at).contains(u"PING"_s));
+        QVERIFY(!f.canvas.toolTipFor(at).contains(u"PING"_s));
         f.state.setShown(MessageKind::Ping, true);
         QVERIFY(f.canvas.grab().toImage() != nothing);
-        QVERIFY(f.canvas.explain(at).contains(u"PING"_s));
+        QVERIFY(f.canvas.toolTipFor(at).contains(u"PING"_s));
     }
 
     void reducedMotionStandsStill() {
@@ -511,16 +511,16 @@ private slots:
         Fixture f;
         f.batches.add(VirtualTime::ofMs(5), 3, trace::NodeKilled{});
         f.flush();
-        const QString before = f.canvas.explain(f.center(1));
+        const QString before = f.canvas.toolTipFor(f.center(1));
         f.canvas.setNotes({{NodeId{1}, u"12.0 % CPU"_s}, {NodeId{3}, u"1.0 % CPU"_s}});
-        QCOMPARE(f.canvas.explain(f.center(1)), before + u"\n12.0 % CPU"_s);
-        QVERIFY(!f.canvas.explain(f.center(3)).contains(u"CPU"_s));
+        QCOMPARE(f.canvas.toolTipFor(f.center(1)), before + u"\n12.0 % CPU"_s);
+        QVERIFY(!f.canvas.toolTipFor(f.center(3)).contains(u"CPU"_s));
         f.canvas.grab();
         f.index.seekToTime(VirtualTime::ofMs(1));
-        QVERIFY(!f.canvas.explain(f.center(1)).contains(u"CPU"_s));
-        f.index.showLive();
+        QVERIFY(!f.canvas.toolTipFor(f.center(1)).contains(u"CPU"_s));
+        f.index.goLive();
         f.canvas.setNotes({});
-        QCOMPARE(f.canvas.explain(f.center(1)), before);
+        QCOMPARE(f.canvas.toolTipFor(f.center(1)), before);
     }
 
     void theTipOfTheReturnKeyFollowsThePresent() {
@@ -542,10 +542,10 @@ private slots:
         f.batches.add(VirtualTime::ofMs(5), 2, trace::DiskChanged{trace::DiskState::Full, 0});
         f.batches.add(VirtualTime::ofMs(5), 2, trace::NodeSlowed{VirtualTime::ofMs(20)});
         f.flush();
-        const QString link = f.canvas.explain(f.canvas.pointOf({NodeId{1}, NodeId{2}}, 0.7));
+        const QString link = f.canvas.toolTipFor(f.canvas.pointOf({NodeId{1}, NodeId{2}}, 0.7));
         QVERIFY2(link.contains(QStringLiteral("1→2 +200 ms")), qPrintable(link));
         QVERIFY2(link.contains(QStringLiteral("clogged, 1.5 s left")), qPrintable(link));
-        const QString node = f.canvas.explain(f.center(2));
+        const QString node = f.canvas.toolTipFor(f.center(2));
         QVERIFY2(node.contains(QStringLiteral("disk full")), qPrintable(node));
         QVERIFY2(node.contains(QStringLiteral("slow: 20 ms/event")), qPrintable(node));
     }

@@ -13,16 +13,16 @@
 #include <QUrl>
 
 #include "app/model/store/text.h"
-#include "app/ui/frame/sentence_bar.h"
+#include "app/ui/frame/caption_bar.h"
 #include "app/ui/style/theme.h"
 #include "app/workspaces/compare/cap_text.h"
 #include "app/workspaces/compare/compare.h"
-#include "app/workspaces/compare/compare_band.h"
 #include "app/workspaces/compare/compare_page.h"
 #include "app/workspaces/compare/compare_text.h"
+#include "app/workspaces/compare/compare_timeline.h"
 #include "app/workspaces/compare/distance_plots.h"
-#include "app/workspaces/compare/followed_run.h"
-#include "app/workspaces/compare/preset.h"
+#include "app/workspaces/compare/fault_preset.h"
+#include "app/workspaces/compare/indexed_run.h"
 
 namespace tst_compare {
 
@@ -42,7 +42,7 @@ struct Bench {
     ComparePage& page = static_cast<ComparePage&>(*widget);
 
     QWidget* makePage() {
-        return compareWorkspace(live, shared, [this](const scenario::Scenario& run) { explored = run; }).make();
+        return compareWorkspace(live, shared, [this](const scenario::Scenario& run) { explored = run; }).createView();
     }
     Bench() {
         page.comparison().setSpeed(20);
@@ -55,7 +55,7 @@ struct Bench {
         button->click();
     }
     bool passes(VirtualTime time) {
-        return QTest::qWaitFor([&] { return page.shown() && page.shown()->now >= time; }, TimeoutMs);
+        return QTest::qWaitFor([&] { return page.displayedState() && page.displayedState()->now >= time; }, TimeoutMs);
     }
     /// Lets the clients ask until that moment.
     void runTo(int ms) {
@@ -67,20 +67,22 @@ struct Bench {
     /// progress already, so this waits for a second one.
     void catchUp() {
         for (int i = 0; i < 2; ++i) {
-            const ComparisonStatePtr before = page.comparison().newest();
-            page.comparison().show(std::nullopt);
-            QVERIFY(QTest::qWaitFor([&] { return page.comparison().newest() != before; }, TimeoutMs));
+            const ComparisonStatePtr before = page.comparison().latestState();
+            page.comparison().requestState(std::nullopt);
+            QVERIFY(QTest::qWaitFor([&] { return page.comparison().latestState() != before; }, TimeoutMs));
         }
     }
     /// Stops time, and waits until the page shows the moment at which it stands.
     void pause() {
         press("comparePause");
         catchUp();
-        const VirtualTime end = page.comparison().present()->now;
-        QVERIFY(QTest::qWaitFor([&] { return page.shown()->now == end; }, TimeoutMs));
+        const VirtualTime end = page.comparison().liveState()->now;
+        QVERIFY(QTest::qWaitFor([&] { return page.displayedState()->now == end; }, TimeoutMs));
     }
     bool showsCut(bool is) {
-        return QTest::qWaitFor([&] { return page.shown() && (page.shown()->cut() != nullptr) == is; }, TimeoutMs);
+        return QTest::qWaitFor(
+            [&] { return page.displayedState() && (page.displayedState()->activePartition() != nullptr) == is; },
+            TimeoutMs);
     }
 };
 
@@ -119,9 +121,9 @@ private slots:
         QVERIFY(std::ranges::any_of(labels, [](const QLabel* label) {
             return label->isVisible() && label->text() == u"Partitions happen. You only choose the trade-off."_s;
         }));
-        const VirtualTime since = b.page.shown()->cut()->since;
+        const VirtualTime since = b.page.displayedState()->activePartition()->since;
         QVERIFY(b.passes(since + VirtualTime::ofMs(6000)));
-        const ComparisonStatePtr last = b.page.shown();
+        const ComparisonStatePtr last = b.page.displayedState();
         compare::Plan plan = b.page.comparison().plan();
         plan.script.push_back({since, "cut 1,2<->3,4,5"});
         compare::Comparison alone(plan);
@@ -132,15 +134,15 @@ private slots:
             const SystemMetrics& shown = last->systems[i].metrics;
             QVERIFY(system.rejections().empty());
             QCOMPARE(
-                figuresOf(shown.whole, shown.consistency, shown.oldReads, shown.atRisk, shown.lost, shown.allWrites,
+                figuresOf(shown.overall, shown.consistency, shown.staleReads, shown.atRisk, shown.lost, shown.allWrites,
                           shown.allReads),
                 figuresOf(compare::availabilityOf(history, plan.load.deadline, {}, last->now),
                           compare::classifyConsistency(history, system.lineage()), compare::countStaleReads(history),
                           system.atRisk(), compare::countLostWrites(history, system.lineage(), system.partitions()),
                           compare::latencyOf(history, true), compare::latencyOf(history, false)));
         }
-        const ComparedSystem& zab = last->systems.at(0);
-        const ComparedSystem& store = last->systems.at(1);
+        const SystemState& zab = last->systems.at(0);
+        const SystemState& store = last->systems.at(1);
         QCOMPARE(metricRowsOf(zab, *last).front().value, u"60%"_s);
         QCOMPARE(metricRowsOf(store, *last).front().value, u"100%"_s);
         QCOMPARE(zab.metrics.atRisk, std::size_t{0});
@@ -159,20 +161,20 @@ private slots:
         QVERIFY(b.passes(VirtualTime::ofMs(4000)));
         const QList<QAction*> entries = b.page.findChild<QMenu*>(u"compareFaults"_s)->actions();
         for (QAction* entry : entries.first(4)) {
-            const std::size_t before = b.page.shown()->cuts.size();
+            const std::size_t before = b.page.displayedState()->partitions.size();
             entry->trigger();
-            QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->cuts.size() > before; }, TimeoutMs));
-            const QString sizes = sizesOf(*b.page.shown()->cut());
+            QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->partitions.size() > before; }, TimeoutMs));
+            const QString sizes = sideSizesText(*b.page.displayedState()->activePartition());
             QVERIFY2(entry->text().startsWith(sizes + u','), qPrintable(entry->text() + u" makes "_s + sizes));
-            for (const ComparedSystem& system : b.page.shown()->systems)
-                QCOMPARE(system.scene.sides.size(), b.page.shown()->cut()->sides.size());
-            QVERIFY(b.passes(b.page.shown()->now + VirtualTime::ofMs(4000)));
+            for (const SystemState& system : b.page.displayedState()->systems)
+                QCOMPARE(system.scene.sides.size(), b.page.displayedState()->activePartition()->sides.size());
+            QVERIFY(b.passes(b.page.displayedState()->now + VirtualTime::ofMs(4000)));
         }
         b.press("compareHeal");
         QVERIFY(b.showsCut(false));
         QVERIFY(!b.page.findChild<QAbstractButton*>(u"compareHeal"_s)->isEnabled());
         b.press("compareStart");
-        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->cuts.empty(); }, TimeoutMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->partitions.empty(); }, TimeoutMs));
     }
 
     /// The nodes move apart in steps, and both systems tell what each step costs.
@@ -181,15 +183,15 @@ private slots:
         b.runTo(4000);
         b.page.findChild<QMenu*>(u"compareFaults"_s)->actions().last()->trigger();
         QVERIFY(b.passes(VirtualTime::ofMs(30'000)));
-        const ComparisonStatePtr state = b.page.shown();
-        QVERIFY(!state->lastCut());
+        const ComparisonStatePtr state = b.page.displayedState();
+        QVERIFY(!state->lastPartition());
         QCOMPARE(state->distances.size(), std::size_t{5});
         QCOMPARE(faultText(*state), u"320 ms quorum round trip"_s);
         QVERIFY(state->systems[0].metrics.writes.median >= VirtualTime::ofMs(300));
         QVERIFY(state->systems[1].metrics.writes.median < VirtualTime::ofMs(20));
         QVERIFY(state->systems[0].served.size() > 15);
         b.press("compareHeal");
-        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->faults.isEmpty(); }, TimeoutMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->faults.isEmpty(); }, TimeoutMs));
     }
 
     /// They would hide the names and the numbers of the axes.
@@ -197,7 +199,7 @@ private slots:
         const QRectF room(44, 26, 300, 200);
         for (const qreal x : {room.left(), room.center().x(), room.right()}) {
             for (const qreal y : {room.top(), room.top() + 10, room.center().y(), room.bottom()}) {
-                const QRectF label = DistancePlots::labelOf({x, y}, room);
+                const QRectF label = DistancePlots::pointLabelRect({x, y}, room);
                 QVERIFY(room.contains(label));
                 QVERIFY(!label.contains(QPointF(x, y)));
             }
@@ -217,13 +219,13 @@ private slots:
         QVERIFY(reasons && reasons->actions().size() >= 3);
         const QString event = reasons->actions().at(1)->text();
         reasons->actions().at(1)->trigger();
-        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->isPast(); }, TimeoutMs));
-        QCOMPARE(b.page.findChild<SentenceBar*>()->sentence().what, asSentence(event));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
+        QCOMPARE(b.page.findChild<CaptionBar*>()->caption().what, asSentence(event));
         b.press("compareExplore");
         const auto& last = std::get<scenario::Delay>(b.explored->steps.back().action);
-        QVERIFY(last.absolute && last.time == b.page.shown()->now);
-        const VirtualTime newest = b.page.shown()->newest;
-        QVERIFY(b.page.shown()->now < newest);
+        QVERIFY(last.absolute && last.time == b.page.displayedState()->now);
+        const VirtualTime newest = b.page.displayedState()->liveTime;
+        QVERIFY(b.page.displayedState()->now < newest);
         QVERIFY(!b.page.findChild<QAbstractButton*>(u"compareCut"_s)->isEnabled());
         auto* present = b.page.findChild<QAction*>(u"comparePresent"_s);
         QVERIFY(present->isEnabled());
@@ -231,14 +233,14 @@ private slots:
         QVERIFY(b.passes(newest + VirtualTime::ofMs(1000)));  // time goes on, as before
 
         b.pause();
-        const VirtualTime end = b.page.shown()->now;
+        const VirtualTime end = b.page.displayedState()->now;
         why->trigger();
         b.page.findChildren<QMenu*>(u"compareReasons"_s).last()->actions().at(1)->trigger();
-        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->isPast(); }, TimeoutMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
         present->trigger();
-        QVERIFY(QTest::qWaitFor([&] { return !b.page.shown()->isPast(); }, TimeoutMs));
+        QVERIFY(QTest::qWaitFor([&] { return !b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
         QTest::qWait(200);
-        QVERIFY(b.page.shown()->now == end);  // the user had stopped it
+        QVERIFY(b.page.displayedState()->now == end);  // the user had stopped it
     }
 
     /// The side of a leader that was cut off shows a write that nobody confirmed. Why? ends with such an answer, and
@@ -247,7 +249,7 @@ private slots:
         SharedComparison shared;
         compare::Plan plan = shared.run().thread.plan();
         plan.systems[0].config.readOnly = true;
-        FollowedRun run(plan);
+        IndexedRun run(plan);
         run.runFor(VirtualTime::ofMs(4000));
         run.execute({{{}, "cut 4,5<->1,2,3"}});
         for (int i = 0; i < 40; ++i) {
@@ -255,9 +257,9 @@ private slots:
             run.buildState();
         }
         const ComparisonStatePtr state = run.buildState();
-        const ComparedSystem& zab = state->systems[0];
-        QVERIFY(zab.metrics.oldReads.count > 0);
-        const compare::Operation& last = zab.breach.back();
+        const SystemState& zab = state->systems[0];
+        QVERIFY(zab.metrics.staleReads.count > 0);
+        const compare::Operation& last = zab.counterexample.back();
         QVERIFY2(!last.isWrite && last.node.value >= 4, qPrintable(operationText(last)));
         QVERIFY2(anomalyText(zab).endsWith(u"had already been overwritten"_s), qPrintable(anomalyText(zab)));
     }
@@ -266,10 +268,10 @@ private slots:
         SharedComparison shared;
         compare::Plan plan = shared.run().thread.plan();
         const auto textFor = [&plan](std::size_t system) {
-            FollowedRun run(plan);
+            IndexedRun run(plan);
             run.execute({{{}, "cut 1<->5"}});
             run.runFor(VirtualTime::ofMs(1000));
-            return run.buildState()->systems[system].scene.reach->whoLeads;
+            return run.buildState()->systems[system].scene.connectivity->quorumSummary;
         };
         QCOMPARE(textFor(0), u"Every node can still reach a quorum and could lead."_s);
         QCOMPARE(textFor(1), u"Each node serves requests on its own."_s);
@@ -280,9 +282,9 @@ private slots:
     /// The clients do not tell whether one order explains the reads, so the window leaves that open.
     void what_is_not_decided_is_not_denied() {
         ComparisonState state;
-        ComparedSystem system;
+        SystemState system;
         system.metrics.consistency = compare::Consistency::Undecided;
-        system.metrics.whole.overall.due = 1;
+        system.metrics.overall.overall.due = 1;
         QVERIFY(metricRowsOf(system, state).at(1).details.endsWith(u"possibly sequential"_s));
     }
 
@@ -292,13 +294,14 @@ private slots:
         b.runTo(5000);
         b.press("compareCut");
         QVERIFY(b.showsCut(true));
-        const VirtualTime since = b.page.shown()->cut()->since;
+        const VirtualTime since = b.page.displayedState()->activePartition()->since;
         const std::unique_ptr<QWidget> next(b.makePage());
         b.widget->hide();
         next->show();
         const auto& page = static_cast<ComparePage&>(*next);
-        QVERIFY(QTest::qWaitFor([&] { return page.shown() && page.shown()->now > since; }, TimeoutMs));
-        QVERIFY(page.shown()->cut()->since == since);
+        QVERIFY(
+            QTest::qWaitFor([&] { return page.displayedState() && page.displayedState()->now > since; }, TimeoutMs));
+        QVERIFY(page.displayedState()->activePartition()->since == since);
         QCOMPARE(page.findChild<QAbstractButton*>(u"compareStart"_s)->text(), u"Start over"_s);
     }
 
@@ -307,22 +310,22 @@ private slots:
     void a_sentence_speaks_of_the_time_that_it_names() {
         for (const char* fault : {"cut 1,2<->3,4,5", "cut 1<->5", "cut 1,2<->3,4,5; cut 3,4<->5"}) {
             SharedComparison shared;
-            FollowedRun run(shared.run().thread.plan());
+            IndexedRun run(shared.run().thread.plan());
             run.runFor(VirtualTime::ofMs(4000));
-            QCOMPARE(sentenceOf(*run.buildState(), true).what,
+            QCOMPARE(comparisonCaption(*run.buildState(), true).what,
                      u"In the last two seconds, both systems were fully available."_s);
             for (const QString& command : QString::fromLatin1(fault).split(u"; "_s))
                 run.execute({{{}, command.toStdString()}});
             for (int ms = 0; ms < 1000; ms += 100) {
-                QCOMPARE(sentenceOf(*run.buildState(), true).what, u"Waiting for responses."_s);
+                QCOMPARE(comparisonCaption(*run.buildState(), true).what, u"Waiting for responses."_s);
                 run.runFor(VirtualTime::ofMs(100));
             }
             run.runFor(VirtualTime::ofMs(600));
-            const QString soon = sentenceOf(*run.buildState(), true).what;
+            const QString soon = comparisonCaption(*run.buildState(), true).what;
             QVERIFY2(soon.startsWith(u"Since then, ZAB accepted no writes"_s), qPrintable(soon));
             QVERIFY2(soon.endsWith(u"the AP store was fully available."_s), qPrintable(soon));
             run.runFor(VirtualTime::ofMs(6000));
-            const QString later = sentenceOf(*run.buildState(), true).what;
+            const QString later = comparisonCaption(*run.buildState(), true).what;
             QVERIFY2(later.startsWith(u"In the last two seconds, "_s), qPrintable(later));
         }
     }
@@ -330,7 +333,7 @@ private slots:
     /// After a cut into three, too, one lost write is named beside the number of all.
     void what_a_cut_has_cost_is_named() {
         SharedComparison shared;
-        FollowedRun run(shared.run().thread.plan());
+        IndexedRun run(shared.run().thread.plan());
         run.runFor(VirtualTime::ofMs(2000));
         run.execute({{{}, "cut 1,2<->3,4,5"}, {{}, "cut 3,4<->5"}});
         run.runFor(VirtualTime::ofMs(8000));
@@ -342,11 +345,11 @@ private slots:
         QVERIFY2(details.startsWith(u"key 0 = "_s) && details.contains(u"overwritten by"_s), qPrintable(details));
         QVERIFY2(std::ranges::any_of(state->systems[1].lost,
                                      [&](const compare::LostWrite& lost) {
-                                         return lost.toOtherSide && lost.write.key == ShownRegister &&
+                                         return lost.toOtherSide && lost.write.key == DefaultRegister &&
                                                 value.endsWith(u' ' + QString::fromStdString(lost.write.value));
                                      }),
                  qPrintable(value));
-        const Sentence sentence = sentenceOf(*state, true);
+        const CaptionContent sentence = comparisonCaption(*state, true);
         QVERIFY2(sentence.why.startsWith(u"For example, "_s + value), qPrintable(sentence.why));
         QVERIFY2(sentence.what.contains(u"the AP store lost %1 acknowledged write"_s.arg(
                      state->systems[1].metrics.lost.countExcludingConcurrent())),
@@ -359,7 +362,7 @@ private slots:
         compare::Plan plan = shared.run().thread.plan();
         plan.systems[1].config.eventual.rules = {2, 2};
         plan.load.until = plan.load.from + VirtualTime::ofMs(7000);  // so that no client still waits when the cut heals
-        FollowedRun run(plan);
+        IndexedRun run(plan);
         run.runFor(VirtualTime::ofMs(2000));
         run.execute({{{}, "cut 5<->1,2,3,4"}});
         run.runFor(VirtualTime::ofMs(8000));
@@ -376,7 +379,7 @@ private slots:
     /// At the moment to which a line of Why? leads, the figures and the picture already know of the read.
     void historicalStateIncludesSelectedRead() {
         SharedComparison shared;
-        FollowedRun run(shared.run().thread.plan());
+        IndexedRun run(shared.run().thread.plan());
         run.runFor(VirtualTime::ofMs(2000));
         run.execute({{{}, "cut 1,2<->3,4,5"}});
         for (int i = 0; i < 40; ++i) {
@@ -385,11 +388,11 @@ private slots:
         }
         const ComparisonStatePtr present = run.buildState();
         for (std::size_t i = 0; i < present->systems.size(); ++i) {
-            QVERIFY(!present->systems[i].breach.empty());
-            const compare::Operation& proof = present->systems[i].breach.back();
+            QVERIFY(!present->systems[i].counterexample.empty());
+            const compare::Operation& proof = present->systems[i].counterexample.back();
             const ComparisonStatePtr past = run.buildState(HistoryCursor{proof.completedAt, proof.key});
-            const ComparedSystem& then = past->systems[i];
-            QVERIFY(past->isPast() && past->now == proof.completedAt);
+            const SystemState& then = past->systems[i];
+            QVERIFY(past->isViewingHistory() && past->now == proof.completedAt);
             QVERIFY(then.metrics.consistency != compare::Consistency::Linearizable);
             QVERIFY(std::ranges::any_of(then.values, [&proof](const std::optional<QStringList>& values) {
                 return values && values->contains(QString::fromStdString(proof.value));
@@ -405,14 +408,15 @@ private slots:
         for (const int cut : {0, 3}) {
             faults.at(cut)->trigger();
             QVERIFY(b.showsCut(true));
-            QVERIFY(b.passes(b.page.shown()->now + VirtualTime::ofMs(9000)));
+            QVERIFY(b.passes(b.page.displayedState()->now + VirtualTime::ofMs(9000)));
             b.press("compareHeal");
             QVERIFY(b.showsCut(false));
-            QVERIFY(b.passes(b.page.shown()->now + VirtualTime::ofMs(3000)));
+            QVERIFY(b.passes(b.page.displayedState()->now + VirtualTime::ofMs(3000)));
         }
         b.press("comparePause");
-        const compare::LostWrite* example = exampleIn(b.page.shown()->systems[1], *b.page.shown());
-        QVERIFY(example && b.page.shown()->systems[1].lost.size() > 5);
+        const compare::LostWrite* example =
+            exampleLostWrite(b.page.displayedState()->systems[1], *b.page.displayedState());
+        QVERIFY(example && b.page.displayedState()->systems[1].lost.size() > 5);
         b.page.findChild<QAction*>(u"compareWhy"_s)->trigger();
         QStringList lines;
         for (const QAction* action : b.page.findChild<QMenu*>(u"compareReasons"_s)->actions())
@@ -426,20 +430,21 @@ private slots:
         b.runTo(4000);
         b.page.comparison().setSpeed(4);  // so that the window sees each break
         b.page.findChild<QMenu*>(u"compareFaults"_s)->actions().at(5)->trigger();
-        QVERIFY(QTest::qWaitFor([&] { return !b.page.shown()->faults.isEmpty(); }, TimeoutMs));
-        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->faults.isEmpty(); }, TimeoutMs));
-        QCOMPARE(sentenceOf(*b.page.shown(), true).title, u"No faults for now."_s);
-        QVERIFY(!b.page.shown()->story.empty() && !b.page.shown()->story.back().until.isNever());
+        QVERIFY(QTest::qWaitFor([&] { return !b.page.displayedState()->faults.isEmpty(); }, TimeoutMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->faults.isEmpty(); }, TimeoutMs));
+        QCOMPARE(comparisonCaption(*b.page.displayedState(), true).title, u"No faults for now."_s);
+        QVERIFY(!b.page.displayedState()->faultHistory.empty() &&
+                !b.page.displayedState()->faultHistory.back().until.isNever());
         b.press("compareHeal");
-        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->nextCommand().isNever(); }, TimeoutMs));
-        QCOMPARE(sentenceOf(*b.page.shown(), true).title, u"No faults."_s);
+        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->nextCommandTime().isNever(); }, TimeoutMs));
+        QCOMPARE(comparisonCaption(*b.page.displayedState(), true).title, u"No faults."_s);
     }
 
     /// Without a cut, writes give way to others that crossed them. That is told apart from a loss, and nothing is red.
     void writes_that_crossed_others_are_no_losses() {
         SharedComparison shared;
-        FollowedRun run(shared.run().thread.plan());
-        run.execute(ordersOf(Preset::TwoFar, *run.buildState()));
+        IndexedRun run(shared.run().thread.plan());
+        run.execute(commandsOf(FaultPreset::TwoDistantNodes, *run.buildState()));
         run.runFor(VirtualTime::ofMs(20'000));
         const ComparisonStatePtr state = run.buildState();
         const std::size_t crossed = state->systems[1].metrics.lost.toOwnSide;
@@ -447,7 +452,7 @@ private slots:
         const MetricRow line = metricRowsOf(state->systems[1], *state)[3];
         QVERIFY(line.value == u"0"_s && !line.isBad);
         QCOMPARE(line.details, u"overwritten by concurrent writes: %1"_s.arg(crossed));
-        const Sentence sentence = sentenceOf(*state, true);
+        const CaptionContent sentence = comparisonCaption(*state, true);
         QVERIFY2(!sentence.why.contains(u"lost"_s), qPrintable(sentence.why));
         QVERIFY2(sentence.title.contains(u"nodes 1 and 2"_s), qPrintable(sentence.title));
         QVERIFY2(sentence.what.contains(u"on nodes 1 and 2); a write to the AP store"_s), qPrintable(sentence.what));
@@ -455,45 +460,45 @@ private slots:
 
     void writes_overwritten_by_earlier_ones_are_lost() {
         SharedComparison shared;
-        FollowedRun run(shared.run().thread.plan());
+        IndexedRun run(shared.run().thread.plan());
         run.execute({{{}, "skew 1 5s"}, {{}, "delay all<->all 500ms"}});
         run.runFor(VirtualTime::ofMs(10'000));
         const ComparisonStatePtr state = run.buildState();
-        const ComparedSystem& store = state->systems[1];
+        const SystemState& store = state->systems[1];
         QVERIFY(!store.lost.empty());
         const MetricRow line = metricRowsOf(store, *state)[3];
         QVERIFY(line.isBad);
         QCOMPARE(line.value, QString::number(store.lost.size()));
-        QVERIFY2(verdictOf(store).contains(u"lost %1 acknowledged write(s)."_s.arg(store.lost.size())),
-                 qPrintable(verdictOf(store)));
+        QVERIFY2(runSummary(store).contains(u"lost %1 acknowledged write(s)."_s.arg(store.lost.size())),
+                 qPrintable(runSummary(store)));
         QVERIFY(lostWriteText(store.lost.front()).contains(u"overwritten by the earlier write"_s));
     }
 
     void stoppedNodesAreNotReportedAsAvailable() {
         for (const std::string fault : {"kill", "freeze"}) {
             SharedComparison shared;
-            FollowedRun run(shared.run().thread.plan());
+            IndexedRun run(shared.run().thread.plan());
             run.execute({{{}, fault + " 1,2"}});
             run.runFor(VirtualTime::ofMs(4000));
             const ComparisonStatePtr some = run.buildState();
-            for (const ComparedSystem& system : some->systems) {
+            for (const SystemState& system : some->systems) {
                 QCOMPARE(metricRowsOf(system, *some).front().details, u"all running nodes respond"_s);
-                QVERIFY2(verdictOf(system).contains(u"was available on all running nodes"_s),
-                         qPrintable(verdictOf(system)));
+                QVERIFY2(runSummary(system).contains(u"was available on all running nodes"_s),
+                         qPrintable(runSummary(system)));
             }
-            QVERIFY(!sentenceOf(*some, true).what.contains(u"fully available"_s));
+            QVERIFY(!comparisonCaption(*some, true).what.contains(u"fully available"_s));
             run.execute({{{}, fault + " 3,4,5"}});
             run.runFor(VirtualTime::ofMs(4000));
             const ComparisonStatePtr all = run.buildState();
             QCOMPARE(metricRowsOf(all->systems[1], *all).front().details, u"no node is running"_s);
-            QVERIFY(sentenceOf(*all, true).what.contains(u"had no running nodes"_s));
+            QVERIFY(comparisonCaption(*all, true).what.contains(u"had no running nodes"_s));
         }
     }
 
     void stopped_nodes_are_distinguished_from_the_partition() {
         for (const std::string fault : {"kill", "freeze"}) {
             SharedComparison shared;
-            FollowedRun run(shared.run().thread.plan());
+            IndexedRun run(shared.run().thread.plan());
             run.execute({{{}, fault + " 1,5"}});
             run.runFor(VirtualTime::ofMs(3000));
             run.execute({{{}, "cut 1,2<->3,4,5"}});
@@ -504,11 +509,11 @@ private slots:
                     QVERIFY(!side || !side->isEmpty());
             }
             const ComparisonStatePtr state = run.buildState();
-            QVERIFY2(conclusionOf(*state).startsWith(u"CAP, partition 3 | 2 with nodes 1 and 5 down: ZAB"_s),
-                     qPrintable(conclusionOf(*state)));
+            QVERIFY2(latestCapConclusion(*state).startsWith(u"CAP, partition 3 | 2 with nodes 1 and 5 down: ZAB"_s),
+                     qPrintable(latestCapConclusion(*state)));
             QCOMPARE(availabilityText(state->systems[0].availability.back(), 5), u"no node responds"_s);
             QCOMPARE(availabilityText(state->systems[1].availability.back(), 5), u"all running nodes respond"_s);
-            CompareBand band;
+            CompareTimeline band;
             band.resize(1000, 90);
             band.showComparison(state);
             const QImage image = band.grab().toImage();
@@ -521,11 +526,11 @@ private slots:
 
     void a_side_without_running_nodes_does_not_refuse() {
         SharedComparison shared;
-        FollowedRun run(shared.run().thread.plan());
+        IndexedRun run(shared.run().thread.plan());
         run.execute({{{}, "kill 1,2"}, {{}, "cut 1,2<->3,4,5"}});
         run.runFor(VirtualTime::ofMs(4000));
         const ComparisonStatePtr state = run.buildState();
-        for (const ComparedSystem& system : state->systems) {
+        for (const SystemState& system : state->systems) {
             QCOMPARE(system.scene.sides.at(0).title, u"3 of 5: has quorum"_s);
             QCOMPARE(system.scene.sides.at(1).title, u"No node is running"_s);
             QVERIFY(!system.values.at(1));
@@ -536,15 +541,15 @@ private slots:
         SharedComparison shared;
         compare::Plan plan = shared.run().thread.plan();
         plan.load.until = plan.load.from + VirtualTime::ofMs(15'000);  // no writes during the third partition
-        FollowedRun run(plan);
+        IndexedRun run(plan);
         const auto cutAndHeal = [&run] {
             run.execute({{{}, "cut 1,2<->3,4,5"}, {VirtualTime::ofMs(5000), "heal all"}});
             run.runFor(VirtualTime::ofMs(8000));
-            return sentenceOf(*run.buildState(), true).what;
+            return comparisonCaption(*run.buildState(), true).what;
         };
         QVERIFY(cutAndHeal().endsWith(u"to the partition."_s));
         const QString second = cutAndHeal();
-        const std::size_t lost = run.buildState()->systems[1].metrics.cuts.back().lost;
+        const std::size_t lost = run.buildState()->systems[1].metrics.partitionCosts.back().lost;
         QVERIFY2(second.endsWith(u"in total, %1 due to the last partition."_s.arg(lost)), qPrintable(second));
         const QString third = cutAndHeal();
         QVERIFY2(third.endsWith(u"in total, none due to the last partition."_s), qPrintable(third));
@@ -552,9 +557,9 @@ private slots:
 
     void the_age_of_a_stale_read_is_not_rounded_to_zero() {
         const auto details = [](std::int64_t us) {
-            ComparedSystem system;
-            system.metrics.whole.overall.due = 1;
-            system.metrics.oldReads = {1, VirtualTime{us}};
+            SystemState system;
+            system.metrics.overall.overall.due = 1;
+            system.metrics.staleReads = {1, VirtualTime{us}};
             return metricRowsOf(system, ComparisonState()).at(2).details.section(u"up to "_s, 1);
         };
         QCOMPARE(details(300), u"less than 1 ms stale"_s);
@@ -567,11 +572,11 @@ private slots:
         compare::Plan plan = shared.run().thread.plan();
         plan.load.rate = 1;
         plan.load.reads = 0;
-        FollowedRun run(plan);
+        IndexedRun run(plan);
         run.execute({{{}, "kill 1"}});
         run.runFor(VirtualTime::ofMs(6000));
         const ComparisonStatePtr state = run.buildState();
-        const ComparedSystem& store = state->systems[1];
+        const SystemState& store = state->systems[1];
         QVERIFY(metricRowsOf(store, *state).back().details.endsWith(u"no successful reads"_s));
         QCOMPARE(availabilityText(store.availability.back(), 5), u"all running nodes respond"_s);
         QCOMPARE(shortAvailabilityText(store.availability.back(), 5), u"4 of 5"_s);
@@ -582,15 +587,15 @@ private slots:
         QTest::addColumn<int>("preset");
         QTest::addColumn<bool>("isOtherPair");  // ZAB with sync, and the store with siblings
         QTest::addColumn<QString>("expected");
-        const auto row = [](const char* name, Preset preset, bool isOtherPair, const char* expected) {
+        const auto row = [](const char* name, FaultPreset preset, bool isOtherPair, const char* expected) {
             QTest::newRow(name) << static_cast<int>(preset) << isOtherPair << QString::fromLatin1(expected);
         };
-        row("3 | 2", Preset::LeaderWithThree, false,
+        row("3 | 2", FaultPreset::LeaderWithThree, false,
             "CAP, partition 3 | 2: ZAB gave up availability on nodes 1 and 2 as well as fresh reads; the AP store gave "
             "up consistency.");
-        row("2 | 2 | 1", Preset::NoMajority, false,
+        row("2 | 2 | 1", FaultPreset::NoMajority, false,
             "CAP, partition 2 | 2 | 1: ZAB gave up availability on all nodes; the AP store gave up consistency.");
-        row("sync and siblings", Preset::LeaderWithThree, true,
+        row("sync and siblings", FaultPreset::LeaderWithThree, true,
             "CAP, partition 3 | 2: ZAB with sync gave up availability on nodes 1 and 2; the store with siblings gave "
             "up consistency.");
     }
@@ -602,35 +607,35 @@ private slots:
         SharedComparison shared;
         compare::Plan plan = shared.run().thread.plan();
         plan.systems[0].syncsReads = plan.systems[1].config.eventual.rules.keepsSiblings = isOtherPair;
-        FollowedRun run(plan);
+        IndexedRun run(plan);
         run.runFor(VirtualTime::ofMs(4000));
-        const QString before = conclusionOf(*run.buildState());
+        const QString before = latestCapConclusion(*run.buildState());
         QVERIFY(before.endsWith(u"None has occurred yet."_s));
-        run.execute(ordersOf(static_cast<Preset>(preset), *run.buildState()));
+        run.execute(commandsOf(static_cast<FaultPreset>(preset), *run.buildState()));
         run.runFor(VirtualTime::ofMs(500));
-        QVERIFY(conclusionOf(*run.buildState()).contains(u"too few requests"_s));
+        QVERIFY(latestCapConclusion(*run.buildState()).contains(u"too few requests"_s));
         run.runFor(VirtualTime::ofMs(8000));
-        QCOMPARE(conclusionOf(*run.buildState()), expected);
+        QCOMPARE(latestCapConclusion(*run.buildState()), expected);
         run.execute({{{}, "heal all"}});
         for (int ms = 0; ms < 3000; ms += 100) {
-            QCOMPARE(conclusionOf(*run.buildState()), expected);
+            QCOMPARE(latestCapConclusion(*run.buildState()), expected);
             run.runFor(VirtualTime::ofMs(100));
         }
-        QCOMPARE(conclusionOf(*run.buildState(HistoryCursor{VirtualTime::ofMs(5000)})), before);
+        QCOMPARE(latestCapConclusion(*run.buildState(HistoryCursor{VirtualTime::ofMs(5000)})), before);
     }
 
     void a_side_that_refuses_shows_no_value() {
         SharedComparison shared;
-        FollowedRun run(shared.run().thread.plan());
+        IndexedRun run(shared.run().thread.plan());
         run.runFor(VirtualTime::ofMs(4000));
-        run.execute(ordersOf(Preset::NoMajority, *run.buildState()));
+        run.execute(commandsOf(FaultPreset::NoMajority, *run.buildState()));
         int refusing = 0;
         for (int ms = 0; ms < 8000; ms += 100) {
             run.runFor(VirtualTime::ofMs(100));
             const ComparisonStatePtr state = run.buildState();
-            const ComparedSystem& zab = state->systems[0];
+            const SystemState& zab = state->systems[0];
             for (std::size_t side = 0; side < zab.scene.sides.size(); ++side) {
-                if (zab.scene.sides[side].state != SideStatus::Refuses) continue;
+                if (zab.scene.sides[side].state != SideStatus::NoQuorum) continue;
                 ++refusing;
                 QVERIFY(zab.values[side] && zab.values[side]->isEmpty());
             }
@@ -641,7 +646,7 @@ private slots:
     }
 
     void a_saved_report_can_be_opened() {
-        CompareRow row({});
+        CompareButtonRow row({});
         row.show();
         auto* open = row.findChild<QAbstractButton*>(u"compareOpenReport"_s);
         QVERIFY(!open->isVisible());
@@ -658,7 +663,7 @@ private slots:
         SharedComparison shared;
         compare::Plan plan = shared.run().thread.plan();
         plan.systems[1].config.eventual.rules.keepsSiblings = true;
-        FollowedRun run(plan);
+        IndexedRun run(plan);
         run.execute({{{}, "cut 1,2<->3,4,5"}});
         run.runFor(VirtualTime::ofMs(8000));
         run.execute({{{}, "heal all"}});
@@ -676,7 +681,7 @@ private slots:
         compare::Plan plan = shared.run().thread.plan();
         plan.systems[0].syncsReads = true;
         plan.systems[1].config.eventual.rules = {2, 2};
-        FollowedRun run(plan);
+        IndexedRun run(plan);
         run.runFor(VirtualTime::ofMs(3000));
         QVERIFY(!run.buildState()->systems[0].values[0]->isEmpty());
         run.execute({{{}, "cut 1,2<->3,4,5"}, {{}, "cut 3,4<->5"}});
@@ -695,7 +700,7 @@ private slots:
     void an_open_tip_keeps_up() {
         Bench b;
         b.runTo(5000);
-        auto* sentence = b.page.findChild<SentenceBar*>();
+        auto* sentence = b.page.findChild<CaptionBar*>();
         const QPoint at = sentence->rect().center();
         QCursor::setPos(sentence->mapToGlobal(at));
         QHelpEvent rests(QEvent::ToolTip, at, sentence->mapToGlobal(at));
@@ -714,9 +719,9 @@ private slots:
         b.runTo(5000);
         b.press("compareCut");
         QVERIFY(b.showsCut(true));
-        QVERIFY(b.passes(b.page.shown()->now + VirtualTime::ofMs(4000)));
+        QVERIFY(b.passes(b.page.displayedState()->now + VirtualTime::ofMs(4000)));
         b.pause();
-        const ComparisonStatePtr before = b.page.shown();
+        const ComparisonStatePtr before = b.page.displayedState();
         auto* name = b.page.findChild<QToolButton*>(u"comparedSystem"_s);
         QMenu* menu = name->menu();
         emit menu->aboutToShow();
@@ -724,14 +729,15 @@ private slots:
         QVERIFY(entries.first()->isChecked() && !entries.at(3)->isEnabled());  // the other pane has the AP store
         entries.at(1)->trigger();
         QCOMPARE(name->text(), u"ZAB"_s);  // as long as the picture is its own
-        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->systems[0].plan.syncsReads; }, TimeoutMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->systems[0].plan.syncsReads; }, TimeoutMs));
         QCOMPARE(name->text(), u"ZAB with sync"_s);
-        const ComparisonState& after = *b.page.shown();
-        QVERIFY(after.now == before->now && after.cut() && after.cut()->since == before->cut()->since);
+        const ComparisonState& after = *b.page.displayedState();
+        QVERIFY(after.now == before->now && after.activePartition() &&
+                after.activePartition()->since == before->activePartition()->since);
         QVERIFY(after.systems[0].metrics.reads.median > before->systems[0].metrics.reads.median);
         QVERIFY(metricRowsOf(after.systems[1], after) == metricRowsOf(before->systems[1], *before));
         b.press("compareStart");
-        QVERIFY(QTest::qWaitFor([&] { return b.page.shown()->cuts.empty(); }, TimeoutMs));
+        QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->partitions.empty(); }, TimeoutMs));
     }
 
     void a_system_goes_on_in_explore() {
@@ -753,22 +759,22 @@ private slots:
         b.press("comparePause");
         b.page.hide();
         b.catchUp();
-        const ComparisonStatePtr hidden = b.page.comparison().newest();
+        const ComparisonStatePtr hidden = b.page.comparison().latestState();
         QTest::qWait(400);
-        QVERIFY(b.page.comparison().present()->now == hidden->now);
+        QVERIFY(b.page.comparison().liveState()->now == hidden->now);
         b.page.show();
         QVERIFY(b.passes(hidden->now + VirtualTime::ofMs(1000)));
     }
 
     void reportsElidedMetricText() {
         MetricTable metrics(nullptr);
-        metrics.setLines({{u"Lost writes"_s, u"0, 4 at risk"_s, u"Heal to see which are lost"_s, {}}});
+        metrics.setMetrics({{u"Lost writes"_s, u"0, 4 at risk"_s, u"Heal to see which are lost"_s, {}}});
         metrics.resize(600, MetricTable::RowHeight);
-        QCOMPARE(metrics.shortened(), QStringList());
+        QCOMPARE(metrics.elidedTexts(), QStringList());
         metrics.resize(300, MetricTable::RowHeight);
-        QCOMPARE(metrics.shortened(), QStringList{u"Heal to see which are lost"_s});
-        metrics.setLines({{u"Lost writes"_s, u"a value that is too wide for any column"_s, {}, {}}});
-        QCOMPARE(metrics.shortened(), QStringList{u"a value that is too wide for any column"_s});
+        QCOMPARE(metrics.elidedTexts(), QStringList{u"Heal to see which are lost"_s});
+        metrics.setMetrics({{u"Lost writes"_s, u"a value that is too wide for any column"_s, {}, {}}});
+        QCOMPARE(metrics.elidedTexts(), QStringList{u"a value that is too wide for any column"_s});
     }
 
     void availabilitySpansDescribeFailingNodes() {

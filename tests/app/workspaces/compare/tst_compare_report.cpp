@@ -4,8 +4,8 @@
 #include <QTest>
 
 #include "app/workspaces/compare/compare_report.h"
-#include "app/workspaces/compare/followed_run.h"
-#include "app/workspaces/compare/preset.h"
+#include "app/workspaces/compare/fault_preset.h"
+#include "app/workspaces/compare/indexed_run.h"
 
 namespace tst_compare_report {
 
@@ -37,7 +37,7 @@ private slots:
     void it_names_what_was_given_up() {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"report.html"_s);
-        QCOMPARE(playAndReport(Supplied.arg(u"one_cut_two_answers"_s), file), QString());
+        QCOMPARE(runAndWriteReport(Supplied.arg(u"one_cut_two_answers"_s), file), QString());
         const QString html = QString::fromUtf8(contentOf(file));
         for (const QString& expected :
              {u"One partition, two outcomes"_s, u"What does each system give up during a network partition?"_s,
@@ -49,10 +49,10 @@ private slots:
     }
 
     void a_run_that_is_still_cut_names_what_is_at_risk() {
-        FollowedRun run(*compare::parsePlan(contentOf(Supplied.arg(u"one_cut_two_answers"_s)).toStdString(), "f"));
+        IndexedRun run(*compare::parsePlan(contentOf(Supplied.arg(u"one_cut_two_answers"_s)).toStdString(), "f"));
         run.runFor(VirtualTime::ofMs(12'000));
         const ComparisonStatePtr moment = run.buildState();
-        const QString html = reportOf(*moment);
+        const QString html = reportHtml(*moment);
         const QString risk =
             u"The AP store has %1 acknowledged write(s) at risk."_s.arg(moment->systems[1].metrics.atRisk);
         QVERIFY2(html.contains(risk), qPrintable(risk));
@@ -61,17 +61,17 @@ private slots:
     }
 
     void each_cut_has_a_conclusion_and_a_row() {
-        FollowedRun run(*compare::parsePlan(contentOf(Supplied.arg(u"by_hand"_s)).toStdString(), "f"));
+        IndexedRun run(*compare::parsePlan(contentOf(Supplied.arg(u"by_hand"_s)).toStdString(), "f"));
         std::vector<std::size_t> atRisk;
-        for (const Preset preset : {Preset::LeaderWithThree, Preset::NoMajority}) {
+        for (const FaultPreset preset : {FaultPreset::LeaderWithThree, FaultPreset::NoMajority}) {
             run.runFor(VirtualTime::ofMs(6000));
-            run.execute(ordersOf(preset, *run.buildState()));
+            run.execute(commandsOf(preset, *run.buildState()));
             run.runFor(VirtualTime::ofMs(10'100));
             atRisk.push_back(run.buildState()->systems[1].metrics.atRisk);
             run.execute({{{}, "heal all"}});
         }
         run.runFor(VirtualTime::ofMs(4000));
-        const QString html = reportOf(*run.buildState());
+        const QString html = reportHtml(*run.buildState());
         const QStringList sections = html.split(u"<h2>"_s);
         QCOMPARE(sections.at(1).count(u"ZAB gave up availability"_s), 2);
         QVERIFY(sections.at(2).contains(u"ZooKeeper's protocol"_s) && sections.at(2).contains(u"not linearizable"_s));
@@ -92,9 +92,9 @@ private slots:
     }
 
     void its_lines_repeat_the_run() {
-        FollowedRun run(*compare::parsePlan(contentOf(Supplied.arg(u"no_fault_still_a_price"_s)).toStdString(), "f"));
+        IndexedRun run(*compare::parsePlan(contentOf(Supplied.arg(u"no_fault_still_a_price"_s)).toStdString(), "f"));
         run.runFor(VirtualTime::ofMs(11'995));  // between two requests
-        const QString html = reportOf(*run.buildState());
+        const QString html = reportHtml(*run.buildState());
         QString lines = lastIn(html, u"pre"_s);
         lines.replace(u"&lt;"_s, u"<"_s).replace(u"&gt;"_s, u">"_s).replace(u"&quot;"_s, u"\""_s);
         constexpr int PaperLetters = 125;  // a longer line is wrapped in a PDF, and then no longer a line of the format
@@ -102,16 +102,16 @@ private slots:
             QVERIFY2(line.size() <= PaperLetters, qPrintable(line));
         const auto plan = compare::parsePlan(lines.toStdString(), "report");
         QVERIFY2(plan.ok(), qPrintable(lines));
-        FollowedRun again(*plan);
+        IndexedRun again(*plan);
         again.runFor(plan->end);
-        QCOMPARE(reportOf(*again.buildState()), html);
+        QCOMPARE(reportHtml(*again.buildState()), html);
     }
 
     void theNameIsInsertedAsPlainText() {
         const auto plan = compare::parsePlan(
             "scenario \"{body} %3 </title><script>\\x1b\"\nsystem zab\nsystem eventual\nat 4s\n", "f");
-        FollowedRun run(*plan);
-        const QString html = reportOf(*run.buildState());
+        IndexedRun run(*plan);
+        const QString html = reportHtml(*run.buildState());
         QCOMPARE(lastIn(html, u"title"_s), u"{body} %3 &lt;/title&gt;&lt;script&gt;\\x1b"_s);
         QCOMPARE(html.count(u"<h1>"_s), 1);
         QVERIFY(!html.contains(u"<script"_s) && !html.contains(u'\x1b'));
@@ -120,25 +120,25 @@ private slots:
     void aLongRunCanBeStopped() {
         const auto plan = compare::parsePlan("system zab\nsystem eventual\nload until=4s\nat 86400000s\n", "f");
         int slices = 0;
-        FollowedRun run(*plan, [&slices](std::uint64_t) { return ++slices == 5; });
-        run.reach(plan->end);
+        IndexedRun run(*plan, [&slices](std::uint64_t) { return ++slices == 5; });
+        run.fastForward(plan->end);
         QVERIFY(run.isStopped());
-        QVERIFY(run.buildState()->newest == VirtualTime::ofMs(5000));
+        QVERIFY(run.buildState()->liveTime == VirtualTime::ofMs(5000));
     }
 
     void it_can_be_a_pdf() {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"report.pdf"_s);
-        QCOMPARE(playAndReport(Supplied.arg(u"no_fault_still_a_price"_s), file), QString());
+        QCOMPARE(runAndWriteReport(Supplied.arg(u"no_fault_still_a_price"_s), file), QString());
         QVERIFY(contentOf(file).startsWith("%PDF"));
     }
 
     void what_goes_wrong_is_said() {
         const QTemporaryDir folder;
-        QVERIFY(playAndReport(folder.filePath(u"none"_s), folder.filePath(u"r.html"_s)).contains(u"none"_s));
-        QCOMPARE(playAndReport(u"/dev/null"_s, folder.filePath(u"r.html"_s)), u"/dev/null: not a regular file"_s);
+        QVERIFY(runAndWriteReport(folder.filePath(u"none"_s), folder.filePath(u"r.html"_s)).contains(u"none"_s));
+        QCOMPARE(runAndWriteReport(u"/dev/null"_s, folder.filePath(u"r.html"_s)), u"/dev/null: not a regular file"_s);
         const QString good = Supplied.arg(u"one_cut_two_answers"_s);
-        QVERIFY(!playAndReport(good, folder.filePath(u"no/folder/r.html"_s)).isEmpty());
+        QVERIFY(!runAndWriteReport(good, folder.filePath(u"no/folder/r.html"_s)).isEmpty());
     }
 };
 

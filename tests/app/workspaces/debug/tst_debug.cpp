@@ -12,11 +12,11 @@
 #include <map>
 
 #include "app/model/store/text.h"
-#include "app/ui/style/type.h"
+#include "app/ui/style/fonts.h"
 #include "app/ui/widgets/page_button.h"
 #include "app/views/clients/session_model.h"
 #include "app/workspaces/debug/debug_page.h"
-#include "app/workspaces/debug/ensemble_sketch.h"
+#include "app/workspaces/debug/ensemble_overview.h"
 #include "app/workspaces/debug/request_model.h"
 #include "tests/support/run_fixture.h"
 #include "tests/support/sliced_work.h"
@@ -32,9 +32,10 @@ namespace {
 struct Bench : RunFixture {
     QStringList chosen;  ///< znodes that the page has gone to
     QStringList locks;   ///< locks whose pictures the page has asked for
-    DebugPage page{context,
-                   {u"127.0.0.1"_s, [] { return new QWidget; }, [this](const std::string& p) { chosen << spelt(p); },
-                    [this](const std::string& p) { locks << spelt(p); }}};
+    DebugPage page{
+        context,
+        {u"127.0.0.1"_s, [] { return new QWidget; }, [this](const std::string& p) { chosen << toQString(p); },
+         [this](const std::string& p) { locks << toQString(p); }}};
     QTableView* requests = page.findChild<QTableView*>(u"requestTable"_s);
     QTreeView* sessions = page.findChild<QTreeView*>(u"sessionTree"_s);
 
@@ -55,7 +56,7 @@ struct Bench : RunFixture {
         return out.join(u" | "_s);
     }
     QString took() const {
-        return requests->model()->index(requests->model()->rowCount() - 1, RequestModel::Took).data().toString();
+        return requests->model()->index(requests->model()->rowCount() - 1, RequestModel::Latency).data().toString();
     }
     QString session(const std::string& client, int column) const {
         const auto* model = static_cast<const SessionModel*>(sessions->model());
@@ -105,9 +106,9 @@ private slots:
             who << model->index(row, RequestModel::Client).data().toString() + u' ' +
                        model->index(row, RequestModel::Request).data().toString();
         QVERIFY2(who.contains(u"you set /a"_s) && who.contains(u"billing event /a"_s), qPrintable(who.join(u'\n')));
-        QCOMPARE(b.session("billing", SessionModel::Owns), u"/a/l-0000000000"_s);
-        QCOMPARE(b.session("billing", SessionModel::At), u"node 1"_s);
-        QCOMPARE(b.session("you", SessionModel::What), u"you"_s);
+        QCOMPARE(b.session("billing", SessionModel::EphemeralsColumn), u"/a/l-0000000000"_s);
+        QCOMPARE(b.session("billing", SessionModel::ServerColumn), u"node 1"_s);
+        QCOMPARE(b.session("you", SessionModel::NameColumn), u"you"_s);
     }
 
     void pendingRequestShowsElapsedTime() {
@@ -131,7 +132,7 @@ private slots:
         QCOMPARE(b.last(), u"billing | set /a | pending"_s);
         b.run.index.seekToTime(VirtualTime::ofMs(1));
         QCOMPARE(model->rowCount(), 0);
-        b.run.index.showLive();
+        b.run.index.goLive();
         QCOMPARE(model->rowCount(), results.size());
     }
 
@@ -168,7 +169,7 @@ private slots:
         QCOMPARE(b.run.state.selectedClient(), std::string("billing"));
         QCOMPARE(b.sessions->currentIndex().data().toString(), u"billing"_s);
         QCOMPARE(b.tested(), u"Test billing"_s);
-        const QModelIndex owned = b.sessions->currentIndex().siblingAtColumn(SessionModel::Owns);
+        const QModelIndex owned = b.sessions->currentIndex().siblingAtColumn(SessionModel::EphemeralsColumn);
         emit b.sessions->clicked(owned);
         QCOMPARE(b.chosen, QStringList{u"/a"_s});
         b.press("faultExpire");
@@ -188,10 +189,10 @@ private slots:
         b.executeCommand("client billing: create /a");
         b.after(1000);
         b.run.state.selectClient("billing");
-        const QString before = b.session("billing", SessionModel::At);
+        const QString before = b.session("billing", SessionModel::ServerColumn);
         b.press("faultCut");
         b.after(20'000);
-        QVERIFY(b.session("billing", SessionModel::At) != before);
+        QVERIFY(b.session("billing", SessionModel::ServerColumn) != before);
         QCOMPARE(b.button("faultCut").plainText(), u"Reconnect"_s);
         b.press("faultCrash");
         QCOMPARE(b.lines.last(), u"kill leader"_s);
@@ -211,20 +212,20 @@ private slots:
         b.press("faultCutAll");
         QCOMPARE(b.last(), u"billing | network fault | isolated from all servers"_s);
         QVERIFY(!b.button("faultCut").isEnabled());
-        QVERIFY2(b.session("billing", SessionModel::Life).startsWith(u"isolated, "_s),
+        QVERIFY2(b.session("billing", SessionModel::StateColumn).startsWith(u"isolated, "_s),
                  "the session should be expiring");
         b.after(30'000);
         QVERIFY2(status->text().startsWith(u"Lock / is not held.\nbilling lost it earlier."_s),
                  qPrintable(status->text()));
         QVERIFY2(status->text().contains(u"has not been notified"_s), qPrintable(status->text()));
-        QCOMPARE(b.session("billing", SessionModel::Life), u"isolated, expired"_s);
+        QCOMPARE(b.session("billing", SessionModel::StateColumn), u"isolated, expired"_s);
         QCOMPARE(b.sessions->currentIndex().data().toString(), u"billing"_s);
         QCOMPARE(b.button("faultCutAll").plainText(), u"Reconnect"_s);
         b.press("faultCutAll");
         b.after(10'000);
         QVERIFY2(status->text().contains(u"was notified at"_s), qPrintable(status->text()));
         QCOMPARE(b.sessions->model()->rowCount(), 1);
-        QCOMPARE(b.session("billing", SessionModel::Life), u"connected"_s);
+        QCOMPARE(b.session("billing", SessionModel::StateColumn), u"connected"_s);
         QStringList rows;
         for (int row = 0; row < b.requests->model()->rowCount(); ++row)
             rows << b.rowAt(row);
@@ -248,7 +249,7 @@ private slots:
 
     void five_nodes_stand_in_a_ring() {
         RunFixture b(5);
-        EnsembleSketch sketch(b.context);
+        EnsembleOverview sketch(b.context);
         sketch.setFixedSize(320, 160);
         sketch.show();
         std::map<NodeId, int> lefts;
@@ -262,12 +263,12 @@ private slots:
 
     void no_button_is_cut_in_large_type() {
         Bench b;
-        const LargeType large(1.25);
+        const ScopedFontScale large(1.25);
         QCoreApplication::processEvents();
         b.after(0);
         for (const PageButton* button : b.page.findChildren<PageButton*>()) {
             QVERIFY2(!button->isElided(), qPrintable(button->plainText()));
-            QCOMPARE(button->font().pixelSize(), typeFont(Type::Text).pixelSize());
+            QCOMPARE(button->font().pixelSize(), uiFont(FontSize::Body).pixelSize());
             QVERIFY(button->height() >= button->minimumSizeHint().height());
         }
     }
@@ -299,7 +300,7 @@ private slots:
         b.press("faultCrash");
         QVERIFY(!b.run.index.leader());
         QVERIFY(b.sessions->isVisible());
-        QVERIFY(!b.session("billing", SessionModel::What).isEmpty());
+        QVERIFY(!b.session("billing", SessionModel::NameColumn).isEmpty());
     }
 
     /// A program of another user has no name that commands know. Its buttons must not act on the client before it.
@@ -367,7 +368,7 @@ private slots:
         const quint64 seq = found.data(RequestModel::SeqRole).toULongLong();
         b.requests->setCurrentIndex(found);
         emit b.requests->activated(found);
-        b.run.index.showRecord(seq);
+        b.run.index.seekToRecord(seq);
         find({});
         const int last = b.requests->model()->rowCount() - 1;
         const QModelIndex cursorRow = b.requests->model()->index(last, 0);

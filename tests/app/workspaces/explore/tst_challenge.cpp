@@ -6,7 +6,7 @@
 #include <QSignalSpy>
 #include <QTest>
 
-#include "app/model/run/arrival.h"
+#include "app/model/run/manual_delivery.h"
 #include "app/views/messages/paxos_inbox.h"
 #include "app/workspaces/explore/challenge_box.h"
 #include "engine/simulation/simulator/simulator.h"
@@ -54,13 +54,13 @@ struct Table : CommandSink {
     /// "PREPARE P1->A1" delivers that message; all else is a command.
     void play(std::initializer_list<const char*> texts) {
         for (const std::string move : texts) {
-            const FlightView* flight = underWay(move);
-            submit(flight ? arrivalOf(flight->from, flight->message, flight->sent) : command::parse(move).value());
+            const InFlightMessage* flight = underWay(move);
+            submit(flight ? deliverCommand(flight->from, flight->message, flight->sent) : command::parse(move).value());
         }
     }
-    const FlightView* underWay(const std::string& move) const {
+    const InFlightMessage* underWay(const std::string& move) const {
         const trace::Tables& tables = run.index.tables();
-        for (const auto& [sent, flight] : run.index.flights())
+        for (const auto& [sent, flight] : run.index.inFlightMessages())
             if (move == std::string(toString(flight.message.kind)) + " " + tables.nameOf(flight.from) + "->" +
                             tables.nameOf(flight.message.to))
                 return &flight;
@@ -102,7 +102,7 @@ private slots:
         QSignalSpy asked(&table.live, &LiveStatus::challengeRequested);
         table.button(u"challengeAgain"_s).click();
         const auto next = asked.takeFirst().first().value<Challenge>();
-        QCOMPARE(next.number, 2);
+        QCOMPARE(next.attempt, 2);
         Table again(next);
         QCOMPARE(again.text(u"challengeState"_s), u"Last time, A2 reported tea to P2, so P2 had to propose tea."_s);
     }
@@ -116,7 +116,7 @@ private slots:
             QVERIFY(!table.box.findChild<QLabel*>(u"challengeHint"_s)->isHidden());
             if (moves == 1) QCOMPARE(table.text(u"challengeHint"_s), u"Have P1 propose tea. Then 13 more move(s)."_s);
             ChallengeEvaluator evaluator(table.run.index, Challenge::Kind::BreakIt);
-            evaluator.follow();
+            evaluator.update();
             const std::string advised = evaluator.coach().solve().front().command;
             QCOMPARE(table.live.hintedStep().toStdString(), advised);  // the primary button does that step
             table.submit(command::parse(advised).value());
@@ -135,8 +135,8 @@ private slots:
         table.play({"propose P1 tea", "PREPARE P1->A1", "PREPARE P1->A2", "PREPARE P1->A3", "PROMISE A1->P1",
                     "PROMISE A2->P1", "ACCEPT P1->A1", "ACCEPT P1->A2", "ACCEPT P1->A3"});
         ChallengeEvaluator evaluator(table.run.index, Challenge::Kind::BreakIt);
-        evaluator.follow();
-        QCOMPARE(evaluator.verdict(), ChallengeEvaluator::Verdict::Doubtful);
+        evaluator.update();
+        QCOMPARE(evaluator.verdict(), ChallengeEvaluator::Verdict::Undetermined);
         QVERIFY(table.button(u"challengeHelp"_s).isEnabled());
         QTRY_VERIFY_WITH_TIMEOUT(table.text(u"challengeState"_s).contains(u"can no longer succeed"_s), 60'000);
         QVERIFY(!table.button(u"challengeHelp"_s).isEnabled());
@@ -144,13 +144,13 @@ private slots:
 
     void aSearchIsCancelledByTheNext() {
         const PaxosRules rules = rulesOf(ProtocolVariant::Forgetful);
-        WaySearch search;
-        search.begin(explorer::PaxosCoach(rules));
+        Solver search;
+        search.solve(explorer::PaxosCoach(rules));
         search.cancel();
         QTest::qWait(20);
         QVERIFY(!search.result());
-        search.begin(explorer::PaxosCoach(rules));
-        search.begin(explorer::PaxosCoach(rulesOf(ProtocolVariant::IgnoreAccepted)));
+        search.solve(explorer::PaxosCoach(rules));
+        search.solve(explorer::PaxosCoach(rulesOf(ProtocolVariant::IgnoreAccepted)));
         QTRY_VERIFY(search.result());
         QCOMPARE(search.result()->size(), std::size_t{14});
     }
@@ -162,10 +162,10 @@ private slots:
         table.button(u"challengeHelp"_s).click();
         QTRY_VERIFY(!table.live.hintedStep().isEmpty());
         const quint64 hinted = table.run.state.selectedRecord();
-        QVERIFY(table.run.index.flights().contains(hinted));
+        QVERIFY(table.run.index.inFlightMessages().contains(hinted));
         table.run.state.selectNode(NodeId{3});
         QVERIFY(!table.live.hintedStep().isEmpty());
-        table.run.state.selectRecord(table.run.index.flights().rbegin()->first);
+        table.run.state.selectRecord(table.run.index.inFlightMessages().rbegin()->first);
         QVERIFY(table.run.state.selectedRecord() != hinted);
         QCOMPARE(table.live.hintedStep(), QString());
         QVERIFY(table.text(u"challengeHint"_s).isEmpty());
@@ -212,7 +212,7 @@ private slots:
         QVERIFY(!inbox.grab().isNull());
         const auto click = [&](int row, QRect MessageList::Buttons::*button) {
             const QRect rect = list.visualRect(list.model()->index(row, 0));
-            QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, (MessageList::buttonsIn(rect).*button).center());
+            QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, (MessageList::buttonRects(rect).*button).center());
         };
         click(0, &MessageList::Buttons::deliver);
         QCOMPARE(list.messages().data(list.messages().index(2, 0)).toString(), u"PROMISE 1.1: nothing, A1 to P1"_s);
@@ -227,7 +227,7 @@ private slots:
         Table table(breaking(ProtocolVariant::IgnoreAccepted));
         PaxosInbox inbox(table.context);
         auto* box = new ChallengeBox(table.context, breaking(ProtocolVariant::IgnoreAccepted), 0);
-        inbox.addBelow(box);
+        inbox.addFooter(box);
         inbox.resize(360, Low);
         inbox.show();
         table.play({"propose P1 tea", "propose P2 coffee", "PREPARE P1->A1", "PREPARE P2->A2"});
@@ -259,7 +259,7 @@ private slots:
         auto& list = *inbox.findChild<MessageList*>();
         const auto click = [&](int row) {
             const QRect rect = list.visualRect(list.model()->index(row, 0));
-            QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, MessageList::buttonsIn(rect).deliver.center());
+            QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, MessageList::buttonRects(rect).deliver.center());
         };
         const int last = list.messages().messageCount() - 1;
         click(last);
@@ -308,7 +308,7 @@ private slots:
         Challenge stall;
         stall.kind = Challenge::Kind::StallIt;
         Table table(stall, 5);
-        QSignalSpy best(&table.box, &ChallengeBox::bestBeaten);
+        QSignalSpy best(&table.box, &ChallengeBox::bestScoreChanged);
         table.play(TeaIsChosen);
         // 2 PREPARE, 2 PROMISE and 2 ACCEPT. What is sent again and never delivered counts for nothing.
         QCOMPARE(table.text(u"challengeState"_s),
@@ -325,7 +325,7 @@ private slots:
         Challenge stall;
         stall.kind = Challenge::Kind::StallIt;
         Table helped(stall);
-        QSignalSpy best(&helped.box, &ChallengeBox::bestBeaten);
+        QSignalSpy best(&helped.box, &ChallengeBox::bestScoreChanged);
         helped.button(u"challengeHelp"_s).click();
         helped.play(TeaIsChosen);
         QVERIFY(helped.text(u"challengeState"_s).endsWith(u"Attempts with hints set no record."_s));

@@ -4,9 +4,9 @@
 #include <QTest>
 #include <algorithm>
 
-#include "app/model/run/present_sink.h"
+#include "app/model/run/live_command_sink.h"
 #include "app/views/topology/scene.h"
-#include "app/workspaces/explore/explore_row.h"
+#include "app/workspaces/explore/zab_button_row.h"
 #include "tests/support/run_bench.h"
 #include "tests/support/slow_motion_player.h"
 
@@ -23,7 +23,7 @@ struct Bench : RunBench {
 
     Scene scene(bool stands = false) const {
         SceneFocus focus;
-        focus.stands = stands;
+        focus.isPaused = stands;
         return sceneOf(run.index, run.state, focus, run.clients.requests);
     }
     /// The cards, each as its client and its answer.
@@ -155,7 +155,7 @@ private slots:
     /// Only the picture says that the ensemble is split. Other faults have their words in the row.
     void a_split_is_named() {
         Bench b(5);
-        ExploreRow row(b.context, b.writer);
+        ZabButtonRow row(b.context, b.writer);
         const auto status = [&row, &b] {
             emit b.live.refreshRequested();
             QString out;
@@ -177,13 +177,13 @@ private slots:
 
     void the_past_says_what_the_present_does() {
         Bench b;
-        ExploreRow row(b.context, b.writer);
-        PresentSink sink(b, b.run.index);
+        ZabButtonRow row(b.context, b.writer);
+        LiveCommandSink sink(b, b.run.index);
         const auto* status = row.findChild<QLabel*>();
         QVERIFY(status);
         b.run.index.seekToTime(VirtualTime::ofMs(1000));
         QVERIFY2(status->text().isEmpty(), qPrintable(status->text()));  // this sink takes commands in the past, too
-        ExploreRow real(Context{b.run, sink, b.live}, b.writer);
+        ZabButtonRow real(Context{b.run, sink, b.live}, b.writer);
         const auto* said = real.findChild<QLabel*>();
         QCOMPARE(said->text(), u"Viewing history. The simulation is still running."_s);
         b.live.setSpeedSetting({true, true, 1});

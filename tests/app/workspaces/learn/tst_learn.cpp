@@ -7,8 +7,8 @@
 
 #include "app/ui/widgets/entry_list.h"
 #include "app/workspaces/learn/choice_button.h"
-#include "app/workspaces/learn/lesson_column.h"
 #include "app/workspaces/learn/lesson_list.h"
+#include "app/workspaces/learn/lesson_panel.h"
 #include "app/workspaces/learn/lesson_progress.h"
 #include "app/workspaces/learn/task_hint.h"
 #include "app/workspaces/learn/worksheet.h"
@@ -30,7 +30,7 @@ LessonPage page(const char* question, const char* task) {
 
 struct Fixture {
     LessonState state{Lesson{u"/somewhere/two.scenario"_s, {"Two"}, {page("first", "crash it"), page("second", "")}}};
-    LessonColumn column{state};
+    LessonPanel column{state};
     QSignalSpy wentOn{&state, &LessonState::continueRequested};
 
     Fixture() {
@@ -126,25 +126,25 @@ private slots:
         d.state.choose(choice);
         d.state.setPosition({1, Stage::Playing});
         for (const ChoiceButton* each : d.column.choices())
-            QCOMPARE(each->verdict(), Verdict::Open);
+            QCOMPARE(each->verdict(), Verdict::Ungraded);
         d.state.setPosition({1, Stage::Explanation});
         QCOMPARE(d.text("lessonVerdict"), title);
         QCOMPARE(d.text("lessonWords"), feedback);
         for (int i = 0; i < 3; ++i)
-            QCOMPARE(d.column.choices().at(i)->verdict(), i == 1        ? Verdict::Right
-                                                          : i == choice ? Verdict::Wrong
-                                                                        : Verdict::Open);
+            QCOMPARE(d.column.choices().at(i)->verdict(), i == 1        ? Verdict::Correct
+                                                          : i == choice ? Verdict::Incorrect
+                                                                        : Verdict::Ungraded);
         d.state.choose(1 - choice);  // too late
         QCOMPARE(d.state.guess(), choice);
-        QCOMPARE(guessedRight(d.state.lesson().file), choice == 1 ? 1 : 0);
+        QCOMPARE(correctAnswerCount(d.state.lesson().file), choice == 1 ? 1 : 0);
     }
 
     void a_pause_and_the_past_say_what_leads_on() {
         Fixture d;
         d.state.setPosition({1, Stage::Task, {"kill 3"}});
-        d.column.setTime(LessonColumn::Time::Past);
+        d.column.setPlaybackState(LessonPanel::PlaybackState::ViewingHistory);
         QVERIFY(d.text("lessonVerdict").contains(u"Go to live"_s));
-        d.column.setTime(LessonColumn::Time::Paused);
+        d.column.setPlaybackState(LessonPanel::PlaybackState::Paused);
         QCOMPARE(d.text("lessonVerdict"), QString());
         d.state.setPosition({1, Stage::Playing});
         QVERIFY(d.text("lessonVerdict").contains(u"Resume"_s));
@@ -152,7 +152,7 @@ private slots:
 
     void back_leads_to_the_begin_of_a_step() {
         Fixture d;
-        QSignalSpy back(&d.column, &LessonColumn::backRequested);
+        QSignalSpy back(&d.column, &LessonPanel::backRequested);
         QVERIFY(!d.button("lessonBack").isEnabled());
         d.click("lessonChoice1");
         d.click("lessonBack");
@@ -184,12 +184,12 @@ private slots:
         d.click("lessonChoice1");
         d.state.setPosition({1, Stage::Explanation});
         QCOMPARE(pagesDone(u"/elsewhere/two.scenario"_s), 1);
-        keepPagesDone(u"two.scenario"_s, 0);
+        savePagesDone(u"two.scenario"_s, 0);
         QCOMPARE(pagesDone(u"two.scenario"_s), 1);
         LessonList list({{u"Q"_s, u"two.scenario"_s, 2}, {u"R"_s, u"new.scenario"_s, 4}});
         auto* rows = list.findChild<EntryList*>();
         QCOMPARE(rows->model()->index(0, 0).data(EntryList::NoteRole).toString(), u"1 of 2 steps"_s);
-        QSignalSpy chosen(&list, &LessonList::chosen);
+        QSignalSpy chosen(&list, &LessonList::lessonSelected);
         emit rows->opened(rows->model()->index(0, 0));
         emit rows->opened(rows->model()->index(1, 0));
         QCOMPARE(chosen.at(0), QVariantList({u"two.scenario"_s, 2}));
@@ -197,7 +197,7 @@ private slots:
     }
 
     void worksheetPutsAnswerKeyAfterQuestions() {
-        const QString paper = worksheetOf(Fixture().state.lesson());
+        const QString paper = worksheetHtml(Fixture().state.lesson());
         const qsizetype answers = paper.indexOf(u"Answer key: Two"_s);
         QVERIFY(paper.indexOf(u"second"_s) < answers);
         for (const QString& told : {u"because"_s, u"explanation"_s})

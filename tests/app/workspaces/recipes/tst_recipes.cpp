@@ -7,9 +7,9 @@
 #include <algorithm>
 
 #include "app/model/text/caption_text.h"
+#include "app/workspaces/recipes/recipe_button_row.h"
 #include "app/workspaces/recipes/recipe_canvas.h"
 #include "app/workspaces/recipes/recipe_page.h"
-#include "app/workspaces/recipes/recipe_row.h"
 #include "tests/support/run_fixture.h"
 
 namespace tst_recipes {
@@ -23,14 +23,14 @@ namespace {
 struct Bench : RunFixture {
     QStringList begun;  ///< commands by which the page has begun recipes
     int explored = 0;
-    std::shared_ptr<ShownRecipe> shown = std::make_shared<ShownRecipe>();
+    std::shared_ptr<RecipeSelection> shown = std::make_shared<RecipeSelection>();
     int goneOn = 0;
     int hurried = 0;
     RecipePage page{context,
                     shown,
                     {[this](const command::RunRecipe& recipe) { begun << commandText(recipe); }, [this] { ++explored; },
                      [this] { ++goneOn; }, [this](command::Recipe) { ++hurried; }}};
-    RecipeRow row{context, shown};
+    RecipeButtonRow row{context, shown};
 
     Bench() {
         page.resize(1360, 600);
@@ -52,11 +52,11 @@ struct Bench : RunFixture {
     static QStringList cards(const RecipeScene& scene) {
         QStringList out;
         for (const RecipeCard& card : scene.cards)
-            out << card.who + u": "_s + card.state;
+            out << card.title + u": "_s + card.state;
         return out;
     }
-    static qsizetype count(const RecipeScene& scene, RecipeArrow::Look look) {
-        return std::ranges::count(scene.arrows, look, &RecipeArrow::look);
+    static qsizetype count(const RecipeScene& scene, RecipeArrow::Style look) {
+        return std::ranges::count(scene.arrows, look, &RecipeArrow::style);
     }
 };
 
@@ -84,8 +84,8 @@ private slots:
         const RecipeScene& scene = b.after(2000);
         QCOMPARE(Bench::cards(scene),
                  (QStringList{u"ada: holds the lock"_s, u"bob: waiting"_s, u"cem: waiting"_s, u"dan: waiting"_s}));
-        QCOMPARE(Bench::count(scene, RecipeArrow::Look::Watch), 3);
-        QCOMPARE(Bench::count(scene, RecipeArrow::Look::Written), 1);
+        QCOMPARE(Bench::count(scene, RecipeArrow::Style::Watch), 3);
+        QCOMPARE(Bench::count(scene, RecipeArrow::Style::Written), 1);
         b.press("lockRelease");
         QCOMPARE(Bench::cards(b.after(2000)).first(), u"bob: holds the lock"_s);
         b.press("openInExplore");
@@ -104,7 +104,7 @@ private slots:
         QStringList titles;
         TraceIndex& index = b.run.index;
         for (const Caption& caption : index.captions().captions()) {
-            index.showRecord(caption.record.seq);
+            index.seekToRecord(caption.record.seq);
             titles << captionText(caption, index, {}).title;
         }
         QVERIFY2(titles.contains(u"bob believes it holds the lock"_s), qPrintable(titles.join(u'\n')));
@@ -120,14 +120,15 @@ private slots:
         b.press("recipe-registry");
         QCOMPARE(b.begun, QStringList{u"recipe lock /lock"_s});  // by itself, when nobody had done anything
         const RecipeScene offered = b.after(0);
-        QVERIFY2(offered.offers && offered.empty.contains(u"/services"_s), qPrintable(offered.empty));
+        QVERIFY2(offered.showsStartButton && offered.placeholder.contains(u"/services"_s),
+                 qPrintable(offered.placeholder));
         b.page.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&b.page));
         b.page.findChild<QWidget*>(u"recipeBegin"_s)->setFocus();
         b.press("recipeBegin");
         QCOMPARE(b.hurried, 1);
         QCOMPARE(b.lines, QStringList{u"recipe registry /services"_s});
-        QVERIFY(!b.after(2000).offers);
+        QVERIFY(!b.after(2000).showsStartButton);
         QCOMPARE(b.page.focusWidget(), b.page.findChild<RecipeCanvas*>());
         b.press("recipe-names");  // recipes are wanted by now
         QCOMPARE(b.begun.last(), u"recipe names /names"_s);
@@ -140,15 +141,15 @@ private slots:
         b.after(2000);
         b.press("lockFreeze");
         const RecipeScene frozen = b.after(8000);
-        QCOMPARE(frozen.cards.front().who, u"bob"_s);
-        QCOMPARE(frozen.cards.back().look, RecipeCard::Look::Late);
+        QCOMPARE(frozen.cards.front().title, u"bob"_s);
+        QCOMPARE(frozen.cards.back().style, RecipeCard::Style::Stale);
         QVERIFY2(frozen.cards.back().state.contains(u"still believes it holds the lock"_s),
                  qPrintable(frozen.cards.back().state));
         b.press("lockFreeze");
         QCOMPARE(b.lines.last(), u"thaw client ada"_s);
         const RecipeScene woken = b.after(1000);
-        QCOMPARE(Bench::count(woken, RecipeArrow::Look::Refused), 1);
-        QCOMPARE(Bench::count(b.after(30'000), RecipeArrow::Look::Refused), 0);
+        QCOMPARE(Bench::count(woken, RecipeArrow::Style::Rejected), 1);
+        QCOMPARE(Bench::count(b.after(30'000), RecipeArrow::Style::Rejected), 0);
     }
 
     /// The old holder runs again before the next one has heard that the lock is free.
@@ -157,15 +158,15 @@ private slots:
         b.executeCommand("recipe lock /lock clients=3");
         b.after(2000);
         b.press("lockFreeze");
-        for (int ms = 0; ms < 8000 && b.after(1).cards.front().who == u"ada"_s; ++ms)
+        for (int ms = 0; ms < 8000 && b.after(1).cards.front().title == u"ada"_s; ++ms)
             ;
         QCOMPARE(Bench::cards(b.after(0)).first(), u"bob: first, not notified"_s);
         QVERIFY(!b.row.findChild<QAbstractButton*>(u"lockCrash"_s)->isEnabled());
         b.press("lockFreeze");
         QCOMPARE(b.lines.last(), u"thaw client ada"_s);
         const RecipeScene& woken = b.after(3000);
-        QCOMPARE(Bench::count(woken, RecipeArrow::Look::Over), 1);
-        QCOMPARE(woken.cards.back().look, RecipeCard::Look::Late);
+        QCOMPARE(Bench::count(woken, RecipeArrow::Style::StaleWrite), 1);
+        QCOMPARE(woken.cards.back().style, RecipeCard::Style::Stale);
         QVERIFY(woken.cards.back().state.contains(u"had not written yet"_s));
     }
 
@@ -179,7 +180,7 @@ private slots:
         b.after(8000);
         b.press("lockFreeze");
         const RecipeScene& woken = b.after(1000);
-        QCOMPARE(Bench::count(woken, RecipeArrow::Look::Over), 1);
+        QCOMPARE(Bench::count(woken, RecipeArrow::Style::StaleWrite), 1);
         QVERIFY(woken.cards.back().state.contains(u"overwrote"_s));
         b.press("lockFence");
         QCOMPARE(b.lines.last(), u"recipe lock /lock fence=on"_s);
@@ -192,11 +193,11 @@ private slots:
         b.after(2000);
         b.press("lockRelease");
         QCOMPARE(Bench::cards(b.after(1)).first(), u"ada: releasing the lock"_s);
-        QCOMPARE(b.after(0).cards.front().look, RecipeCard::Look::Holder);
+        QCOMPARE(b.after(0).cards.front().style, RecipeCard::Style::Holder);
         b.after(2000);
         b.press("lockCrash");
         QCOMPARE(Bench::cards(b.after(1)).first(), u"bob: crashed"_s);
-        QCOMPARE(b.after(0).cards.front().look, RecipeCard::Look::Holder);
+        QCOMPARE(b.after(0).cards.front().style, RecipeCard::Style::Holder);
     }
 
     /// The lock of clients that tell nothing of what they take for true, as those of other programs do.
@@ -212,15 +213,15 @@ private slots:
         b.executeCommand("freeze client zoe");
         const RecipeScene& lost = b.after(8000);
         QCOMPARE(lost.cards.size(), std::size_t{2});
-        QCOMPARE(lost.cards.front().who, u"yan"_s);
-        QCOMPARE(lost.cards.back().look, RecipeCard::Look::Late);
-        QCOMPARE(lost.cards.back().who, u"zoe"_s);
-        QCOMPARE(lost.rule, u"yan acquired the lock because zoe's session expired"_s);
+        QCOMPARE(lost.cards.front().title, u"yan"_s);
+        QCOMPARE(lost.cards.back().style, RecipeCard::Style::Stale);
+        QCOMPARE(lost.cards.back().title, u"zoe"_s);
+        QCOMPARE(lost.subtitle, u"yan acquired the lock because zoe's session expired"_s);
         QVERIFY2(lost.cards.back().state.contains(u"has not been notified"_s), qPrintable(lost.cards.back().state));
         b.press("lockAdd");  // joins the queue that is shown
         QCOMPARE(b.lines.last(), u"recipe lock /jobs clients=1"_s);
-        QVERIFY(b.after(2000).cards.at(1).who == u"ada"_s);
-        QVERIFY(b.after(600'000).cards.back().look != RecipeCard::Look::Late);
+        QVERIFY(b.after(2000).cards.at(1).title == u"ada"_s);
+        QVERIFY(b.after(600'000).cards.back().style != RecipeCard::Style::Stale);
     }
 
     void a_holder_that_is_cut_off_stays_in_sight_without_a_queue() {
@@ -232,10 +233,10 @@ private slots:
         b.executeCommand("cut client zoe");
         const RecipeCard cut = b.after(1000).cards.at(0);
         QCOMPARE(cut.state, u"holder, isolated"_s);
-        QVERIFY(cut.runsOut && cut.life.value() < 1);
+        QVERIFY(cut.isExpiring && cut.timeoutFraction.value() < 1);
         const RecipeScene& lost = b.after(20'000);
         QCOMPARE(lost.path, u"/jobs"_s);
-        QCOMPARE(lost.cards.at(0).look, RecipeCard::Look::Late);
+        QCOMPARE(lost.cards.at(0).style, RecipeCard::Style::Stale);
         QCOMPARE(b.run.state.selectedLock(), std::string("/jobs"));
         b.executeCommand("heal all");
         QVERIFY2(b.after(10'000).cards.at(0).state.contains(u"was notified at"_s),
@@ -244,8 +245,8 @@ private slots:
 
     void a_connected_program_has_no_bar_for_its_session() {
         RecipeCard card;
-        card.showLife({SessionLife::State::Renewed, VirtualTime::ofMs(6000), false, true}, 6000);
-        QVERIFY(!card.life);
+        card.setSessionState({SessionLifetime::State::Renewed, VirtualTime::ofMs(6000), false, true}, 6000);
+        QVERIFY(!card.timeoutFraction);
         QCOMPARE(card.sessionText, u"session timeout 6 s"_s);
     }
 
@@ -265,12 +266,12 @@ private slots:
         b.press("wakeAll");
         QCOMPARE(b.lines.last(), u"recipe lock /lock wake=all"_s);
         const RecipeScene herd = b.after(1000);
-        QVERIFY(Bench::count(herd, RecipeArrow::Look::Herd) >= 2);
+        QVERIFY(Bench::count(herd, RecipeArrow::Style::Herd) >= 2);
         b.press("wakeMany");
         QCOMPARE(b.lines.last(), u"recipe lock /lock clients=50"_s);
-        QCOMPARE(b.after(3000).rests.size(), std::size_t{1});
+        QCOMPARE(b.after(3000).overflows.size(), std::size_t{1});
         b.press("lockRelease");
-        QVERIFY2(b.after(2000).rule.startsWith(u"49 "_s), qPrintable(b.after(0).rule));
+        QVERIFY2(b.after(2000).subtitle.startsWith(u"49 "_s), qPrintable(b.after(0).subtitle));
     }
 
     /// A long queue has no card for everybody, but one for the program that the user runs.
@@ -282,8 +283,8 @@ private slots:
         b.pass(100);
         b.executeCommand("client zoe: create -e -s /lock/zoe__lock__ zoe");
         const RecipeScene& scene = b.after(1000);
-        QVERIFY(!scene.rests.empty());
-        QCOMPARE(scene.cards.back().who, u"zoe"_s);
+        QVERIFY(!scene.overflows.empty());
+        QCOMPARE(scene.cards.back().title, u"zoe"_s);
         QCOMPARE(scene.cards.back().badge, u"position 13"_s);
     }
 
@@ -308,10 +309,10 @@ private slots:
         b.after(2000);
         b.executeCommand(recipe.startsWith("registry") ? "freeze client web-1" : "freeze client ada");
         const RecipeScene scene = b.after(8000);
-        const QRectF room({}, b.page.findChild<RecipeCanvas*>()->room());
+        const QRectF room({}, b.page.findChild<RecipeCanvas*>()->sceneSize());
         std::vector<QRectF> boxes;
-        if (scene.file) boxes.push_back(scene.file->box);
-        for (const RecipeRest& rest : scene.rests)
+        if (scene.resource) boxes.push_back(scene.resource->box);
+        for (const RecipeOverflow& rest : scene.overflows)
             boxes.push_back(rest.box);
         for (const RecipeCard& card : scene.cards)
             boxes.push_back(card.box);
@@ -333,7 +334,7 @@ private slots:
         QCOMPARE(Bench::cards(b.after(2000)).first(), u"dan: leader"_s);
         b.press("electionFreeze");
         const RecipeScene& scene = b.after(8000);
-        QCOMPARE(scene.cards.front().who, u"eve"_s);
+        QCOMPARE(scene.cards.front().title, u"eve"_s);
         QVERIFY2(scene.cards.back().state.endsWith(u"believes it is the leader."_s),
                  qPrintable(scene.cards.back().state));
         b.press("recipe-lock");
@@ -397,13 +398,13 @@ private slots:
         b.press("namesTake");
         const RecipeScene names = b.after(1000);
         QCOMPARE(names.cards.size(), std::size_t{8});
-        QCOMPARE(names.cards.front().who, u"7"_s);
+        QCOMPARE(names.cards.front().title, u"7"_s);
         b.press("namesDelete");
         QVERIFY(b.after(1000).frames.front().title.contains(u"restarts at 0"_s));
         b.press("namesTake");
         const RecipeScene& again = b.after(1000);
         QCOMPARE(again.cards.size(), std::size_t{12});
-        QCOMPARE(std::ranges::count(again.cards, RecipeCard::Look::Bad, &RecipeCard::look), 8);
+        QCOMPARE(std::ranges::count(again.cards, RecipeCard::Style::Bad, &RecipeCard::style), 8);
     }
 
     void names_that_are_deleted_do_not_look_alive() {
@@ -433,7 +434,7 @@ private slots:
         Bench b;
         b.press("recipe-election");
         b.press("electionAdd");
-        QVERIFY(b.after(2000).file->rule.contains(u"leader"_s));
+        QVERIFY(b.after(2000).resource->note.contains(u"leader"_s));
         const auto* panel = b.page.findChild<QWidget*>(u"wakePanel"_s);
         QStringList said;
         for (const QLabel* each : panel->findChildren<QLabel*>())
@@ -449,15 +450,16 @@ private slots:
         Bench b;
         b.live.setSpeedSetting({true});
         b.press("lockAdd");
-        QVERIFY2(b.after(0).empty.contains(u"4 client(s) still connecting"_s), qPrintable(b.after(0).empty));
+        QVERIFY2(b.after(0).placeholder.contains(u"4 client(s) still connecting"_s),
+                 qPrintable(b.after(0).placeholder));
         b.press("recipeGoOn");
         QCOMPARE(b.goneOn, 1);
         b.live.setSpeedSetting({});
-        QVERIFY(!b.after(2000).waits);
+        QVERIFY(!b.after(2000).showsResumeButton);
         b.live.setSpeedSetting({true});
-        QVERIFY(!b.after(0).waits);
+        QVERIFY(!b.after(0).showsResumeButton);
         b.press("lockAdd");
-        QVERIFY2(b.after(0).rule.contains(u"1 client(s) still connecting"_s), qPrintable(b.after(0).rule));
+        QVERIFY2(b.after(0).subtitle.contains(u"1 client(s) still connecting"_s), qPrintable(b.after(0).subtitle));
     }
 
     void a_lock_of_two_libraries_warns() {
@@ -465,10 +467,10 @@ private slots:
         b.executeCommand("recipe lock /lock clients=2");
         b.executeCommand("client zoe at 1");
         b.after(2000);
-        QVERIFY(!b.after(0).warns);
+        QVERIFY(!b.after(0).isWarning);
         b.executeCommand("client zoe: create -e -s /lock/_c_1-lock- zoe");
         const RecipeScene& scene = b.after(500);
-        QVERIFY(scene.warns && scene.rule.contains(u"do not exclude each other"_s));
+        QVERIFY(scene.isWarning && scene.subtitle.contains(u"do not exclude each other"_s));
         QCOMPARE(Bench::cards(scene).last(), u"zoe: holds the lock"_s);
     }
 
@@ -496,8 +498,8 @@ private slots:
         box->setCurrentText(u"/jobs"_s);
         emit box->activated(box->currentIndex());
         const RecipeScene& scene = b.after(100);
-        QCOMPARE(scene.cards.front().who, u"zoe"_s);
-        QVERIFY(!scene.file->isFile);
+        QCOMPARE(scene.cards.front().title, u"zoe"_s);
+        QVERIFY(!scene.resource->isResource);
         QVERIFY(!b.page.findChild<QAbstractButton*>(u"wakeAll"_s)->isEnabled());
         QVERIFY(!b.row.findChild<QAbstractButton*>(u"lockRelease"_s)->isEnabled());
     }

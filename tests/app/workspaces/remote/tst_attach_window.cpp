@@ -13,7 +13,7 @@
 #include <QTreeView>
 
 #include "app/backend/api/backend_handle.h"
-#include "app/backend/remote/server_word.h"
+#include "app/backend/remote/four_letter_word.h"
 #include "app/backend/simulator/simulator_backend.h"
 #include "app/views/znodes/actions/acl_dialog.h"
 #include "app/views/znodes/actions/delete_dialog.h"
@@ -131,7 +131,7 @@ private slots:
         QApplication::setDoubleClickInterval(3000);  // a slow machine clicks in time
         showConnectDialog(m_window);
         auto* dialog = m_window->findChild<ConnectDialog*>();
-        dialog->fill(Connection{u"127.0.0.1:%1"_s.arg(m_endpoints[0].port)});
+        dialog->setConnection(Connection{u"127.0.0.1:%1"_s.arg(m_endpoints[0].port)});
         dialog->accept();
         const QWidgetList all = QApplication::topLevelWidgets();
         const auto other = std::ranges::find_if(
@@ -155,7 +155,7 @@ private slots:
         QTest::keyClicks(text, u"new"_s);
         QVERIFY(editor().canSave());
         editor().save();
-        QTRY_VERIFY_WITH_TIMEOUT(editor().unsavedNow().empty(), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(editor().exactUnsavedPaths().empty(), WaitTimeoutMs);
     }
 
     void keysSaveOrSayWhyNot() {
@@ -172,7 +172,7 @@ private slots:
         QVERIFY(part<QLabel>("attachLock")->isVisible());
         QTest::keyClick(text, Qt::Key_A);
         QTest::keyClick(text, Qt::Key_S, Qt::ControlModifier);
-        QTRY_VERIFY_WITH_TIMEOUT(editor().unsavedNow().empty(), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(editor().exactUnsavedPaths().empty(), WaitTimeoutMs);
         QTest::keyClick(text, Qt::Key_F, Qt::ControlModifier);
         QVERIFY(editor().findChild<QLineEdit*>(u"znodeFind"_s)->hasFocus());
         m_tree->setFocus();
@@ -269,7 +269,7 @@ private slots:
         RemoteClient remote(client::parseConnectString(server.address().toStdString()).value(), {});
         int events = 0;
         int responses = 0;
-        connect(&remote, &RemoteClient::changed, this, [&events] { ++events; });
+        connect(&remote, &RemoteClient::watchFired, this, [&events] { ++events; });
         client::Request list;
         list.verb = client::Verb::List;
         list.path = "/folder";
@@ -490,7 +490,7 @@ private slots:
     void aSessionShowsWhatItOwns() {
         tell("client ada: create -e /app/mine \"\"");
         showSessions();
-        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTable::Owns).contains(u"1"_s), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTable::Ephemerals).contains(u"1"_s), WaitTimeoutMs);
     }
 
     void anUnreadableZnodeSaysWhy() {
@@ -520,7 +520,7 @@ private:
         QTest::keyClicks(inSearch<QLineEdit>("znodeFind"), query);
         QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Return);
     }
-    bool isSearching() const { return m_window->findChild<ZnodeSearch*>()->running(); }
+    bool isSearching() const { return m_window->findChild<ZnodeSearch*>()->isRunning(); }
 
     test::OwnSettings m_settings;
     std::unique_ptr<BackendHandle> m_simulator;

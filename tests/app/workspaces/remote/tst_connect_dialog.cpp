@@ -20,9 +20,9 @@ private slots:
         ConnectDialog dialog;
         auto* connect = dialog.findChild<QPushButton*>(u"attachConnect"_s);
         QVERIFY(!connect->isEnabled() && problem(dialog).isEmpty());
-        dialog.fill({u"a:1; b:2"_s});
+        dialog.setConnection({u"a:1; b:2"_s});
         QVERIFY(!connect->isEnabled() && problem(dialog).contains(u"comma"_s));
-        dialog.fill({u"a:1,b:2"_s});
+        dialog.setConnection({u"a:1,b:2"_s});
         QVERIFY(connect->isEnabled() && problem(dialog).isEmpty());
     }
 
@@ -30,7 +30,7 @@ private slots:
     void aFileThatIsMissing() {
         ConnectDialog dialog;
         dialog.open();
-        dialog.fill({u"a:1"_s, u"Production"_s, Connection::Color::Red, {true, u"none.pem"_s, {}, {}}});
+        dialog.setConnection({u"a:1"_s, u"Production"_s, Connection::Color::Red, {true, u"none.pem"_s, {}, {}}});
         dialog.accept();
         QVERIFY(dialog.isVisible() && problem(dialog).startsWith(u"none.pem"_s));
         QVERIFY(savedConnections().isEmpty());
@@ -38,7 +38,7 @@ private slots:
 
     void theNextDialogBeginsWithTheLastEnsemble() {
         ConnectDialog dialog;
-        dialog.fill({u"a:1"_s, u"Production"_s, Connection::Color::Red});
+        dialog.setConnection({u"a:1"_s, u"Production"_s, Connection::Color::Red});
         dialog.accept();
         QCOMPARE(dialog.result(), int(QDialog::Accepted));
         ConnectDialog next;

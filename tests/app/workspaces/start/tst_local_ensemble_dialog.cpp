@@ -14,7 +14,7 @@
 
 #include "app/backend/local/server_files.h"
 #include "app/backend/net/port_block.h"
-#include "app/workspaces/start/local_ensemble_dialog.h"
+#include "app/workspaces/start/local_cluster_dialog.h"
 
 namespace tst_local_ensemble_dialog {
 
@@ -40,17 +40,17 @@ private slots:
         QVERIFY(find<QLabel>(u"localSays"_s)->text().startsWith(u"A new cluster"_s));
         QTest::mouseClick(find<QPushButton>(u"localStart"_s), Qt::LeftButton);
         QCOMPARE(m_dialog->result(), static_cast<int>(QDialog::Accepted));
-        const auto chosen = std::get<OwnServers>(m_dialog->chosen().servers);
+        const auto chosen = std::get<ManagedServers>(m_dialog->options().servers);
         QCOMPARE(chosen.voters, 5);
         QCOMPARE(chosen.observers, 1);
         QCOMPARE(chosen.clientPort, quint16{3000});
-        QCOMPARE(chosen.folder, m_home->filePath(u"new"_s));
-        QCOMPARE(chosen.ownLines, u"snapCount=50"_s);
+        QCOMPARE(chosen.directory, m_home->filePath(u"new"_s));
+        QCOMPARE(chosen.extraConfig, u"snapCount=50"_s);
     }
 
     void expandsATilde() {
         find<QLineEdit>(u"localFolder"_s)->setText(u"~/cluster"_s);
-        QCOMPARE(folderOf(m_dialog->chosen()), QDir::homePath() + u"/cluster"_s);
+        QCOMPARE(directoryOf(m_dialog->options()), QDir::homePath() + u"/cluster"_s);
     }
 
     void timesAsInProductionAreLinesThatTheUserSees() {
@@ -114,9 +114,9 @@ private slots:
         QVERIFY(other.listen(QHostAddress::LocalHost));
         ServerSet set;
         set.servers[NodeId{1}].ports = {0, other.serverPort(), 0};
-        QCOMPARE(LocalEnsembleDialog::portProblem({set}, {}),
+        QCOMPARE(LocalClusterDialog::checkPorts({set}, {}),
                  u"Port %1 of server 1 is in use."_s.arg(other.serverPort()));
-        QCOMPARE(LocalEnsembleDialog::portProblem({set}, {other.serverPort()}), QString());
+        QCOMPARE(LocalClusterDialog::checkPorts({set}, {other.serverPort()}), QString());
     }
 
     void aFolderWithConfigurationsOfOthers() {
@@ -137,7 +137,7 @@ private slots:
         QVERIFY(find<QSpinBox>(u"localPort"_s)->isEnabled());
         writeFolder(folder);
         QTest::mouseClick(find<QPushButton>(u"localStart"_s), Qt::LeftButton);
-        const auto chosen = std::get<ServerSet>(m_dialog->chosen().servers);
+        const auto chosen = std::get<ServerSet>(m_dialog->options().servers);
         QCOMPARE(chosen.servers.at(NodeId{1}).config, config.fileName());
     }
 
@@ -145,11 +145,11 @@ private slots:
     void enterBeforeTheFolderWasLookedInto() {
         auto* line = find<QLineEdit>(u"localFolder"_s);
         line->setText(m_home->filePath(u"another"_s));
-        QVERIFY(m_dialog->findChild<FolderLook*>()->looking());
+        QVERIFY(m_dialog->findChild<FolderScanner*>()->isScanning());
         QTest::keyClick(line, Qt::Key_Return);
         QVERIFY(m_dialog->isVisible());
         QTRY_COMPARE(m_dialog->result(), static_cast<int>(QDialog::Accepted));
-        QCOMPARE(std::get<OwnServers>(m_dialog->chosen().servers).folder, m_home->filePath(u"another"_s));
+        QCOMPARE(std::get<ManagedServers>(m_dialog->options().servers).directory, m_home->filePath(u"another"_s));
     }
 
     void enterInAFolderThatCannotBe() {
@@ -217,10 +217,10 @@ private slots:
 
 private:
     void build(const ClosingRun& closing) {
-        OwnServers begin;
-        begin.folder = m_home->filePath(u"new"_s);
+        ManagedServers begin;
+        begin.directory = m_home->filePath(u"new"_s);
         begin.clientPort = m_firstPort;
-        m_dialog = std::make_unique<LocalEnsembleDialog>(begin, false, closing);
+        m_dialog = std::make_unique<LocalClusterDialog>(begin, false, closing);
         m_dialog->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_dialog.get()));
         waitForScan();
@@ -251,11 +251,11 @@ private:
         QTest::keyClicks(line, folder);
         waitForScan();
     }
-    void waitForScan() { QTRY_VERIFY(!m_dialog->findChild<FolderLook*>()->looking()); }
+    void waitForScan() { QTRY_VERIFY(!m_dialog->findChild<FolderScanner*>()->isScanning()); }
 
     std::unique_ptr<QTemporaryDir> m_home;
     quint16 m_firstPort = 0;  ///< first of nine free ports
-    std::unique_ptr<LocalEnsembleDialog> m_dialog;
+    std::unique_ptr<LocalClusterDialog> m_dialog;
 };
 
 QTEST_MAIN(TestLocalEnsembleDialog)

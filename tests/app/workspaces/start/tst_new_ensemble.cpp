@@ -28,14 +28,14 @@ class TestNewEnsemble : public QObject {
     Q_OBJECT
 private slots:
     void init() {
-        m_dialog = std::make_unique<NewEnsembleDialog>(NewEnsemble{});
+        m_dialog = std::make_unique<NewEnsembleDialog>(EnsembleOptions{});
         m_dialog->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_dialog.get()));
     }
 
     void typingBeginsWithTheVoters() {
         QTest::keyClicks(m_dialog->focusWidget(), u"7"_s);
-        QCOMPARE(m_dialog->chosen().simulator.voters, 7);
+        QCOMPARE(m_dialog->options().simulator.voters, 7);
     }
 
     void theTextsSayWhatTheFieldsSay() {
@@ -84,7 +84,7 @@ private slots:
                  u"weights=1:2,3:0 groups=1,2|3,4,5"_s);
         const auto read = scenario::parseEnsembleLine(line().toStdString());
         QVERIFY2(read.ok(), read.ok() ? "" : read.error().message().c_str());
-        QCOMPARE(scenario::formatEnsembleLine(*read), scenario::formatEnsembleLine(m_dialog->chosen().simulator));
+        QCOMPARE(scenario::formatEnsembleLine(*read), scenario::formatEnsembleLine(m_dialog->options().simulator));
     }
 
     /// The page of Paxos makes an ensemble of Paxos.
@@ -96,7 +96,7 @@ private slots:
         type(u"newAcceptors"_s, u"5"_s);
         type(u"newRetry"_s, u"70ms"_s);
         type(u"newPaxosSeed"_s, u"42"_s);
-        const sim::SimulatorConfig chosen = m_dialog->chosen().simulator;
+        const sim::SimulatorConfig chosen = m_dialog->options().simulator;
         QVERIFY(chosen.paxos.rules == PaxosRules::withSeparateRoles(3, 5, 1));
         QCOMPARE(chosen.seed, std::uint64_t{42});
         const auto read = scenario::parseEnsembleLine(line().toStdString());
@@ -118,8 +118,8 @@ private slots:
         type(u"newReads"_s, u"2"_s);
         type(u"newWrites"_s, u"3"_s);
         field<QComboBox>(u"newConflicts"_s)->setCurrentIndex(1);
-        const sim::SimulatorConfig chosen = m_dialog->chosen().simulator;
-        QCOMPARE(m_dialog->chosen().clientPort, quint16(2181));
+        const sim::SimulatorConfig chosen = m_dialog->options().simulator;
+        QCOMPARE(m_dialog->options().clientPort, quint16(2181));
         const auto read = scenario::parseEnsembleLine(line().toStdString());
         QVERIFY(read.ok() && read->eventual == chosen.eventual && read->voters == 5);
         QVERIFY(chosen.eventual.antiEntropy == VirtualTime::ofMs(300) && !chosen.eventual.handoff);
@@ -207,7 +207,7 @@ private slots:
     void disablingExternalClientsDisablesPort() {
         QTest::keyClick(field<QCheckBox>(u"newExternal"_s), Qt::Key_Space);
         QVERIFY(!field<QSpinBox>(u"newPort"_s)->isEnabled());
-        QCOMPARE(m_dialog->chosen().clientPort, quint16(0));
+        QCOMPARE(m_dialog->options().clientPort, quint16(0));
         QVERIFY(shell().isEmpty());
     }
 
@@ -252,20 +252,20 @@ private slots:
         const QTemporaryDir folder;
         QSettings settings(folder.filePath(u"some.ini"_s), QSettings::IniFormat);
         QCOMPARE(scenarioLine(lastEnsemble(settings)), scenarioLine({}));
-        NewEnsemble wanted;
+        EnsembleOptions wanted;
         wanted.simulator.voters = 7;
         wanted.simulator.tick = VirtualTime::ofMs(50);
         wanted.simulator.weights[NodeId{2}] = 3;
         wanted.clientPort = 0;
         wanted.paused = true;
         rememberEnsemble(settings, wanted);
-        const NewEnsemble last = lastEnsemble(settings);
+        const EnsembleOptions last = lastEnsemble(settings);
         QCOMPARE(scenarioLine(last), scenarioLine(wanted));
         QCOMPARE(last.clientPort, quint16(0));
         QVERIFY(last.paused);
         wanted.clientPort = 2181;
         rememberEnsemble(settings, wanted);
-        NewEnsemble paxos;
+        EnsembleOptions paxos;
         paxos.simulator.protocol = Protocol::Paxos;
         paxos.clientPort = 0;
         rememberEnsemble(settings, paxos);

@@ -22,7 +22,7 @@ private slots:
     }
 
     void roundTripsSimulatorProfile() {
-        NewEnsemble ensemble;
+        EnsembleOptions ensemble;
         ensemble.simulator.voters = 5;
         ensemble.simulator.weights = {{NodeId{2}, 3}};
         ensemble.clientPort = 0;
@@ -31,35 +31,35 @@ private slots:
         QCOMPARE(Profiles().names(), QStringList{u"five/weighted & more"_s});
         const auto read = Profiles().read(u"five/weighted & more"_s);
         QVERIFY(read.ok());
-        const auto& back = std::get<NewEnsemble>(*read);
+        const auto& back = std::get<EnsembleOptions>(*read);
         QCOMPARE(scenarioLine(back), scenarioLine(ensemble));
         QCOMPARE(back.clientPort, quint16{0});
         QVERIFY(back.paused);
     }
 
     void ofServers() {
-        const OwnServers own{5, 1, 4000, m_home->filePath(u"e"_s), u"tickTime=100\n# mine"_s};
-        Profiles().save(u"b"_s, LocalEnsembleOptions{own});
+        const ManagedServers own{5, 1, 4000, m_home->filePath(u"e"_s), u"tickTime=100\n# mine"_s};
+        Profiles().save(u"b"_s, LocalBackendOptions{own});
         const auto read = Profiles().read(u"b"_s);
         QVERIFY(read.ok());
-        QVERIFY(std::get<OwnServers>(std::get<LocalEnsembleOptions>(*read).servers) == own);
+        QVERIFY(std::get<ManagedServers>(std::get<LocalBackendOptions>(*read).servers) == own);
     }
 
     void whatNoEnsembleCanBeginWith() {
-        Profiles().save(u"none"_s, LocalEnsembleOptions{OwnServers{0, 0, 4000, u"/e"_s, {}}});
+        Profiles().save(u"none"_s, LocalBackendOptions{ManagedServers{0, 0, 4000, u"/e"_s, {}}});
         QVERIFY(!Profiles().read(u"none"_s).ok());
     }
 
     /// If this program did not write the zoo.cfg files, the profile contains only the path of their folder. The files
     /// are read again when the profile is opened, because they may have changed.
     void ofServersThatOthersConfigured() {
-        QVERIFY(exportServers(m_home->filePath(u"e"_s), NewEnsemble{}).ok());
+        QVERIFY(exportServers(m_home->filePath(u"e"_s), EnsembleOptions{}).ok());
         const auto set = openServerSet(m_home->filePath(u"e"_s));
         QVERIFY(set.ok());
-        Profiles().save(u"theirs"_s, LocalEnsembleOptions{*set});
+        Profiles().save(u"theirs"_s, LocalBackendOptions{*set});
         auto read = Profiles().read(u"theirs"_s);
         QVERIFY2(read.ok(), read.ok() ? "" : read.error().message().c_str());
-        QCOMPARE(std::get<ServerSet>(std::get<LocalEnsembleOptions>(*read).servers).servers.size(), std::size_t{3});
+        QCOMPARE(std::get<ServerSet>(std::get<LocalBackendOptions>(*read).servers).servers.size(), std::size_t{3});
         QVERIFY(QFile::remove(m_home->filePath(u"e/2/zoo.cfg"_s)));
         read = Profiles().read(u"theirs"_s);
         QVERIFY(!read.ok());
@@ -68,16 +68,16 @@ private slots:
     }
 
     void replacedRemovedAndUnknown() {
-        NewEnsemble ensemble;
+        EnsembleOptions ensemble;
         for (const int voters : {5, 7}) {
             ensemble.simulator.voters = voters;
             Profiles().save(u"b"_s, ensemble);
         }
         Profiles().save(u"A"_s, ensemble);
         QCOMPARE(Profiles().names(), (QStringList{u"A"_s, u"b"_s}));
-        QCOMPARE(std::get<NewEnsemble>(*Profiles().read(u"b"_s)).simulator.voters, 7);
-        Profiles().save(u"b"_s, LocalEnsembleOptions{OwnServers{}});
-        QVERIFY(std::holds_alternative<LocalEnsembleOptions>(*Profiles().read(u"b"_s)));
+        QCOMPARE(std::get<EnsembleOptions>(*Profiles().read(u"b"_s)).simulator.voters, 7);
+        Profiles().save(u"b"_s, LocalBackendOptions{ManagedServers{}});
+        QVERIFY(std::holds_alternative<LocalBackendOptions>(*Profiles().read(u"b"_s)));
         Profiles().remove(u"b"_s);
         QCOMPARE(Profiles().names(), QStringList{u"A"_s});
         const auto read = Profiles().read(u"b"_s);
@@ -87,7 +87,7 @@ private slots:
 
     /// findServerSet() reads the exported files and finds the members and settings of the ensemble.
     void exportsSimulatorConfig() {
-        NewEnsemble ensemble;
+        EnsembleOptions ensemble;
         ensemble.simulator.voters = 5;
         ensemble.simulator.observers = 1;
         ensemble.simulator.tick = VirtualTime::ofMs(200);
@@ -115,7 +115,7 @@ private slots:
 
     /// ZooKeeper ignores weights without groups, so the export puts all voters into one group.
     void weightsWithoutGroups() {
-        NewEnsemble ensemble;
+        EnsembleOptions ensemble;
         ensemble.simulator.weights = {{NodeId{1}, 3}};
         QVERIFY(exportServers(m_home->filePath(u"e"_s), ensemble).ok());
         const auto found = findServerSet(m_home->filePath(u"e"_s));
@@ -127,10 +127,10 @@ private slots:
     void whatIsNotExported() {
         const QString folder = m_home->filePath(u"full"_s);
         QVERIFY(QDir().mkpath(folder + u"/mine"_s));
-        const auto written = exportServers(folder, LocalEnsembleOptions{OwnServers{}});
+        const auto written = exportServers(folder, LocalBackendOptions{ManagedServers{}});
         QVERIFY(!written.ok());
         QCOMPARE(QString::fromStdString(written.error().message()), folder + u": the folder is not empty"_s);
-        NewEnsemble ensemble;
+        EnsembleOptions ensemble;
         ensemble.clientPort = 65527;
         QVERIFY(exportServers(m_home->filePath(u"fits"_s), ensemble).ok());
         ensemble.clientPort = 65528;

@@ -44,7 +44,7 @@ private slots:
     void cleanup() { m_page.reset(); }
 
     void aClickOnAQuestionPlaysIt() {
-        QSignalSpy chosen(m_page.get(), &StartPage::questionChosen);
+        QSignalSpy chosen(m_page.get(), &StartPage::questionSelected);
         QTest::mouseClick(m_list->viewport(), Qt::LeftButton, {}, m_list->visualRect(row(1)).center());
         QCOMPARE(chosen.count(), 1);
         QCOMPARE(chosen.first().first().toString(), u"/s/write"_s);
@@ -58,7 +58,7 @@ private slots:
         auto* films = m_page->findChild<QPushButton*>(u"startDemos"_s);
         QTest::mouseClick(films, Qt::LeftButton);
         QCOMPARE(shown(), QStringList{u"What if a disk is full?"_s});
-        QCOMPARE(icon(0), Icon::Continue);
+        QCOMPARE(icon(0), Icon::Resume);
         auto* line = m_page->findChild<QLineEdit*>();
         line->setText(u"disk"_s);  // a search finds both, and files
         QCOMPARE(shown(), QStringList({u"What if a disk is full?"_s, u"Disk of ada"_s, u"Can a write get lost?"_s}));
@@ -79,7 +79,7 @@ private slots:
 
     void theKeyboardBeginsAtTheFirstQuestion() {
         QCOMPARE(QApplication::focusWidget(), m_list);
-        QSignalSpy chosen(m_page.get(), &StartPage::questionChosen);
+        QSignalSpy chosen(m_page.get(), &StartPage::questionSelected);
         QTest::keyClick(m_list, Qt::Key_Return);
         QTest::keyClick(m_list, Qt::Key_Down);
         QTest::keyClick(m_list, Qt::Key_Return);
@@ -94,7 +94,7 @@ private slots:
         QCOMPARE(QApplication::focusWidget(), line);
         QTest::keyClicks(line, u"WRITE"_s);
         QCOMPARE(shown(), QStringList({u"Who can still write?"_s, u"Can a write get lost?"_s}));
-        QSignalSpy chosen(m_page.get(), &StartPage::questionChosen);
+        QSignalSpy chosen(m_page.get(), &StartPage::questionSelected);
         QTest::keyClick(line, Qt::Key_Return);
         QTest::keyClick(line, Qt::Key_Down);
         QTest::keyClick(line, Qt::Key_Down);
@@ -116,7 +116,7 @@ private slots:
         line->setText(u"lost disk"_s);
         QCOMPARE(shown(), QStringList{u"Can a write get lost?"_s});
         line->setText(u"ada disk"_s);
-        QSignalSpy chosen(m_page.get(), &StartPage::fileChosen);
+        QSignalSpy chosen(m_page.get(), &StartPage::fileSelected);
         QTest::keyClick(line, Qt::Key_Return);
         QCOMPARE(chosen.count(), 1);
         QCOMPARE(chosen.first().first().toString(), u"/r/disk"_s);
@@ -139,7 +139,7 @@ private slots:
         connect(m_page.get(), &StartPage::localClusterRequested, this, note(u"servers"_s));
         connect(m_page.get(), &StartPage::customClusterRequested, this, note(u"other servers"_s));
         connect(m_page.get(), &StartPage::openRequested, this, note(u"open"_s));
-        connect(m_page.get(), &StartPage::fileChosen, this, [&](const QString& path) { requests << path; });
+        connect(m_page.get(), &StartPage::fileSelected, this, [&](const QString& path) { requests << path; });
         // From the list on, Tab reaches every button, and Enter presses it.
         QTest::keyClick(m_list, Qt::Key_Tab);
         for (auto* button = focusedButton(); button; button = focusedButton()) {
@@ -157,8 +157,8 @@ private slots:
                {u"Who can write?"_s, u"Partition"_s, u"/s/write"_s, {}, 4, u"done"_s, true}},
               {}});
         QCOMPARE(row(0).data(EntryList::NoteRole).toString(), u"2 of 4 steps"_s);
-        QCOMPARE(row(0).data(EntryList::IconRole).toInt(), static_cast<int>(Icon::Begun));
-        QCOMPARE(row(1).data(EntryList::IconRole).toInt(), static_cast<int>(Icon::Tick));
+        QCOMPARE(row(0).data(EntryList::IconRole).toInt(), static_cast<int>(Icon::InProgress));
+        QCOMPARE(row(1).data(EntryList::IconRole).toInt(), static_cast<int>(Icon::Checkmark));
     }
 
     /// The buttons that begin an ensemble keep the room for their pictures, from a window of 720 pixels on.

@@ -78,7 +78,7 @@ private slots:
         window.showWholeRun();
         for (int i = 0; i < 50; ++i)
             window.zoom(0.5, s(50), s(100));
-        QCOMPARE(window.span(s(100)).length().us, TimeWindow::Shortest.us);
+        QCOMPARE(window.span(s(100)).length().us, TimeWindow::MinSpan.us);
         for (int i = 0; i < 50; ++i)
             window.zoom(2, s(50), s(100));
         QCOMPARE(window.mode(), TimeWindow::Mode::WholeRun);

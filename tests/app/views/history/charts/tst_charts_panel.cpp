@@ -94,23 +94,23 @@ private slots:
     void three_charts_at_most_and_remembered() {
         {
             Fixture f;
-            QCOMPARE(f.panel->chosen().size(), 3);
+            QCOMPARE(f.panel->selectedCharts().size(), 3);
             f.click(u"lag"_s);
             f.click(u"elections"_s);
-            QCOMPARE(f.panel->chosen(), QList({ChartKind::Lag, ChartKind::Elections, ChartKind::Availability}));
+            QCOMPARE(f.panel->selectedCharts(), QList({ChartKind::Lag, ChartKind::Elections, ChartKind::Availability}));
             QVERIFY(!f.chip(u"throughput"_s)->isChecked());
             QVERIFY(!f.chart(u"throughput"_s)->isVisible());
             QVERIFY(f.chart(u"lag"_s)->isVisible());
         }
         Fixture again;
-        QCOMPARE(again.panel->chosen(), QList({ChartKind::Lag, ChartKind::Elections, ChartKind::Availability}));
+        QCOMPARE(again.panel->selectedCharts(), QList({ChartKind::Lag, ChartKind::Elections, ChartKind::Availability}));
     }
 
     void the_last_chart_stays() {
         Fixture f;
         for (const QString& id : {u"throughput"_s, u"latency"_s, u"availability"_s})
             f.click(id);
-        QCOMPARE(f.panel->chosen(), QList({ChartKind::Availability}));
+        QCOMPARE(f.panel->selectedCharts(), QList({ChartKind::Availability}));
         QVERIFY(f.chip(u"availability"_s)->isChecked());
     }
 
@@ -188,22 +188,22 @@ private slots:
         QCOMPARE(content.lanes.size(), 3);
         for (const ServiceLane& lane : content.lanes) {
             double reached = 0;
-            for (const auto& stretch : lane.stretches) {
+            for (const auto& stretch : lane.intervals) {
                 QCOMPARE(stretch.from, reached);
                 reached = stretch.to;
             }
             QCOMPARE(reached, 100.0);
         }
-        QCOMPARE(content.lanes[0].stretches.last().service, Service::Serving);
-        QCOMPARE(content.lanes[2].stretches.last().service, Service::Down);
-        QCOMPARE(content.lanes[2].stretches.last().from, 45.0);
+        QCOMPARE(content.lanes[0].intervals.last().service, Service::Serving);
+        QCOMPARE(content.lanes[2].intervals.last().service, Service::Down);
+        QCOMPARE(content.lanes[2].intervals.last().from, 45.0);
     }
 
     void faults_that_overlap_are_one_stretch() {
         Fixture f;
         const auto faults = faultsIn(f.index.activity(), {s(0), s(100)}, s(100));
         QCOMPARE(faults.size(), 2);
-        const auto stretches = stretchesOf(faults);
+        const auto stretches = mergeFaultBands(faults);
         QCOMPARE(stretches.size(), 1);
         QCOMPARE(stretches.first().begin, 40.0);
         QCOMPARE(stretches.first().end, 100.0);
@@ -229,7 +229,7 @@ private slots:
             ChartContent content;
             content.empty = false;
             for (const QString& name : {u"p50"_s, u"p90"_s, u"p99"_s})
-                content.curves.append({name, name, {CurveLook::Of::Request, 0}, {{1, value}}});
+                content.curves.append({name, name, {CurveStyle::Kind::Request, 0}, {{1, value}}});
             chart.setContent(content, {}, {s(0), s(10)});
             QCoreApplication::processEvents();
             return chart.plot().y();
@@ -265,7 +265,7 @@ private slots:
     void what_is_saved_can_be_read_and_a_failure_is_said() {
         Fixture f;
         const QTemporaryDir folder;
-        QSignalSpy said(f.panel.get(), &ChartsPanel::said);
+        QSignalSpy said(f.panel.get(), &ChartsPanel::statusMessage);
         f.panel->savePng(folder.filePath(u"charts.png"_s));
         QVERIFY(QImage(folder.filePath(u"charts.png"_s)).width() > 800);
         f.panel->saveCsv(folder.filePath(u"run.csv"_s));
@@ -280,7 +280,7 @@ private slots:
     void every_chart_draws_in_both_themes() {
         Fixture f;
         for (const ChartKind kind : ChartKinds) {
-            if (!f.panel->chosen().contains(kind)) f.click(idOf(kind));
+            if (!f.panel->selectedCharts().contains(kind)) f.click(idOf(kind));
             for (const Theme& theme : {lightTheme(), darkTheme()}) {
                 f.panel->setTheme(theme);
                 QVERIFY(!f.chart(idOf(kind))->grab().isNull());

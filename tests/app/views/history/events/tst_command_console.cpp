@@ -116,7 +116,7 @@ private slots:
         QVERIFY(!b.response->isVisible());
         b.live.reportResult(u"kill 3"_s, false, u"3 is already down"_s);
         QVERIFY(b.response->text().contains(u"3 is already down"_s));
-        b.live.tell(u"ann #1: connection loss, outcome unknown"_s);
+        b.live.appendLine(u"ann #1: connection loss, outcome unknown"_s);
         QTest::mouseClick(b.console.findChild<QToolButton*>(u"consoleMore"_s), Qt::LeftButton);
         QVERIFY(b.log->isVisible());
         QTRY_VERIFY(b.log->toPlainText().contains(u"outcome unknown"_s));
@@ -133,7 +133,7 @@ private slots:
         const TraceIndex index{{Membership::ofSize(3, 0)}};
         LiveStatus live;
         for (std::size_t i = 0; i <= LiveStatus::MaxLines; ++i)
-            live.tell(QString::number(i));
+            live.appendLine(QString::number(i));
         const CommandConsole console(index, sink, live);
         const QStringList lines = console.findChild<QPlainTextEdit*>(u"consoleLog"_s)->toPlainText().split(u'\n');
         QCOMPARE(lines.size(), static_cast<qsizetype>(LiveStatus::MaxLines));
@@ -214,8 +214,8 @@ private slots:
         window.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&window));
         before.setFocus();
-        console.focusLine();
-        console.focusLine();
+        console.focusInput();
+        console.focusInput();
         auto* line = console.findChild<QLineEdit*>(u"console"_s);
         QCOMPARE(QApplication::focusWidget(), line);
         QTest::keyClicks(line, u"ki"_s);

@@ -25,20 +25,20 @@ private slots:
         b.pass(30'000);
         BandIndex band(b.run.index.records(), b.run.index.intervals(), b.run.index.membership());
         const auto bars = [&](const std::string& path) {
-            band.follow();
+            band.readNewRecords();
             return holderBarsOf(path, band, b.run.index, b.run.clients);
         };
         const std::vector<HolderBar> untold = bars("/");
         QCOMPARE(untold.size(), std::size_t{3});
         QCOMPARE(untold[1].label, u"zoe may be unaware"_s);
-        QVERIFY(!untold[0].isWrong && untold[1].isWrong && !untold[2].isWrong);
+        QVERIFY(!untold[0].isStale && untold[1].isStale && !untold[2].isStale);
         QVERIFY(untold[1].lane == untold[0].lane && untold[2].lane != untold[1].lane);
         QCOMPARE(untold[1].right, untold[2].right);
         b.executeCommand("heal all");
         b.pass(30'000);
         const std::vector<HolderBar> told = bars("/");
         QCOMPARE(told.size(), std::size_t{3});
-        QVERIFY(told[1].isWrong && told[1].right < told[2].right);
+        QVERIFY(told[1].isStale && told[1].right < told[2].right);
         QVERIFY(bars("/other").empty());
     }
 };

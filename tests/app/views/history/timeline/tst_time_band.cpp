@@ -5,7 +5,7 @@
 #include <QTest>
 #include <QToolTip>
 
-#include "app/model/run/arrival.h"
+#include "app/model/run/manual_delivery.h"
 #include "app/views/history/timeline/time_band.h"
 #include "engine/simulation/simulator/simulator.h"
 
@@ -13,7 +13,7 @@ namespace tst_time_band {
 
 using namespace qs;
 using namespace qs::app;
-using Kind = BandStop::Kind;
+using Kind = BandEvent::Kind;
 
 namespace {
 
@@ -48,8 +48,8 @@ struct Bench {
         if (!QTest::qWaitForWindowExposed(&band)) qFatal("no window");
         pass(3000);
         QObject::connect(&state, &ViewState::cursorChanged, &band, [this] {
-            if (!state.cursor()) return index.showLive();
-            if (state.cursor()->record != 0) return index.showRecord(state.cursor()->record);
+            if (!state.cursor()) return index.goLive();
+            if (state.cursor()->record != 0) return index.seekToRecord(state.cursor()->record);
             index.seekToTime(state.cursor()->time);
         });
     }
@@ -62,9 +62,9 @@ struct Bench {
         if (!result) qFatal("%s", text.c_str());
         pass(300);
     }
-    const std::vector<BandStop>& stops() const { return band.band().stops(); }
-    int count(Kind kind) const { return static_cast<int>(std::ranges::count(stops(), kind, &BandStop::kind)); }
-    QPoint pointOf(const BandStop& stop) const { return {static_cast<int>(band.pixelOf(stop.at)), band.height() / 4}; }
+    const std::vector<BandEvent>& stops() const { return band.band().events(); }
+    int count(Kind kind) const { return static_cast<int>(std::ranges::count(stops(), kind, &BandEvent::kind)); }
+    QPoint pointOf(const BandEvent& stop) const { return {static_cast<int>(band.pixelOf(stop.at)), band.height() / 4}; }
 };
 
 }  // namespace
@@ -79,7 +79,7 @@ private slots:
         paxos.paxos.rules = PaxosRules::withSeparateRoles(2, 3, 1);
         Bench b(paxos);
         b.execute("propose P1 tea");
-        const auto chosen = std::ranges::find(b.stops(), Kind::Decided, &BandStop::kind);
+        const auto chosen = std::ranges::find(b.stops(), Kind::Committed, &BandEvent::kind);
         QVERIFY(chosen != b.stops().end());
         const QPoint at = b.pointOf(*chosen);
         QHelpEvent help(QEvent::ToolTip, at, b.band.mapToGlobal(at));
@@ -104,7 +104,7 @@ private slots:
         paxos.protocol = Protocol::Paxos;
         paxos.variant = paxos.paxos.rules.variant = ProtocolVariant::IgnoreAccepted;
         Bench b(paxos);
-        const auto isWanted = [&](const FlightView& flight, const std::string& move) {
+        const auto isWanted = [&](const InFlightMessage& flight, const std::string& move) {
             const trace::Tables& tables = b.index.tables();
             return move == std::string(toString(flight.message.kind)) + " " + tables.nameOf(flight.from) + "->" +
                                tables.nameOf(flight.message.to);
@@ -113,22 +113,22 @@ private slots:
              {"propose P1 tea", "propose P2 coffee", "PREPARE P1->A1", "PREPARE P1->A2", "PROMISE A1->P1",
               "PROMISE A2->P1", "PREPARE P2->A3", "ACCEPT P1->A1", "PREPARE P2->A1", "PROMISE A3->P2", "PROMISE A1->P2",
               "ACCEPT P2->A3", "ACCEPT P1->A2", "ACCEPT P2->A1"}) {
-            const auto& flights = b.index.flights();
+            const auto& flights = b.index.inFlightMessages();
             const auto found =
                 std::ranges::find_if(flights, [&](const auto& each) { return isWanted(each.second, move); });
             const command::Command next =
                 found == flights.end() ? command::parse(move).value()
-                                       : arrivalOf(found->second.from, found->second.message, found->second.sent);
+                                       : deliverCommand(found->second.from, found->second.message, found->second.sent);
             QVERIFY(b.simulator.execute(next, trace::CommandSource::User).ok());
             b.simulator.runUntil(b.simulator.now());
             b.simulator.settle();
             b.index.append(b.simulator.takeBatch());
         }
-        QCOMPARE(b.count(Kind::Decided), 2);
-        const auto first = std::ranges::find(b.stops(), Kind::Decided, &BandStop::kind);
+        QCOMPARE(b.count(Kind::Committed), 2);
+        const auto first = std::ranges::find(b.stops(), Kind::Committed, &BandEvent::kind);
         QVERIFY(std::next(first)->x - first->x > 100);  // each has room for its words
-        const auto newest = std::ranges::find(b.stops().rbegin(), b.stops().rend(), Kind::Decided, &BandStop::kind);
-        QVERIFY(b.band.band().length() - newest->x < BandIndex::Tail);  // no time has passed since
+        const auto newest = std::ranges::find(b.stops().rbegin(), b.stops().rend(), Kind::Committed, &BandEvent::kind);
+        QVERIFY(b.band.band().length() - newest->x < BandIndex::TailWidth);  // no time has passed since
     }
 
     /// Ballots of two proposers overlap, so each has a bar in a line of its own. By hand no time passes, and the steps
@@ -142,12 +142,12 @@ private slots:
             b.simulator.settle();
             b.index.append(b.simulator.takeBatch());
         }
-        const auto& reigns = b.band.band().reigns();
+        const auto& reigns = b.band.band().leaderSpans();
         QCOMPARE(reigns.size(), std::size_t{3});
         QVERIFY(reigns[1].lane != reigns[2].lane);
         QVERIFY(reigns[1].until.isNever() && reigns[2].until.isNever());
-        QVERIFY(b.stops()[reigns[1].stop].at == b.stops()[reigns[2].stop].at);
-        QVERIFY(b.stops()[reigns[2].stop].x - b.stops()[reigns[1].stop].x > 20);
+        QVERIFY(b.stops()[reigns[1].startEvent].at == b.stops()[reigns[2].startEvent].at);
+        QVERIFY(b.stops()[reigns[2].startEvent].x - b.stops()[reigns[1].startEvent].x > 20);
         b.execute("release all");
         b.pass(3000);
         QVERIFY(!reigns[1].until.isNever());
@@ -156,20 +156,20 @@ private slots:
     void tellsWhoLedAndWhatWasDecided() {
         Bench b;
         const NodeId first = b.simulator.leader();
-        QVERIFY(b.band.band().reigns().back().leader == first);
+        QVERIFY(b.band.band().leaderSpans().back().leader == first);
         b.execute("client x at all");
-        QCOMPARE(b.count(Kind::Decided), 0);  // a session is no change of znodes
+        QCOMPARE(b.count(Kind::Committed), 0);  // a session is no change of znodes
         b.execute("client x: create /hello a");
         b.execute("client x: set /hello b");
-        QCOMPARE(b.count(Kind::Decided), 2);
+        QCOMPARE(b.count(Kind::Committed), 2);
         b.execute("kill leader");
         b.pass(5000);
-        const auto& reigns = b.band.band().reigns();
+        const auto& reigns = b.band.band().leaderSpans();
         QVERIFY(reigns.back().leader == b.simulator.leader());
         QVERIFY(reigns.back().epoch > Epoch{1});
         QVERIFY(!reigns[reigns.size() - 2].leader);
         QVERIFY(reigns[reigns.size() - 3].leader == first);
-        const auto fault = std::ranges::find(b.stops(), Kind::Fault, &BandStop::kind);
+        const auto fault = std::ranges::find(b.stops(), Kind::Fault, &BandEvent::kind);
         QVERIFY(fault != b.stops().end() && fault->fault == FaultKind::Dead && fault->nodes.contains(first));
     }
 
@@ -180,7 +180,7 @@ private slots:
         QCOMPARE(b.count(Kind::Fault), 1);
         QCOMPARE(b.stops().back().sides, (std::vector{3, 2}));
         b.execute("heal all");
-        QCOMPARE(b.count(Kind::Mended), 1);
+        QCOMPARE(b.count(Kind::Recovered), 1);
     }
 
     /// A mark tells of one kind of fault, so two commands at one moment make two marks, each with room for its words.
@@ -190,8 +190,8 @@ private slots:
             QVERIFY(b.simulator.execute(command::parse(commandText).value(), trace::CommandSource::User).ok());
         b.pass(10);
         QCOMPARE(b.count(Kind::Fault), 2);
-        const BandStop& cut = b.stops().back();
-        const BandStop& crash = b.stops()[b.stops().size() - 2];
+        const BandEvent& cut = b.stops().back();
+        const BandEvent& crash = b.stops()[b.stops().size() - 2];
         QVERIFY(crash.fault == FaultKind::Dead && cut.fault == FaultKind::Cut);
         QCOMPARE(crash.nodes.size(), 1);
         QVERIFY(cut.x - crash.x > 60);
@@ -204,7 +204,7 @@ private slots:
             QVERIFY(b.simulator.execute(command::parse(commandText).value(), trace::CommandSource::Scenario).ok());
             b.pass(300);
         }
-        QCOMPARE(b.count(Kind::Fault) + b.count(Kind::Mended), 0);
+        QCOMPARE(b.count(Kind::Fault) + b.count(Kind::Recovered), 0);
         b.execute("hold ACK 1->leader");
         QCOMPARE(b.count(Kind::Fault), 1);
     }
@@ -214,7 +214,7 @@ private slots:
         b.execute("client x at leader");
         b.execute("cut leader->all");
         b.execute("client x: create /lonely");
-        QCOMPARE(b.count(Kind::Stranded), 1);
+        QCOMPARE(b.count(Kind::NoQuorum), 1);
     }
 
     void aRefusedWriteIsMarked() {
@@ -250,7 +250,7 @@ private slots:
                                  "heal all", "freeze client x", "thaw client x", "kill client x"})
             b.execute(each);
         QStringList marks;
-        for (const BandStop& stop : b.stops())
+        for (const BandEvent& stop : b.stops())
             if (stop.isMark()) marks << b.band.labelOf(stop);
         QCOMPARE(marks.join(QLatin1String(", ")),
                  QLatin1String("x: connection reset, x delayed, x recovered, x isolated, x recovered, x frozen, x "
@@ -284,11 +284,11 @@ private slots:
         fresh.resize(b.band.size());
         fresh.show();
         QVERIFY(QTest::qWaitForWindowExposed(&fresh));
-        QCOMPARE(b.stops().size(), fresh.band().stops().size());
+        QCOMPARE(b.stops().size(), fresh.band().events().size());
         for (std::size_t i = 0; i < b.stops().size(); ++i)
-            QVERIFY(std::abs(b.stops()[i].x - fresh.band().stops()[i].x) < 0.01);
-        for (std::size_t i = 0; i < fresh.band().reigns().size(); ++i)
-            QCOMPARE(b.band.band().reigns()[i].stop, fresh.band().reigns()[i].stop);
+            QVERIFY(std::abs(b.stops()[i].x - fresh.band().events()[i].x) < 0.01);
+        for (std::size_t i = 0; i < fresh.band().leaderSpans().size(); ++i)
+            QCOMPARE(b.band.band().leaderSpans()[i].startEvent, fresh.band().leaderSpans()[i].startEvent);
     }
 
     /// Many writes in a row share a mark, so that they do not push everything else out of view.
@@ -299,10 +299,10 @@ private slots:
         for (int i = 0; i < 50; ++i)
             QVERIFY(b.simulator.execute(command::parse("client x: set /a b").value(), trace::CommandSource::User).ok());
         b.pass(2000);
-        QVERIFY2(b.count(Kind::Decided) <= 6, qPrintable(QString::number(b.count(Kind::Decided))));
+        QVERIFY2(b.count(Kind::Committed) <= 6, qPrintable(QString::number(b.count(Kind::Committed))));
         int all = 0;
-        for (const BandStop& stop : b.stops())
-            all += stop.kind == Kind::Decided ? stop.count : 0;
+        for (const BandEvent& stop : b.stops())
+            all += stop.kind == Kind::Committed ? stop.count : 0;
         QCOMPARE(all, 51);
     }
 
@@ -324,7 +324,7 @@ private slots:
             QVERIFY2(std::abs(back.us - us) <= 50, qPrintable(QString::number(back.us - us)));
         }
         for (std::size_t i = 1; i < b.stops().size(); ++i)
-            QVERIFY(b.stops()[i].x - b.stops()[i - 1].x <= BandIndex::Fold);
+            QVERIFY(b.stops()[i].x - b.stops()[i - 1].x <= BandIndex::MaxGap);
     }
 
     void aClickGoesThereAndADoubleClickAsksForTheLanes() {
@@ -333,7 +333,7 @@ private slots:
         b.execute("client x: create /hello a");
         b.pass(2000);
         const QSignalSpy lanes(&b.band, &TimeBand::diagramRequested);
-        const BandStop written = b.stops().back();
+        const BandEvent written = b.stops().back();
         QTest::mouseClick(&b.band, Qt::LeftButton, {}, b.pointOf(written));
         QVERIFY(b.state.cursor());
         QCOMPARE(b.state.cursor()->record, quint64{written.seq});
@@ -355,7 +355,7 @@ private slots:
         b.execute("client x: set /hello b");
         b.band.setFocus();
         const QSignalSpy lanes(&b.band, &TimeBand::diagramRequested);
-        const std::vector<BandStop> stops = b.stops();
+        const std::vector<BandEvent> stops = b.stops();
         QTest::keyClick(&b.band, Qt::Key_Left);
         QCOMPARE(b.state.cursor()->record, quint64{stops.back().seq});
         QTest::keyClick(&b.band, Qt::Key_Left);

@@ -19,15 +19,15 @@ private slots:
         const auto one = b.add({}, 1, b.message(2, MessageKind::Ack, {}, VirtualTime::ofMs(9)));
         const auto two = b.add({}, 1, b.message(3, MessageKind::Ack, {}, VirtualTime::ofMs(9)));
         records.append(b.take());
-        timeline.follow();
-        QCOMPARE(timeline.open(), (std::vector<std::uint32_t>{1, 2}));
+        timeline.readNewRecords();
+        QCOMPARE(timeline.inFlight(), (std::vector<std::uint32_t>{1, 2}));
         const auto got = b.add(VirtualTime::ofMs(9), 2, trace::MessageReceived{one, NodeId{1}, MessageKind::Ack, {}});
         const auto lost = b.add(VirtualTime::ofMs(9), 3, trace::MessageDropped{two, trace::DropReason::Lost});
         records.append(b.take());
-        QCOMPARE(timeline.follow(), one);  // the first record that changed: message `one` has ended
+        QCOMPARE(timeline.readNewRecords(), one);  // the first record that changed: message `one` has ended
         QCOMPARE(timeline.endOf(one), got);
         QCOMPARE(timeline.endOf(two), lost);
-        QVERIFY(timeline.open().empty());
+        QVERIFY(timeline.inFlight().empty());
     }
 
     void openMessagesAreKnownAtEachChunk() {
@@ -39,9 +39,9 @@ private slots:
         }
         b.add({}, 2, trace::MessageReceived{held, NodeId{1}, MessageKind::Ack, {}});
         records.append(b.take());
-        timeline.follow();
-        QVERIFY(timeline.openAtChunkOf(5).empty());
-        QCOMPARE(timeline.openAtChunkOf(2 * TimelineIndex::ChunkSize + 7),
+        timeline.readNewRecords();
+        QVERIFY(timeline.inFlightAtChunkOf(5).empty());
+        QCOMPARE(timeline.inFlightAtChunkOf(2 * TimelineIndex::ChunkSize + 7),
                  std::vector<std::uint32_t>{static_cast<std::uint32_t>(held)});
     }
 
@@ -50,7 +50,7 @@ private slots:
         test::IndexedRecords records;
         TimelineIndex timeline(records, records.intervals, Membership::ofSize(3, 0));
         std::map<SessionId, std::string> names;
-        timeline.setPrograms([&names](SessionId session) { return names[session]; });
+        timeline.setProgramLookup([&names](SessionId session) { return names[session]; });
         test::Batches b;
         constexpr std::uint32_t Sessions = 40;
         for (std::uint32_t i = 1; i <= Sessions; ++i) {
@@ -60,13 +60,13 @@ private slots:
                    0) {
             }
             records.append(b.take());
-            timeline.follow();
+            timeline.readNewRecords();
             names[SessionId{i}] = i % 2 == 0 ? "bob" : "ann";
-            timeline.follow();
+            timeline.readNewRecords();
             QCOMPARE(timeline.laneOf(records.at(records.size())), std::size_t{5 - i % 2});
         }
         QCOMPARE(timeline.lanes().size(), std::size_t{6});
-        QCOMPARE(timeline.countBefore(5, records.size() + 1)[static_cast<std::size_t>(Mark::Client)],
+        QCOMPARE(timeline.countBefore(5, records.size() + 1)[static_cast<std::size_t>(RecordCategory::Client)],
                  static_cast<std::uint32_t>(Sessions / 2 * (TimelineIndex::BlockSize - 1)));
     }
 
@@ -81,8 +81,8 @@ private slots:
         b.add(VirtualTime::ofMs(5), 0, trace::LinkChanged{NodeId{1}, NodeId{2}, trace::LinkState::Cut});
         b.add(VirtualTime::ofMs(6), 2, trace::NodeKilled{1});
         records.append(b.take());
-        timeline.follow();
-        const auto& stretches = timeline.stretches(NodeId{2});
+        timeline.readNewRecords();
+        const auto& stretches = timeline.stateSpans(NodeId{2});
         QCOMPARE(stretches.size(), std::size_t{6});
         QVERIFY(stretches[3].frozen);
         QVERIFY(!stretches[4].frozen);
@@ -92,7 +92,7 @@ private slots:
         QCOMPARE(timeline.faults()[1].end, std::uint64_t{0});
         b.add(VirtualTime::ofMs(9), 0, trace::LinkChanged{NodeId{1}, NodeId{2}, trace::LinkState::Up});
         records.append(b.take());
-        QCOMPARE(timeline.follow(), std::uint64_t{5});
+        QCOMPARE(timeline.readNewRecords(), std::uint64_t{5});
         QCOMPARE(timeline.faults()[1].endAt.ms(), 9);
         QCOMPARE(timeline.faults()[2].end, std::uint64_t{0});
     }
@@ -110,11 +110,11 @@ private slots:
             }
         }
         records.append(b.take());
-        timeline.follow();
-        constexpr auto Message = static_cast<std::size_t>(Mark::Message);
-        constexpr auto Transaction = static_cast<std::size_t>(Mark::Transaction);
+        timeline.readNewRecords();
+        constexpr auto Message = static_cast<std::size_t>(RecordCategory::Message);
+        constexpr auto Transaction = static_cast<std::size_t>(RecordCategory::Transaction);
         for (const std::uint64_t end : {1u, 65u, 129u, 3201u, 4993u}) {
-            MarkCounts want{};
+            CategoryCounts want{};
             for (std::uint64_t seq = 1; seq < end; ++seq) {
                 const trace::Record& r = records.at(seq);
                 if (r.node != NodeId{2}) continue;
@@ -134,13 +134,13 @@ private slots:
         const auto call = b.add({}, 1, trace::ClientCall{ConnectionId{7}, SessionId{77}, 1, 1, {}});
         b.add({}, 2, trace::SessionOpened{ConnectionId{8}, SessionId{77}, 4000, true});
         records.append(b.take());
-        timeline.follow();
+        timeline.readNewRecords();
         QCOMPARE(timeline.lanes().size(), std::size_t{5});
         QCOMPARE(timeline.laneOf(records.at(call)), std::size_t{4});
         for (int i = 0; i < 40; ++i)
             b.add({}, 1, trace::SessionOpened{ConnectionId{100u + i}, SessionId{1000 + i}, 4000, false});
         records.append(b.take());
-        timeline.follow();
+        timeline.readNewRecords();
         QCOMPARE(timeline.lanes().size(), std::size_t{4 + 16});
         QVERIFY(!timeline.lanes().back().session);  // the last lane holds all further sessions
     }

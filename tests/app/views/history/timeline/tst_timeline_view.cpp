@@ -155,7 +155,7 @@ private slots:
         later.endTime = VirtualTime::ofMs(700);
         m_index->append(later);
         m_panel->show();
-        QVERIFY(view().timeline().stretches(NodeId{3}).back().alive);
+        QVERIFY(view().timeline().stateSpans(NodeId{3}).back().alive);
         QCOMPARE(view().axis().timeAt(view().axis().length()).ms(), 700);
     }
 
@@ -172,7 +172,7 @@ private slots:
         m_state->selectRecord(2 * TimelineIndex::ChunkSize);
         QVERIFY(!m_panel->grab().isNull());
         m_panel->show();
-        QVERIFY(view().timeline().openAtChunkOf(2 * TimelineIndex::ChunkSize).empty());
+        QVERIFY(view().timeline().inFlightAtChunkOf(2 * TimelineIndex::ChunkSize).empty());
     }
 
     /// A cached strip must look the same as a newly painted one.

@@ -40,7 +40,7 @@ private slots:
         const std::uint64_t vote = table.recordOf(table.index(1, 0));
         QVERIFY(trace::as<trace::ValueAccepted>(index.records().at(vote)));
         QCOMPARE(table.recordOf(table.index(2, 0)), std::uint64_t{0});
-        index.showRecord(vote);
+        index.seekToRecord(vote);
         table.refresh();
         QCOMPARE(table.columnCount(), 1);
     }

@@ -54,7 +54,7 @@ struct Fixture {
         flush();
         return last;
     }
-    QPoint center(std::size_t row, std::size_t column) { return grid.geometryNow().cellRect({row, column}).center(); }
+    QPoint center(std::size_t row, std::size_t column) { return grid.gridGeometry().cellRect({row, column}).center(); }
     void click(std::size_t row, std::size_t column) {
         QTest::mouseClick(grid.viewport(), Qt::LeftButton, {}, center(row, column));
     }
@@ -114,7 +114,7 @@ private slots:
         f.flush();
         const QImage image = f.grid.viewport()->grab().toImage();
         const auto darkest = [&](std::size_t column) {
-            const QRect cell = f.grid.geometryNow().cellRect({0, column});
+            const QRect cell = f.grid.gridGeometry().cellRect({0, column});
             int out = 255;
             for (int x = cell.left() + 2; x < cell.right() - 2; ++x)
                 for (int y = cell.top() + 2; y < cell.bottom() - 2; ++y)
@@ -132,11 +132,11 @@ private slots:
         QVERIFY(bar->maximum() > 0);
         QCOMPARE(bar->value(), bar->maximum());
         bar->setValue(50);
-        QVERIFY(!f.grid.follows());
+        QVERIFY(!f.grid.isFollowing());
         f.write();
         QCOMPARE(bar->value(), 50);
         QTest::keyClick(&f.grid, Qt::Key_End);
-        QVERIFY(f.grid.follows());
+        QVERIFY(f.grid.isFollowing());
         f.write();
         QCOMPARE(bar->value(), bar->maximum());
     }
@@ -150,7 +150,7 @@ private slots:
             f.write();
         }
         const QImage image = f.grid.viewport()->grab().toImage();
-        const GridGeometry grid = f.grid.geometryNow();
+        const GridGeometry grid = f.grid.gridGeometry();
         for (std::size_t column = 0; column < 3; ++column) {
             const QRect cell = grid.cellRect({0, column});
             const QRect head(cell.x() + 1, 0, cell.width() - 2, f.grid.fontMetrics().height());
@@ -171,19 +171,19 @@ private slots:
         f.counter = 0;
         for (int i = 0; i < 40; ++i)
             f.write();
-        const GridMetrics metrics = f.grid.geometryNow().metrics;
+        const GridMetrics metrics = f.grid.gridGeometry().metrics;
         f.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - 3);
-        const auto heads = f.grid.epochHeads();
+        const auto heads = f.grid.epochHeaders();
         QCOMPARE(heads.size(), std::size_t{2});
         QCOMPARE(heads[0].rect.width(), 3);
         QVERIFY(heads[0].label.isEmpty());
         QCOMPARE(heads[1].label, QStringLiteral("epoch 2"));
-        QCOMPARE(heads[1].rect.x(), f.grid.geometryNow().body().x() + 3);
+        QCOMPARE(heads[1].rect.x(), f.grid.gridGeometry().body().x() + 3);
         // Scrolled back, with most columns of epoch 1 in view, each part still has its own.
-        const int half = f.grid.geometryNow().body().width() / 2;
+        const int half = f.grid.gridGeometry().body().width() / 2;
         f.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - half);
-        QCOMPARE(f.grid.epochHeads()[0].label, QStringLiteral("epoch 1"));
-        QCOMPARE(f.grid.epochHeads()[1].label, QStringLiteral("epoch 2"));
+        QCOMPARE(f.grid.epochHeaders()[0].label, QStringLiteral("epoch 1"));
+        QCOMPARE(f.grid.epochHeaders()[1].label, QStringLiteral("epoch 2"));
     }
 
     void theFirstWriteOfAnEpochHasAWholeHeading() {
@@ -193,7 +193,7 @@ private slots:
         f.epoch = Epoch{2};
         f.counter = 0;
         f.write();
-        QCOMPARE(f.grid.epochHeads().back().label, QStringLiteral("epoch 2"));
+        QCOMPARE(f.grid.epochHeaders().back().label, QStringLiteral("epoch 2"));
     }
 
     void pastIsAsItWas() {
@@ -201,12 +201,12 @@ private slots:
         const auto first = f.write();
         f.write();
         const QImage now = f.grid.grab().toImage();
-        f.index.showRecord(first - 1);
+        f.index.seekToRecord(first - 1);
         const QImage then = f.grid.grab().toImage();
         QVERIFY(now != then);
         f.click(1, 0);
         QCOMPARE(f.state.selectedRecord(), quint64{first - 1});
-        f.index.showLive();
+        f.index.goLive();
         f.state.selectRecord(0);
     }
 
@@ -217,7 +217,7 @@ private slots:
             f.write();
         f.state.selectRecord(first);
         QCOMPARE(f.grid.currentCell(), std::optional(GridCell{1, 0}));
-        QVERIFY(f.grid.geometryNow().body().contains(f.center(1, 0)));
+        QVERIFY(f.grid.gridGeometry().body().contains(f.center(1, 0)));
         // The grid moves its current cell without changing the selection.
         QCOMPARE(f.state.selectedRecord(), quint64{first});
     }
@@ -225,18 +225,18 @@ private slots:
     void widthChangesByKeyAndWheel() {
         Fixture f;
         f.write();
-        const int before = f.grid.geometryNow().metrics.cellWidth;
+        const int before = f.grid.gridGeometry().metrics.cellWidth;
         QTest::keyClick(&f.grid, Qt::Key_Plus);
-        QVERIFY(f.grid.geometryNow().metrics.cellWidth > before);
+        QVERIFY(f.grid.gridGeometry().metrics.cellWidth > before);
         QTest::keyClick(&f.grid, Qt::Key_Minus);
         QTest::keyClick(&f.grid, Qt::Key_Minus);
-        const int narrow = f.grid.geometryNow().metrics.cellWidth;
+        const int narrow = f.grid.gridGeometry().metrics.cellWidth;
         QVERIFY(narrow < before);
         const QPoint at = f.center(0, 0);
         QWheelEvent wheel(at, f.grid.viewport()->mapToGlobal(at), {}, {0, 120}, Qt::NoButton, Qt::ControlModifier,
                           Qt::NoScrollPhase, false);
         QCoreApplication::sendEvent(f.grid.viewport(), &wheel);
-        QCOMPARE(f.grid.geometryNow().metrics.cellWidth, before);
+        QCOMPARE(f.grid.gridGeometry().metrics.cellWidth, before);
     }
 
     void menuTellsTheStoryAndGoesThere() {

@@ -34,7 +34,7 @@ struct Run {
     }
     void flush() {
         store.append(batches.take());
-        while (!logIndex.follow()) {
+        while (!logIndex.readNewRecords()) {
         }
     }
     std::uint64_t add(int node, const trace::Event& event) {
@@ -77,14 +77,14 @@ private slots:
         const auto committed = run.commit(1, t);
         const auto applied = run.apply(2, t);
         QCOMPARE(run.step(proposed, 2, t), EntryStep::Absent);
-        QCOMPARE(run.step(written, 2, t), EntryStep::Written);
+        QCOMPARE(run.step(written, 2, t), EntryStep::Logged);
         QCOMPARE(run.step(durable, 2, t), EntryStep::Durable);
         QCOMPARE(run.step(acked, 2, t), EntryStep::Acked);
         QCOMPARE(run.step(committed, 2, t), EntryStep::Acked);  // node 2 has not heard of the commit yet
         QCOMPARE(run.step(applied, 2, t), EntryStep::Applied);
         QCOMPARE(run.step(applied, 3, t), EntryStep::Absent);
         const EntryHistory info = run.info(applied, 2, t);
-        QCOMPARE(info.written, written);
+        QCOMPARE(info.logged, written);
         QCOMPARE(info.durable, durable);
         QCOMPARE(info.acked, acked);
         QCOMPARE(info.committed, committed);
@@ -125,7 +125,7 @@ private slots:
         QCOMPARE(run.step(first, 1, tail), EntryStep::Durable);
         QCOMPARE(run.step(cut, 1, tail), EntryStep::Removed);
         QCOMPARE(run.step(cut, 1, base), EntryStep::Durable);
-        QCOMPARE(run.step(again, 1, tail), EntryStep::Written);
+        QCOMPARE(run.step(again, 1, tail), EntryStep::Logged);
         QCOMPARE(run.step(second, 1, tail), EntryStep::Durable);
         QCOMPARE(run.info(first, 1, tail).durable, first);
         QCOMPARE(run.info(second, 1, tail).durable, second);
@@ -143,7 +143,7 @@ private slots:
         run.log(1, fresh);
         const auto cut = run.add(1, trace::Persisted{DurableKind::Truncation, {}, {}, {}});
         QCOMPARE(run.step(cut, 1, old), EntryStep::Removed);
-        QCOMPARE(run.step(cut, 1, fresh), EntryStep::Written);
+        QCOMPARE(run.step(cut, 1, fresh), EntryStep::Logged);
     }
 
     void crashBeforeSyncIsKnownAtTheStart() {
@@ -153,10 +153,10 @@ private slots:
         run.log(1, kept);
         run.log(1, lost);
         const auto killed = run.add(1, trace::NodeKilled{1});
-        QCOMPARE(run.step(killed, 1, lost), EntryStep::Written);
+        QCOMPARE(run.step(killed, 1, lost), EntryStep::Logged);
         run.add(1, trace::DiskRead{});
         const auto found = run.persist(1, kept);
-        QCOMPARE(run.step(found, 1, lost), EntryStep::Written);
+        QCOMPARE(run.step(found, 1, lost), EntryStep::Logged);
         const auto started = run.add(1, trace::TreeReset{});
         QCOMPARE(run.step(started, 1, kept), EntryStep::Durable);
         QCOMPARE(run.step(started, 1, lost), EntryStep::Removed);

@@ -105,7 +105,7 @@ private slots:
                           "{\"path\":\"/p\",\"data\":{\"base64\":\"AP8=\"}}"));
         const WritePlan kept = createPlan(file.znodes, "/a", e.tree(), {});
         QCOMPARE(kept.creates, 2);
-        QCOMPARE(kept.leftOut, 2);
+        QCOMPARE(kept.skipped, 2);
         QCOMPARE(kept.requests.size(), std::size_t{2});
         QCOMPARE(text(kept.requests[0]), std::string("client you: create /a/r \"\" world:anyone:r"));
         QCOMPARE(text(kept.requests[1]), std::string("client you: multi create /a/p \"\\x00\\xff\""));

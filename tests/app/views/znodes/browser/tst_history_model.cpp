@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 void finish(const HistoryModel& model) {
-    QTRY_VERIFY(!model.walking());
+    QTRY_VERIFY(!model.isScanning());
 }
 
 QStringList zxids(const HistoryModel& model) {
@@ -41,12 +41,12 @@ private slots:
         e.flush();
         HistoryModel model(e.index.tables());
         const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
-        model.show("/a", e.head());
+        model.setSource("/a", e.head());
         finish(model);
         QCOMPARE(zxids(model), (QStringList{u"1:3"_s, u"1:1"_s}));
         QCOMPARE(model.index(0, HistoryModel::Value).data().toString(), u"two"_s);
-        QCOMPARE(model.index(1, HistoryModel::What).data().toString(), u"created"_s);
-        model.setWithChildren(true);
+        QCOMPARE(model.index(1, HistoryModel::Change).data().toString(), u"created"_s);
+        model.setIncludeChildren(true);
         finish(model);
         QCOMPARE(zxids(model), (QStringList{u"1:5"_s, u"1:4"_s, u"1:3"_s, u"1:1"_s}));
         QCOMPARE(model.rowOf(Zxid::of(Epoch{1}, 3)), 2);
@@ -58,12 +58,12 @@ private slots:
         e.flush();
         HistoryModel model(e.index.tables());
         const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
-        model.show("/a", e.head());
+        model.setSource("/a", e.head());
         finish(model);
         QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
         e.set("/a", "two");
         e.flush();
-        model.show("/a", e.head());
+        model.setSource("/a", e.head());
         finish(model);
         QCOMPARE(zxids(model), (QStringList{u"1:2"_s, u"1:1"_s}));
         QCOMPARE(reset.size(), 0);
@@ -76,9 +76,9 @@ private slots:
         e.set("/a", "two");
         e.flush();
         HistoryModel model(e.index.tables());
-        model.show("/a", e.head());
+        model.setSource("/a", e.head());
         finish(model);
-        model.show("/a", then);
+        model.setSource("/a", then);
         finish(model);
         QCOMPARE(zxids(model), QStringList{u"1:1"_s});
     }
@@ -90,11 +90,11 @@ private slots:
         e.apply(tree::CloseSessionTxn{{"/b"}}, e.sessionOf("ada"));
         e.flush();
         HistoryModel model(e.index.tables());
-        model.show("/b", e.head());
+        model.setSource("/b", e.head());
         finish(model);
         QCOMPARE(model.rowCount(), 2);
-        QVERIFY(model.index(0, HistoryModel::What).data().toString().contains(u"session"_s));
-        model.show("/c", e.head());
+        QVERIFY(model.index(0, HistoryModel::Change).data().toString().contains(u"session"_s));
+        model.setSource("/c", e.head());
         finish(model);
         QCOMPARE(model.rowCount(), 0);
     }

@@ -39,7 +39,7 @@ struct Ensemble : RunFixture {
         live.reportResult(text, result.ok(),
                           QString::fromStdString(result ? result->english : result.error().text.english));
     }
-    QString whyNot(const command::Command&) const override {
+    QString disabledReason(const command::Command&) const override {
         return run.index.isLive() ? QString() : u"You are viewing history."_s;
     }
     void tryTo(const std::string& text) {
@@ -62,7 +62,7 @@ public:
         for (const auto& [path, data] : Znodes)
             m_ensemble.tryTo("client other: create " + std::string(path) + " \"" + data + "\"");
         std::string lines;  // of a text that is converted and checked aside
-        while (lines.size() <= 2 * LongLineEdit::Long)
+        while (lines.size() <= 2 * LongLineEdit::LargeTextThreshold)
             lines += "line " + std::to_string(lines.size()) + "\\n";
         m_ensemble.tryTo("client other: set /long \"" + lines + "\"");
         m_ensemble.pass(1000);
@@ -107,9 +107,9 @@ public:
     /// The first word that is neither saved nor asked about; empty: there is none.
     QString lost() {
         forgetSaved();
-        const std::vector<std::string> asked = editor().unsaved();
+        const std::vector<std::string> asked = editor().unsavedPaths();
         for (const Word& word : m_words) {
-            if (std::ranges::find(asked, word.path) == asked.end() || m_panel->unsavedTexts().isEmpty())
+            if (std::ranges::find(asked, word.path) == asked.end() || m_panel->unsavedChangesText().isEmpty())
                 return u"%1 in %2 is not reported as unsaved"_s.arg(QString::fromStdString(word.text), path(word));
             if (m_ensemble.run.index.isLive() && isShown(word.path) && !shows(word))
                 return u"%1 is not in the text of %2, shown as %3: %4"_s.arg(
@@ -189,8 +189,8 @@ private:
         auto next = std::make_unique<ZnodePanel>(m_ensemble.run.index, m_ensemble.run.state, m_ensemble.run.clients,
                                                  m_ensemble);
         next->resize(500, 760);
-        QObject::connect(&m_ensemble.live, &LiveStatus::commandFinished, next.get(), &ZnodePanel::takeVerdict);
-        if (m_panel) next->takeTextsOf(*m_panel);
+        QObject::connect(&m_ensemble.live, &LiveStatus::commandFinished, next.get(), &ZnodePanel::handleCommandResult);
+        if (m_panel) next->takeUnsavedEditsFrom(*m_panel);
         m_panel = std::move(next);
         m_panel->show();
         m_panel->refreshNow();
@@ -361,7 +361,7 @@ private:
         m_panel->refreshNow();
     }
     void present() {
-        m_ensemble.run.index.showLive();
+        m_ensemble.run.index.goLive();
         m_panel->refreshNow();
     }
 

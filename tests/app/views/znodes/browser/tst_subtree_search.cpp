@@ -39,16 +39,16 @@ private slots:
         ZnodeSearch search(source);
         const QAbstractItemModelTester tester(&search, QAbstractItemModelTester::FailureReportingMode::QtTest);
         search.start("/", u"needle"_s, false);
-        QTRY_VERIFY(!search.running());
+        QTRY_VERIFY(!search.isRunning());
         QCOMPARE(paths(search), (QStringList{u"/needle"_s, u"/a/Needle"_s}));
         search.start("/", u"a needle"_s, false);
-        QTRY_VERIFY(!search.running());
+        QTRY_VERIFY(!search.isRunning());
         QCOMPARE(paths(search), QStringList{u"/a/Needle"_s});
         search.start("/", u"needle"_s, true);
-        QTRY_VERIFY(!search.running());
+        QTRY_VERIFY(!search.isRunning());
         QCOMPARE(paths(search), (QStringList{u"/needle"_s, u"/a/Needle"_s, u"/a/other"_s}));
         search.start("/a", u"needle"_s, false);
-        QTRY_VERIFY(!search.running());
+        QTRY_VERIFY(!search.isRunning());
         QCOMPARE(paths(search), QStringList{u"/a/Needle"_s});
         search.clear();
         QCOMPARE(search.rowCount(), 0);
@@ -63,7 +63,7 @@ private slots:
         ZnodeSearch search(source);
         for (const QString& text : {u"vc/pa"_s, u"/svc/"_s}) {
             search.start("/", text, false);
-            QTRY_VERIFY(!search.running());
+            QTRY_VERIFY(!search.isRunning());
             QCOMPARE(paths(search), QStringList{u"/svc/pay"_s});
         }
     }
@@ -76,7 +76,7 @@ private slots:
         source.setTrees(e.tree());
         ZnodeSearch search(source);
         search.start("/", u"\"a\""_s, true);
-        QTRY_VERIFY(!search.running());
+        QTRY_VERIFY(!search.isRunning());
         QCOMPARE(paths(search), QStringList{u"/packed"_s});
     }
 
@@ -95,7 +95,7 @@ private slots:
         QTRY_VERIFY(search.rowCount() > 0);
         search.cancel();
         const int found = search.rowCount();
-        QVERIFY(!search.running());
+        QVERIFY(!search.isRunning());
         QCoreApplication::processEvents();
         QCOMPARE(search.rowCount(), found);
     }
@@ -108,7 +108,7 @@ private slots:
         source.setTrees(e.tree());
         ZnodeSearch search(source);
         search.start("/", u"n"_s, false);
-        QTRY_VERIFY(!search.running());
+        QTRY_VERIFY(!search.isRunning());
         QCOMPARE(search.rowCount(), ZnodeSearch::MaxMatches);
     }
 };

@@ -51,14 +51,14 @@ private slots:
         QCOMPARE(diff.all().size(), std::size_t{6});
         QCOMPARE(diff.kindOf("/acl"), DifferenceKind::Acl);
         QCOMPARE(diff.kindOf("/data"), DifferenceKind::Data);
-        QCOMPARE(diff.kindOf("/here"), DifferenceKind::OnlyHere);
-        QCOMPARE(diff.kindOf("/there"), DifferenceKind::OnlyThere);
-        QCOMPARE(diff.kindOf("/there/below"), DifferenceKind::OnlyThere);
+        QCOMPARE(diff.kindOf("/here"), DifferenceKind::OnlyLeft);
+        QCOMPARE(diff.kindOf("/there"), DifferenceKind::OnlyRight);
+        QCOMPARE(diff.kindOf("/there/below"), DifferenceKind::OnlyRight);
         QCOMPARE(diff.kindOf("/stat"), DifferenceKind::Stat);
         QCOMPARE(diff.kindOf("/same"), DifferenceKind::None);
         QCOMPARE(diff.kindOf("/"), DifferenceKind::None);  // only its children differ
-        QCOMPARE(diff.below("/"), 6);
-        QCOMPARE(diff.below("/there"), 1);
+        QCOMPARE(diff.countBelow("/"), 6);
+        QCOMPARE(diff.countBelow("/there"), 1);
     }
 
     void the_walk_goes_round_in_row_order() {

@@ -39,7 +39,7 @@ struct Bench {
     ViewState state;
     ClientInfo clients{e.index};
     ZnodePanel panel{e.index, state, clients, e};
-    QSignalSpy said{&panel, &ZnodePanel::said};
+    QSignalSpy said{&panel, &ZnodePanel::statusMessage};
     QTreeView* tree = find<QTreeView>("znodeTree");
     QTabWidget* details = find<QTabWidget>("znodeDetails");
 
@@ -174,17 +174,17 @@ private slots:
             if (isRefused) b.e.create("/a/x");
             QTest::keyClick(in<QLineEdit>(d, "newZnodeName"), Qt::Key_Return);
         });
-        QCOMPARE(b.panel.unsavedTexts(), u"/a/x"_s);
+        QCOMPARE(b.panel.unsavedChangesText(), u"/a/x"_s);
         QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"the quick"_s);
         b.settle();
         QCoreApplication::processEvents();
         QCOMPARE(b.state.znodePath(), u"/a"_s);
         QVERIFY(!QApplication::activeModalWidget());
-        QCOMPARE(b.panel.unsavedTexts(), isRefused ? u"/a, /a/x"_s : u"/a"_s);
+        QCOMPARE(b.panel.unsavedChangesText(), isRefused ? u"/a, /a/x"_s : u"/a"_s);
         if (!isRefused) return;
 
         ZnodePanel next(b.e.index, b.state, b.clients, b.e);  // as after a change of the language
-        next.takeTextsOf(b.panel);
+        next.takeUnsavedEditsFrom(b.panel);
         emit in<QLabel>(next, "znodeUnsaved")->linkActivated(u"/a/x"_s);
         QWidget* again = QApplication::activeModalWidget();
         QVERIFY(again && again->parent() == &next);
@@ -192,7 +192,7 @@ private slots:
         QTest::keyClicks(in<QLineEdit>(*again, "newZnodeName"), u"2\r"_s);
         b.settle();
         QVERIFY(b.e.tree().find("/a/x2"));
-        QCOMPARE(next.unsavedTexts(), u"/a"_s);
+        QCOMPARE(next.unsavedChangesText(), u"/a"_s);
     }
 
     void a_refused_acl_comes_back_and_names_the_one_that_it_would_replace() {
@@ -214,7 +214,7 @@ private slots:
         in<QPushButton>(again, "aclSave")->click();
         QCOMPARE(b.last(), u"client you: setacl /a world:anyone:cdra 1"_s);
         b.settle();
-        QCOMPARE(b.panel.unsavedTexts(), QString());
+        QCOMPARE(b.panel.unsavedChangesText(), QString());
     }
 
     void an_acl_is_not_for_a_znode_that_was_created_again() {
@@ -276,7 +276,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(b.find<QLabel>("znodeFindState")->text().endsWith(u"searched."_s), 60'000);
         QTest::keyClick(query, Qt::Key_Return);
         b.find<QToolButton>("znodeFindStop")->click();
-        QTRY_VERIFY(!static_cast<const ZnodeTreeModel*>(b.tree->model())->isListing());
+        QTRY_VERIFY(!static_cast<const ZnodeTreeModel*>(b.tree->model())->isLoadingPages());
         QCoreApplication::processEvents();
         QCOMPARE(b.tree->currentIndex().data().toString(), u"item-111000"_s);
         QVERIFY(b.tree->viewport()->rect().intersects(b.tree->visualRect(b.tree->currentIndex())));
@@ -297,7 +297,7 @@ private slots:
             question->button(QMessageBox::Save)->click();
         });
         b.e.flush();
-        QVERIFY(b.panel.unsavedTexts().contains(u"the rest of"_s));
+        QVERIFY(b.panel.unsavedChangesText().contains(u"the rest of"_s));
         b.settle();
         const auto set = [](const QString& path) { return u"client you: setacl %1 world:anyone:cdra 0"_s.arg(path); };
         QCOMPARE(b.e.commands.filter(u"setacl"_s), (QStringList{set(u"/a"_s), set(u"/a/b/c"_s), set(u"/a/b"_s)}));
@@ -335,7 +335,7 @@ private slots:
         Bench b;
         b.settle();
         b.panel.hide();
-        connect(&b.panel, &ZnodePanel::wanted, &b.panel, &QWidget::show);
+        connect(&b.panel, &ZnodePanel::showRequested, &b.panel, &QWidget::show);
         b.action("znodeSearchAll")->trigger();
         QVERIFY(b.find<QLineEdit>("znodeFind")->isVisible());
     }
@@ -424,7 +424,7 @@ private slots:
         next.expandTo("/a");
         const auto* text = next.findChild<QPlainTextEdit*>(u"znodeData"_s);
         QCOMPARE(text->toPlainText(), u"old"_s);
-        next.takeTextsOf(b.panel);
+        next.takeUnsavedEditsFrom(b.panel);
         QCOMPARE(text->toPlainText(), u"my old"_s);
         next.expandTo("/b");
         QCOMPARE(text->toPlainText(), u"my words"_s);
@@ -442,7 +442,7 @@ private slots:
         simulator.submit(*command::parse("kill all"));
         simulator.pass(100);
         ZnodePanel next(simulator.run.index, simulator.run.state, simulator.run.clients, simulator);
-        next.takeTextsOf(before);
+        next.takeUnsavedEditsFrom(before);
         next.refreshNow();
         QCOMPARE(next.findChild<QLabel*>(u"znodePosition"_s)->text(), QString());
         auto* path = next.findChild<QLineEdit*>(u"znodePath"_s);
@@ -848,7 +848,7 @@ private slots:
         QVERIFY(text->hasFocus() && b.find<QPushButton>("znodeCreateAgain")->isVisible());
         b.find<QPushButton>("znodeDiscard")->click();
         b.panel.findChild<QMessageBox*>()->button(QMessageBox::Discard)->click();
-        QCOMPARE(b.panel.unsavedTexts(), QString());
+        QCOMPARE(b.panel.unsavedChangesText(), QString());
     }
 
     void a_missing_parent_is_named() {
@@ -894,7 +894,7 @@ private slots:
         b.choose("/");
         b.choose("/a");
         QVERIFY(b.find<QPlainTextEdit>("znodePrettyData")->toPlainText().startsWith(u"my x"_s));
-        QCOMPARE(b.panel.unsavedTexts(), u"/a"_s);
+        QCOMPARE(b.panel.unsavedChangesText(), u"/a"_s);
         b.action("znodeSaveAction")->trigger();
         QCOMPARE(std::string(*b.e.tree().find("/a")->data), "my " + std::string(50'000, 'x'));
     }
@@ -961,7 +961,7 @@ private slots:
             return out;
         };
         ZnodePanel next(b.e.index, b.state, b.clients, b.e);
-        next.takeTextsOf(b.panel);
+        next.takeUnsavedEditsFrom(b.panel);
         next.show();
         next.expandTo("/a");
         QVERIFY2(who(next).contains(u"ada"_s), qPrintable(who(next)));
@@ -1046,7 +1046,7 @@ private slots:
         };
         QCOMPARE(marked("comparedBefore"), u"\"host\": \"a\","_s);
         QCOMPARE(marked("comparedNow"), u"\"host\": \"b\","_s);
-        QVERIFY(b.panel.unsavedTexts().isEmpty());
+        QVERIFY(b.panel.unsavedChangesText().isEmpty());
     }
 
     void the_stat_links_to_history_and_session() {

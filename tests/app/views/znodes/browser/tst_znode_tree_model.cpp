@@ -386,20 +386,20 @@ private slots:
         source.setTrees(here.tree(), there.tree());
         model.fetchMore(model.index(0, 0));
         QCOMPARE(model.rowCount(model.index(0, 0)), int{ZnodeSource::PageSize});
-        QVERIFY(!source.comparison().isKnown());
+        QVERIFY(!source.comparison().hasResult());
 
         there.remove(path(0));  // while the first pair is being compared
         source.setTrees(here.tree(), there.tree());
         const QPersistentModelIndex data = model.loadPath(path(0)).siblingAtColumn(TraceZnodeSource::Content);
         connect(&source.comparison(), &TreeComparison::changed, &model,
                 [data] { QCOMPARE(data.data().toString(), u"x"_s); });
-        QTRY_COMPARE_WITH_TIMEOUT(source.comparison().diff().kindOf(path(0)), DifferenceKind::OnlyHere, 60'000);
-        QCOMPARE(source.comparison().diff().below("/"), Count / 2 + 1);
-        QTRY_VERIFY(!model.isListing());
+        QTRY_COMPARE_WITH_TIMEOUT(source.comparison().diff().kindOf(path(0)), DifferenceKind::OnlyLeft, 60'000);
+        QCOMPARE(source.comparison().diff().countBelow("/"), Count / 2 + 1);
+        QTRY_VERIFY(!model.isLoadingPages());
         QCOMPARE(model.rowCount(model.index(0, 0)), Count + 1);
 
         source.setReplicas(u"2"_s, u"1"_s);
-        QVERIFY2(!source.comparison().isKnown(), "marks from a different pair of replicas must be discarded");
+        QVERIFY2(!source.comparison().hasResult(), "marks from a different pair of replicas must be discarded");
         source.setTrees(there.tree(), here.tree());
         source.setTrees(here.tree(), here.tree());
         QThreadPool::globalInstance()->waitForDone();
@@ -475,7 +475,7 @@ private slots:
             model.setFilter("/", filter);
             grower.create("/0" + filter.toStdString() + std::string(++round, '-'));
             source.setTrees(grower.tree());
-            QTRY_VERIFY_WITH_TIMEOUT(!model.isListing(), 60'000);
+            QTRY_VERIFY_WITH_TIMEOUT(!model.isLoadingPages(), 60'000);
             QCOMPARE(names(model, top), children(filter));
             QCOMPARE(model.pathOf(chosen), path(2 * Part + 777));
         }

@@ -18,9 +18,9 @@ private slots:
         const QString json = u"["_s.repeated(1000) + u"1,"_s.repeated(5000) + u"1"_s + u"]"_s.repeated(1000);
         QVERIFY(canBeFormatted(json.toStdString()));
         const DataView view{DataFormat::Json, true};
-        const QString shown = shownText(json.toStdString(), view);
+        const QString shown = toDisplayText(json.toStdString(), view);
         QVERIFY(shown.size() < 40 * json.size());
-        QVERIFY(bytesOfText(shown, view, json.toStdString()) == json.toStdString());
+        QVERIFY(fromDisplayText(shown, view, json.toStdString()) == json.toStdString());
         const QString xml = u"<a>"_s.repeated(2000) + u"</a>"_s.repeated(2000);
         QVERIFY(formattedXml(xml) == xml);
     }
@@ -30,10 +30,10 @@ private slots:
             return u"<!DOCTYPE a [<!ENTITY e \"%1\">]><a>%2</a>"_s.arg(QString(4000, u'x'),
                                                                        u"&e;"_s.repeated(references));
         };
-        QVERIFY(!problemIn(document(10), DataFormat::Xml));
-        QVERIFY(problemIn(document(1000), DataFormat::Xml));
+        QVERIFY(!findSyntaxError(document(10), DataFormat::Xml));
+        QVERIFY(findSyntaxError(document(1000), DataFormat::Xml));
         QVERIFY(formattedXml(document(1000)) == document(1000));
-        QVERIFY(!problemIn(u"<a>%1</a>"_s.arg(u"&amp;&#65;"_s.repeated(200'000)), DataFormat::Xml));
+        QVERIFY(!findSyntaxError(u"<a>%1</a>"_s.arg(u"&amp;&#65;"_s.repeated(200'000)), DataFormat::Xml));
     }
 
     void text_with_dos_line_ends_has_a_preview() {
@@ -64,7 +64,7 @@ private slots:
     void the_format_follows_the_bytes() {
         QFETCH(QByteArray, bytes);
         QFETCH(int, format);
-        QCOMPARE(int(formatFor(bytes.toStdString())), format);
+        QCOMPARE(int(detectFormat(bytes.toStdString())), format);
     }
 
     void every_format_gives_the_bytes_back() {
@@ -72,8 +72,8 @@ private slots:
              {std::string("a\r\nb\r\n"), std::string("one\ntwo\r\nthree\n"), std::string("{\"x\":[1, 2]}"),
               std::string(" {\"x\" :[ ],\t\"y\":\"a\\\"b, c\"}\r\n"), std::string("[]"), std::string("{\n \"a\": 1}"),
               std::string("\0\xff", 2), std::string("<a/>"), std::string("\xe9\xaa\x8c")}) {
-            const DataView view{formatFor(bytes), canBeFormatted(bytes)};
-            const auto back = bytesOfText(shownText(bytes, view), view, bytes);
+            const DataView view{detectFormat(bytes), canBeFormatted(bytes)};
+            const auto back = fromDisplayText(toDisplayText(bytes, view), view, bytes);
             QVERIFY(back);
             QVERIFY2(*back == bytes, back->c_str());
         }
@@ -81,7 +81,7 @@ private slots:
 
     void untouched_lines_keep_their_ends() {
         const std::string mixed = "one\ntwo\r\nthree\nfour";
-        const auto changed = [&](const QString& text) { return *bytesOfText(text, {}, mixed); };
+        const auto changed = [&](const QString& text) { return *fromDisplayText(text, {}, mixed); };
         QCOMPARE(changed(u"one\ntwo\nnew\nthree\nfour"_s), std::string("one\ntwo\r\nnew\r\nthree\nfour"));
         QCOMPARE(changed(u"two\nthree\n"_s), std::string("two\r\nthree\n"));
         QCOMPARE(changed(u"ONE\ntwo\nTHREE\nfour"_s), std::string("ONE\ntwo\r\nTHREE\nfour"));
@@ -110,26 +110,26 @@ private slots:
         QFETCH(QString, to);
         QFETCH(QString, after);
         constexpr DataView Formatted{DataFormat::Json, true};
-        QString text = shownText(before.toStdString(), Formatted);
+        QString text = toDisplayText(before.toStdString(), Formatted);
         text.replace(from, to);
-        QCOMPARE(QString::fromStdString(*bytesOfText(text, Formatted, before.toStdString())), after);
+        QCOMPARE(QString::fromStdString(*fromDisplayText(text, Formatted, before.toStdString())), after);
     }
 
     void errorHasLineAndColumn() {
-        const auto json = problemIn(u"{\n  \"a\": 1,\n  \"b\" 2\n}"_s, DataFormat::Json);
+        const auto json = findSyntaxError(u"{\n  \"a\": 1,\n  \"b\" 2\n}"_s, DataFormat::Json);
         QVERIFY(json);
         QCOMPARE(json->line, 3);
         QVERIFY(!json->message.isEmpty());
-        const auto xml = problemIn(u"<a>\n  <b>\n</a>"_s, DataFormat::Xml);
+        const auto xml = findSyntaxError(u"<a>\n  <b>\n</a>"_s, DataFormat::Xml);
         QVERIFY(xml);
         QCOMPARE(xml->line, 3);
-        const auto hex = problemIn(u"00 ff\n0g"_s, DataFormat::Hex);
+        const auto hex = findSyntaxError(u"00 ff\n0g"_s, DataFormat::Hex);
         QVERIFY(hex);
         QCOMPARE(hex->line, 2);
         QCOMPARE(hex->column, 2);
-        QVERIFY(problemIn(u"00 f"_s, DataFormat::Hex));
-        QVERIFY(!problemIn(u"{"_s, DataFormat::Text));
-        QVERIFY(!problemIn(u"{}"_s, DataFormat::Json));
+        QVERIFY(findSyntaxError(u"00 f"_s, DataFormat::Hex));
+        QVERIFY(!findSyntaxError(u"{"_s, DataFormat::Text));
+        QVERIFY(!findSyntaxError(u"{}"_s, DataFormat::Json));
     }
 
     void json_is_what_qt_reads_as_json() {
@@ -143,9 +143,9 @@ private slots:
               "{\"a\":1,}", "[}",       "[]]",
               "[] x",       "[\"\\"})
             QVERIFY2(QJsonDocument::fromJson(text).isNull() ==
-                         problemIn(QString::fromUtf8(text), DataFormat::Json).has_value(),
+                         findSyntaxError(QString::fromUtf8(text), DataFormat::Json).has_value(),
                      text);
-        QVERIFY(problemIn(QString(100'000, u'['), DataFormat::Json));
+        QVERIFY(findSyntaxError(QString(100'000, u'['), DataFormat::Json));
     }
 
     void characters_that_an_editor_changes_are_no_text() {
@@ -156,7 +156,7 @@ private slots:
 
     void formatted_text_keeps_every_token() {
         const QString text = u"{\"z\":1.50,\"a\":[ ],\"s\":\"x, {y}\\\"\",\"n\":{\"big\":12345678901234567890}}"_s;
-        QCOMPARE(shownText(text.toStdString(), {DataFormat::Json, true}),
+        QCOMPARE(toDisplayText(text.toStdString(), {DataFormat::Json, true}),
                  u"{\n  \"z\": 1.50,\n  \"a\": [],\n  \"s\": \"x, {y}\\\"\",\n  \"n\": {\n    \"big\": "
                  u"12345678901234567890\n  }\n}"_s);
         QCOMPARE(formattedXml(u"<a x=\"1\"><b>t</b></a>"_s), u"<a x=\"1\">\n  <b>t</b>\n</a>"_s);

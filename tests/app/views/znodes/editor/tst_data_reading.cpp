@@ -1,7 +1,7 @@
 // Tests the ways to read data that cannot be edited: each with an example, and with data that it does not fit.
 #include <QTest>
 
-#include "app/views/znodes/editor/data_reading.h"
+#include "app/views/znodes/editor/read_only_format.h"
 
 namespace tst_data_reading {
 
@@ -17,43 +17,43 @@ class TstDataReading : public QObject {
 private slots:
     void a_packed_text_is_unpacked_and_formatted() {
         const std::string packed = bytes("1f8b0800000000000203ab564a54b28a368cad05005a469cbb09000000");
-        QCOMPARE(readingOf(packed, Reading::Unpacked).value(), u"{\n  \"a\": [\n    1\n  ]\n}"_s);
-        QVERIFY(!readingOf(packed.substr(0, packed.size() - 1), Reading::Unpacked));
-        QVERIFY(!readingOf("text", Reading::Unpacked));
+        QCOMPARE(formatReadOnly(packed, ReadOnlyFormat::Decompressed).value(), u"{\n  \"a\": [\n    1\n  ]\n}"_s);
+        QVERIFY(!formatReadOnly(packed.substr(0, packed.size() - 1), ReadOnlyFormat::Decompressed));
+        QVERIFY(!formatReadOnly("text", ReadOnlyFormat::Decompressed));
         std::string huge = packed;  // says that it unpacks to 16 MB
         huge.replace(huge.size() - 4, 4, std::string("\0\0\0\x01", 4));
-        QVERIFY(!readingOf(huge, Reading::Unpacked));
+        QVERIFY(!formatReadOnly(huge, ReadOnlyFormat::Decompressed));
     }
 
     void base64_is_decoded() {
-        QCOMPARE(readingOf("aGVsbG8gd29ybGQ=\n", Reading::Decoded).value(), u"hello world"_s);
-        QCOMPARE(readingOf("AP8=", Reading::Decoded).value(), u"00000  00 ff                    ··"_s);
-        QVERIFY(!readingOf("not base64!", Reading::Decoded));
-        QVERIFY(!readingOf("", Reading::Decoded));
+        QCOMPARE(formatReadOnly("aGVsbG8gd29ybGQ=\n", ReadOnlyFormat::Decoded).value(), u"hello world"_s);
+        QCOMPARE(formatReadOnly("AP8=", ReadOnlyFormat::Decoded).value(), u"00000  00 ff                    ··"_s);
+        QVERIFY(!formatReadOnly("not base64!", ReadOnlyFormat::Decoded));
+        QVERIFY(!formatReadOnly("", ReadOnlyFormat::Decoded));
     }
 
     void numbers_are_read_in_both_orders() {
-        QCOMPARE(readingOf(bytes("0000002a"), Reading::Numbers).value(),
+        QCOMPARE(formatReadOnly(bytes("0000002a"), ReadOnlyFormat::Numbers).value(),
                  u"32-bit big-endian: 42\n32-bit little-endian: 704643072"_s);
-        const QString time = readingOf(bytes("0000019b4e3ddaa4"), Reading::Numbers).value();
+        const QString time = formatReadOnly(bytes("0000019b4e3ddaa4"), ReadOnlyFormat::Numbers).value();
         QVERIFY2(time.contains(u"64-bit big-endian: 1766"_s) && time.contains(u"Unix time (ms): 2025-12-"_s),
                  qPrintable(time));
-        QVERIFY(readingOf(bytes("ffffffff"), Reading::Numbers)->contains(u"unsigned: 4294967295"_s));
-        QVERIFY(readingOf("1766611234567\n", Reading::Numbers)->contains(u"2025-12-24 21:20:34.567 UTC"_s));
-        QVERIFY(!readingOf("12345 apples", Reading::Numbers));
+        QVERIFY(formatReadOnly(bytes("ffffffff"), ReadOnlyFormat::Numbers)->contains(u"unsigned: 4294967295"_s));
+        QVERIFY(formatReadOnly("1766611234567\n", ReadOnlyFormat::Numbers)->contains(u"2025-12-24 21:20:34.567 UTC"_s));
+        QVERIFY(!formatReadOnly("12345 apples", ReadOnlyFormat::Numbers));
     }
 
     void other_encodings_and_line_ends_are_plain_text() {
-        QVERIFY(readingOf("caf\xe9", Reading::Plain));
-        QCOMPARE(readingOf("one\rtwo\r\nthree", Reading::Plain).value(), u"one↵\ntwo\nthree"_s);
-        QVERIFY(!readingOf("café", Reading::Plain));               // the editor takes it
-        QVERIFY(!readingOf(bytes("cafe00babe"), Reading::Plain));  // no text at all
+        QVERIFY(formatReadOnly("caf\xe9", ReadOnlyFormat::Plain));
+        QCOMPARE(formatReadOnly("one\rtwo\r\nthree", ReadOnlyFormat::Plain).value(), u"one↵\ntwo\nthree"_s);
+        QVERIFY(!formatReadOnly("café", ReadOnlyFormat::Plain));               // the editor takes it
+        QVERIFY(!formatReadOnly(bytes("cafe00babe"), ReadOnlyFormat::Plain));  // no text at all
     }
 
     void single_bytes_have_an_end() {
-        QCOMPARE(readingOf("hello\nworld", Reading::Characters).value(),
+        QCOMPARE(formatReadOnly("hello\nworld", ReadOnlyFormat::HexDump).value(),
                  u"00000  68 65 6c 6c 6f 0a 77 6f  hello·wo\n00008  72 6c 64                 rld"_s);
-        const QString all = readingOf(std::string(100'000, 'x'), Reading::Characters).value();
+        const QString all = formatReadOnly(std::string(100'000, 'x'), ReadOnlyFormat::HexDump).value();
         QVERIFY(all.endsWith(u"… 34464 more bytes"_s) || all.endsWith(u"… 34464 more byte(s)"_s));
     }
 };

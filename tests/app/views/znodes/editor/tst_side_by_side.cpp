@@ -4,8 +4,8 @@
 #include <QToolButton>
 
 #include "app/ui/widgets/long_line_edit.h"
+#include "app/views/znodes/editor/diff_view.h"
 #include "app/views/znodes/editor/merge_dialog.h"
-#include "app/views/znodes/editor/side_by_side.h"
 
 namespace tst_side_by_side {
 
@@ -97,14 +97,14 @@ private slots:
         QFETCH(QString, now);
         QFETCH(QString, shown);
         QWidget parent;
-        compareValues(u"/a"_s, {{}, before.toStdString()}, {{}, now.toStdString()}, &parent);
+        showDiffDialog(u"/a"_s, {{}, before.toStdString()}, {{}, now.toStdString()}, &parent);
         QTRY_COMPARE(shownIn(parent, "comparedNow"), shown);
         QCOMPARE(countIn(parent), u"Difference 1 of 1"_s);
     }
 
     void equal_texts_say_so() {
         QWidget parent;
-        compareValues(u"/a"_s, {{}, "a\r\nb"}, {{}, "a\nb"}, &parent);
+        showDiffDialog(u"/a"_s, {{}, "a\r\nb"}, {{}, "a\nb"}, &parent);
         QCOMPARE(countIn(parent), u"No differences"_s);
         QVERIFY(!parent.findChild<QToolButton*>()->isEnabled());
     }

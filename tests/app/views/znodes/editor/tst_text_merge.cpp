@@ -114,14 +114,14 @@ private slots:
 
     void differences_lie_between_the_common_lines() {
         const auto between = [](const QString& base, const QString& text) {
-            std::vector<std::pair<LineRun, LineRun>> out;
+            std::vector<std::pair<LineRange, LineRange>> out;
             const TextLines lines = linesOf(base);
             for (const TextDifference& difference :
                  differencesOf({originsOf(lines, lines), originsOf(linesOf(text), lines)}))
                 out.emplace_back(difference[0], difference[1]);
             return out;
         };
-        using Ranges = std::vector<std::pair<LineRun, LineRun>>;
+        using Ranges = std::vector<std::pair<LineRange, LineRange>>;
         QCOMPARE(between(u"a\nb\nc"_s, u"a\nX\nc\nd"_s), (Ranges{{{1, 2}, {1, 2}}, {{3, 3}, {3, 4}}}));
         QCOMPARE(between(u"a\nb"_s, u"b"_s), (Ranges{{{0, 1}, {0, 0}}}));
         QCOMPARE(between(u"a"_s, u"a"_s), Ranges());

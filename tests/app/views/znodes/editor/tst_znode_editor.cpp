@@ -346,7 +346,7 @@ private slots:
     void a_value_that_is_too_long_names_the_limit() {
         Bench b;
         b.open("old", 0);
-        b.editor.putBytes(std::string(1'200'000, 'x'));
+        b.editor.editBytes(std::string(1'200'000, 'x'));
         QVERIFY2(b.problem->text().contains(u"1,200,000"_s) && b.problem->text().contains(u"1,048,553"_s),
                  qPrintable(b.problem->text()));
         QVERIFY(!b.save->isEnabled());
@@ -368,7 +368,7 @@ private slots:
         Bench b;
         b.open("[1,2]", 0);
         const QString json = b.text->toPlainText();
-        b.editor.putBytes(std::string("\x00\xff", 2));
+        b.editor.editBytes(std::string("\x00\xff", 2));
         QCOMPARE(b.format->currentText(), u"Hex"_s);
         b.text->undo();
         QCOMPARE(b.format->currentText(), u"JSON"_s);
@@ -398,7 +398,7 @@ private slots:
         Bench b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
-        b.editor.moveTexts("/a", "/new/a");
+        b.editor.moveDrafts("/a", "/new/a");
         tree::Znode moved = znode("old", 0);
         moved.czxid = moved.mzxid = Zxid::of(Epoch{1}, 9);
         b.editor.setZnode("/new/a", &moved);
@@ -406,7 +406,7 @@ private slots:
         QVERIFY(!b.merge->isVisible());
         b.editor.save();
         QCOMPARE(b.savedBytes(), std::string("my old"));
-        QCOMPARE(b.editor.unsaved(), std::vector<std::string>{"/new/a"});
+        QCOMPARE(b.editor.unsavedPaths(), std::vector<std::string>{"/new/a"});
     }
 
     /// The save to the old path is refused, and no answer comes for the new one.
@@ -415,7 +415,7 @@ private slots:
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.editor.save();
-        b.editor.moveTexts("/a", "/b");
+        b.editor.moveDrafts("/a", "/b");
         const tree::Znode moved = znode("old", 0);
         b.editor.setZnode("/b", &moved);
         QVERIFY(b.save->isEnabled());
@@ -449,7 +449,7 @@ private slots:
         const tree::Znode other = znode("words", 0);
         b.editor.setZnode("/b", &other);
         b.editor.handleResponse("/a", "", {});
-        QCOMPARE(b.editor.unsaved(), std::vector<std::string>{"/a"});
+        QCOMPARE(b.editor.unsavedPaths(), std::vector<std::string>{"/a"});
     }
 
     void the_past_shows_its_own_data_and_keeps_the_text() {
@@ -457,9 +457,9 @@ private slots:
         b.open("new", 1);
         QTest::keyClicks(b.text, u"my "_s);
         const tree::Znode before = znode("old", 0);
-        b.editor.setPastZnode("/a", &before);
+        b.editor.setHistoricalZnode("/a", &before);
         QCOMPARE(b.text->toPlainText(), u"old"_s);
-        QVERIFY(b.text->isReadOnly() && !b.editor.unsavedNow().empty());
+        QVERIFY(b.text->isReadOnly() && !b.editor.exactUnsavedPaths().empty());
         b.open("new", 1);
         QCOMPARE(b.text->toPlainText(), u"my new"_s);
         QVERIFY(b.save->isEnabled());
@@ -482,9 +482,9 @@ private slots:
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.editor.save();
-        b.editor.setWait(u"Time is paused."_s);
+        b.editor.setDelayReason(u"Time is paused."_s);
         QVERIFY(b.notice->text().contains(u"paused"_s));
-        b.editor.setWait({});
+        b.editor.setDelayReason({});
         QVERIFY(!b.notice->text().contains(u"paused"_s));
     }
 
@@ -556,7 +556,7 @@ private slots:
 
     void a_held_save_that_is_broken_is_reported_after_another_znode_was_chosen() {
         Bench b;
-        const QSignalSpy said(&b.editor, &ZnodeEditor::said);
+        const QSignalSpy said(&b.editor, &ZnodeEditor::statusMessage);
         b.open("<a>" + std::string(100'000, 'x') + "</a>", 0);
         QTest::keyClick(b.text, Qt::Key_X);
         b.editor.save();
@@ -565,7 +565,7 @@ private slots:
         QTRY_COMPARE(said.size(), 1);
         QCOMPARE(said.last().at(0).toString(), u"/a was not saved because its text has a syntax error."_s);
         QCOMPARE(b.saved.size(), 0);
-        QCOMPARE(b.editor.unsaved(), std::vector<std::string>{"/a"});
+        QCOMPARE(b.editor.unsavedPaths(), std::vector<std::string>{"/a"});
     }
 
     void correctedTextReplacesInvalidDeferredSave() {
@@ -767,7 +767,7 @@ private slots:
         tree::Znode again = znode("my old", 0);
         again.czxid = again.mzxid = Zxid::of(Epoch{2}, 1);
         b.editor.setZnode("/a", &again);
-        QVERIFY(b.editor.unsavedNow().empty());
+        QVERIFY(b.editor.exactUnsavedPaths().empty());
     }
 
     void a_deleted_znode_says_so_and_is_not_saved() {

@@ -1,0 +1,34 @@
+#include "app/backend/backend_kind.h"
+
+#include "app/backend/daemon/daemon_backend.h"
+#include "engine/base/overload.h"
+
+namespace qs::app {
+
+std::unique_ptr<Backend> makeBackend(const BackendKind& kind) {
+    using BackendPtr = std::unique_ptr<Backend>;
+    return std::visit(overload{
+                          [](const SimulatorBackendOptions& simulator) -> BackendPtr {
+                              return std::make_unique<SimulatorBackend>(simulator);
+                          },
+                          [](const LocalBackendOptions& local) -> BackendPtr {
+                              if (local.detach) return std::make_unique<DaemonBackend>(local);
+                              return std::make_unique<LocalBackend>(local);
+                          },
+                      },
+                      kind);
+}
+
+Capabilities capabilitiesOf(const BackendKind& kind) {
+    return std::visit([](const auto& options) { return capabilitiesOf(options); }, kind);
+}
+
+trace::EnsembleSettings settingOf(const BackendKind& kind) {
+    return std::visit([](const auto& options) { return settingOf(options); }, kind);
+}
+
+QHostAddress listenAddressOf(const BackendKind& kind) {
+    return std::visit([](const auto& options) { return options.listen; }, kind);
+}
+
+}  // namespace qs::app

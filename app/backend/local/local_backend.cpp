@@ -1,0 +1,223 @@
+#include "app/backend/local/local_backend.h"
+
+#include <QCoreApplication>
+#include <QDeadlineTimer>
+#include <chrono>
+#include <functional>
+#include <utility>
+
+#include "app/backend/local/extra_config.h"
+#include "app/backend/net/listen_address.h"
+#include "app/backend/net/port_block.h"
+#include "engine/base/phrases.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int FrameMs = 16;
+constexpr int CloseSessionsTimeoutMs = 1'000;  ///< time for all clients together to end their sessions
+constexpr std::chrono::seconds ControlAckTimeout{3};
+/// Records of this age are assumed to have arrived, because servers report without delay.
+constexpr VirtualTime MaxReportDelay = VirtualTime::ofMs(20);
+/// The session timeout of built-in clients, in ticks. The simulator uses the same value.
+constexpr int SessionTicks = 8;
+
+}  // namespace
+
+QString replicaProgram() {
+    return QCoreApplication::applicationDirPath() + u"/quorumscope-replica"_s;
+}
+
+QString directoryOf(const LocalBackendOptions& options) {
+    return std::visit([](const auto& servers) { return servers.directory; }, options.servers);
+}
+
+std::map<NodeId, QString> logFilesOf(const LocalBackendOptions& options) {
+    const auto* set = std::get_if<ServerSet>(&options.servers);
+    std::map<NodeId, QString> out;
+    for (const NodeId server : settingOf(options).membership.all().nodes())
+        out[server] = set ? set->servers.at(server).log : ServerFiles::logPath(directoryOf(options), server);
+    return out;
+}
+
+trace::EnsembleSettings settingOf(const LocalBackendOptions& options) {
+    trace::EnsembleSettings out{};
+    if (const auto* managed = std::get_if<ManagedServers>(&options.servers)) {
+        const auto lines = parseExtraConfig(managed->extraConfig);
+        out = {Membership::ofSize(managed->voters, managed->observers), lines ? lines->limits : TimeLimits{}};
+    } else {
+        const auto& set = std::get<ServerSet>(options.servers);
+        out = {set.membership, set.limits};
+    }
+    // The checks allow a process one tick more than its configuration does: it may be late on a busy machine.
+    ++out.limits.initLimit;
+    ++out.limits.syncLimit;
+    return out;
+}
+
+LocalBackend::LocalBackend(const LocalBackendOptions& options)
+    : m_options(options),
+      m_responses(ControlAckTimeout),
+      m_trace(settingOf(options), std::bind_front(&LocalBackend::onBatch, this), this),
+      m_servers(settingOf(options).membership, m_trace, m_responses, this) {
+    connect(&m_trace, &TraceSource::logged, this, &LocalBackend::logged);
+    connect(&m_trace, &TraceSource::rateMeasured, this, &LocalBackend::rateMeasured);
+    connect(&m_servers, &ServerSupervisor::leaderChanged, this, &LocalBackend::leaderChanged);
+    connect(&m_servers, &ServerSupervisor::endpointsChanged, this, &LocalBackend::endpointsChanged);
+    connect(&m_servers, &ServerSupervisor::usageMeasured, this, &LocalBackend::usageMeasured);
+    connect(&m_servers, &ServerSupervisor::exited, this, [this](const Text& message) {
+        if (m_stopped) return;
+        if (!m_servers.hasFailedToStart()) return emit logged(message);
+        stop();  // The configuration, the disks or the ports are probably at fault.
+        emit failed(message);
+    });
+    connect(&m_frameTimer, &QTimer::timeout, this, [this] {
+        if (!isConsumerBehind()) m_trace.publish(monotonicNow() - MaxReportDelay);
+        m_responses.deliverReady();
+        m_servers.applyBackpressure();
+    });
+}
+
+LocalBackend::~LocalBackend() = default;
+
+void LocalBackend::start() {
+    if (!m_servers.empty() || m_stopped) return;
+    if (!std::visit([this](const auto& servers) { return prepare(servers); }, m_options.servers)) {
+        m_stopped = true;
+        return;
+    }
+    for (const NodeId server : m_servers.membership().all().nodes()) {
+        if (const Text error = m_servers.start(server); !error.empty()) {
+            stop();
+            emit failed(error);
+            return;
+        }
+    }
+    m_frameTimer.start(FrameMs);
+    startClients();
+    emit speedChanged(1.0, {});
+    m_servers.announceEndpoints();
+}
+
+void LocalBackend::stop() {
+    m_stopped = true;
+    m_frameTimer.stop();
+    if (m_clients) m_clients->closeAll(QDeadlineTimer(CloseSessionsTimeoutMs));
+    m_target.reset();
+    m_clients.reset();
+    m_servers.shutDown();
+}
+
+bool LocalBackend::prepare(const ManagedServers& managed) {
+    const auto reject = [this](const Error& error) {
+        emit startFailed(error.message());
+        return false;
+    };
+    if (const auto lines = parseExtraConfig(managed.extraConfig); !lines) return reject(lines.error());
+    // The ports of servers that run in this folder are in use, too, and other ports would not help.
+    if (const auto error = ServerFiles::checkNotInUse(managed.directory)) return reject(*error);
+    auto ports = choosePorts(managed);
+    if (!ports) return false;
+    auto files = ServerFiles::open(managed.directory, {m_servers.membership(),
+                                                       TimeLimits{},
+                                                       *std::move(ports),
+                                                       {},
+                                                       false,
+                                                       managed.extraConfig,
+                                                       m_options.listen.toString()});
+    if (!files) return reject(files.error());
+    const ServerEntries entries = files->servers();
+    m_servers.create(m_options.program, entries, std::move(files).value());
+    return true;
+}
+
+bool LocalBackend::prepare(const ServerSet& set) {
+    for (const auto& [server, entry] : set.servers) {
+        for (const quint16 port : {entry.ports.client, entry.ports.quorum, entry.ports.election}) {
+            if (port == 0 || findFreeBlock(port, 1) == port) continue;
+            emit startFailed(qs::makeText<Phrase::ServerPortInUse>(entry.config.toStdString(), port, server));
+            return false;
+        }
+    }
+    m_servers.create(m_options.program, set.servers);
+    return true;
+}
+
+std::optional<std::vector<ServerPorts>> LocalBackend::choosePorts(const ManagedServers& managed) {
+    const int count = m_servers.membership().all().size();
+    if (const PortBlock clients = probeBlock(managed.clientPort, count); clients.busyPort != 0) {
+        emit startFailed(portInUseText(clients, count));
+        return std::nullopt;
+    }
+    const quint16 peers = findFreeBlock(managed.clientPort + count, 2 * count);
+    if (peers == 0) {
+        emit startFailed(qs::makeText<Phrase::NoPortsForServers>(2 * count, managed.clientPort + count, MaxPort));
+        return std::nullopt;
+    }
+    std::vector<ServerPorts> out;
+    out.reserve(static_cast<std::size_t>(count));
+    for (int i = 0; i < count; ++i) {
+        out.push_back({static_cast<quint16>(managed.clientPort + i), static_cast<quint16>(peers + 2 * i),
+                       static_cast<quint16>(peers + 2 * i + 1)});
+    }
+    return out;
+}
+
+void LocalBackend::startClients() {
+    const auto timeoutMs = static_cast<std::int32_t>(SessionTicks * settingOf(m_options).limits.tick.ms());
+    LocalClients* clients =
+        &m_clients.emplace([this](NodeId server) { return m_servers.clientPort(server); },
+                           localConnectAddress(m_options.listen), timeoutMs, m_servers.membership().all().nodes());
+    m_target.emplace(m_servers, m_trace, *clients);
+    connect(clients, &LocalClients::aboutToConnect, this,
+            [this](const std::string& client, NodeId server, quint16 port) {
+                m_trace.collector().registerClient(client, server, port);
+            });
+    connect(clients, &LocalClients::aboutToStep, this, [this](const std::string& client) {
+        if (m_trace.cause() != 0) m_trace.collector().expectClientStep(client, m_trace.cause());
+    });
+    connect(clients, &LocalClients::traceEvent, this, [this](const recipe::RecipeClients::RecordEvent& note) {
+        m_trace.collector().addEvent(monotonicNow(), note.event, {note.text, note.detail}, m_trace.cause());
+    });
+    connect(clients, &LocalClients::responseReceived, this,
+            [this](const client::NamedResponse& response, SessionId session) {
+                if (response.zxid != Zxid{})
+                    m_trace.write({}, {trace::ResponseReceived{session, response.error, response.zxid}});
+                if (m_clients->recipes().has(response.client)) return;
+                if (response.withdrawn || response.connectionLoss) m_target->recordAbandonedRequest(response);
+                emit logged(client::formatResponse(response));
+                emit clientResponseReceived(response);
+            });
+}
+
+void LocalBackend::onBatch(trace::BatchPtr batch) {
+    if (m_target) m_target->trackClients(*batch);
+    emitBatch(std::move(batch));
+}
+
+void LocalBackend::execute(const command::Command& command, trace::CommandSource source) {
+    const Result<Text> result =
+        m_target ? m_target->execute(command, source) : Error{{}, qs::makeText<Phrase::EnsembleNotRunning>()};
+    const auto respond = [this,
+                          text = QString::fromStdString(command::formatRedacted(command))](const Result<Text>& r) {
+        emit commandFinished(text, r.ok(), r.ok() ? r.value() : r.error().text);
+    };
+    m_responses.enqueue([respond, result] { respond(result); },
+                        [respond](NodeId late) {
+                            respond(Error{{}, qs::makeText<Phrase::NotExecutedYet>(late)});
+                        });
+}
+
+void LocalBackend::reportStatus() {
+    m_responses.enqueue([this] {
+        emit statusReported(m_servers.empty() ? u"the cluster is not running"_s
+                                              : QString::fromStdString(m_servers.status()));
+    });
+}
+
+}  // namespace qs::app
+
+#include "moc_local_backend.cpp"

@@ -1,0 +1,155 @@
+#include "app/backend/remote/remote_session.h"
+
+#include <QCoreApplication>
+#include <QThread>
+#include <QTimer>
+#include <algorithm>
+
+#include "app/common/handoff.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int CloseTimeoutMs = 5000;     ///< time for a session to end, before its connection is dropped
+constexpr int ShutdownTimeoutMs = 2000;  ///< the same for the last session, for which the end of the program may wait
+
+const QString ClosingThreadName = u"leavingLine"_s;
+
+client::ClientConfig configFor(const client::ConnectString& ensemble) {
+    client::ClientConfig out;
+    for (std::size_t i = 1; i <= ensemble.servers.size(); ++i)
+        out.servers.push_back(NodeId{static_cast<std::uint8_t>(i)});
+    out.chroot = ensemble.chroot;
+    out.timeoutMs = 10'000;
+    out.backoff = VirtualTime::ofMs(1000);
+    out.sendTimeout = VirtualTime::ofMs(10'000);
+    out.readOnly = true;
+    return out;
+}
+
+/// Sorts the names, and removes duplicates and those that cannot be the name of a child.
+void sanitizeChildren(std::vector<std::string>& names) {
+    std::erase_if(names, [](const std::string& name) {
+        return name.empty() || name == "." || name == ".." || name.find('/') != name.npos;
+    });
+    std::ranges::sort(names);
+    names.erase(std::unique(names.begin(), names.end()), names.end());
+}
+
+void waitForClosingSessions() {
+    for (QThread* thread : qApp->findChildren<QThread*>(ClosingThreadName, Qt::FindDirectChildrenOnly))
+        thread->wait();
+}
+
+}  // namespace
+
+RemoteSession::RemoteSession(const client::ConnectString& ensemble, const std::optional<Tls>& tls)
+    : m_ensemble(ensemble), m_tls(tls) {
+    auto* worker = new QThread;
+    moveToThread(worker);
+    connect(worker, &QThread::finished, this, &QObject::deleteLater);
+    connect(worker, &QThread::finished, worker, &QObject::deleteLater);
+    worker->start();
+}
+
+void RemoteSession::post(std::function<void()> task) {
+    const std::lock_guard lock(m_mutex);
+    m_posted.push_back(std::move(task));
+    QMetaObject::invokeMethod(this, &RemoteSession::runPosted, Qt::QueuedConnection);
+}
+
+void RemoteSession::runPosted() {
+    std::vector<std::function<void()>> tasks;
+    {
+        const std::lock_guard lock(m_mutex);
+        tasks.swap(m_posted);
+    }
+    for (const auto& task : tasks)
+        task();
+}
+
+void RemoteSession::open(int generation) {
+    post([this, generation] { openSocket(generation); });
+}
+
+void RemoteSession::submit(const client::Request& request) {
+    post([this, request] {
+        ++m_submitted;
+        if (request.watch) m_watchRequests.insert(m_submitted);
+        m_socket->submit(request);
+    });
+}
+
+void RemoteSession::closeAndDelete() {
+    thread()->setObjectName(ClosingThreadName);
+    thread()->setParent(qApp);
+    qRemovePostRoutine(waitForClosingSessions);
+    qAddPostRoutine(waitForClosingSessions);
+    post([this] {
+        // A new connection would also send the writes that wait, which the user has given up.
+        if (!m_socket->connected()) return thread()->quit();
+        closeSession();
+        connect(m_socket, &ClientSocket::stepped, this, [this] {
+            if (!m_socket->connected()) thread()->quit();
+        });
+        QTimer::singleShot(ShutdownTimeoutMs, this, [this] { thread()->quit(); });
+    });
+}
+
+void RemoteSession::closeSession() {
+    m_socket->disconnect(this);
+    client::Request close;
+    close.verb = client::Verb::Close;
+    m_socket->submit(close);
+}
+
+/// A watch fires once. Further events are dropped, so that a server cannot flood the GUI thread with them.
+client::Effects RemoteSession::sanitized(const client::Effects& effects) {
+    client::Effects out;
+    for (const client::Effect& effect : effects) {
+        if (std::holds_alternative<client::WatchEvent>(effect)) {
+            if (m_watches == 0) continue;
+            --m_watches;
+        }
+        out.push_back(effect);
+        if (auto* response = std::get_if<client::Response>(&out.back())) {
+            m_watches += m_watchRequests.erase(response->request);
+            sanitizeChildren(response->children);
+        }
+    }
+    return out;
+}
+
+void RemoteSession::openSocket(int generation) {
+    if (m_socket) {
+        closeSession();
+        QTimer::singleShot(CloseTimeoutMs, m_socket, &QObject::deleteLater);
+    }
+    const auto addressOf = [this](NodeId server) {
+        const client::ServerAddress& address = m_ensemble.servers[server.value - 1U];
+        return ServerEndpoint{QString::fromStdString(address.host), address.port};
+    };
+    m_socket = new ClientSocket(configFor(m_ensemble), addressOf, {}, this);
+    m_socket->setTls(m_tls);
+    m_submitted = 0;
+    m_watchRequests.clear();
+    connect(m_socket, &ClientSocket::stepped, this, [this, generation](const client::Effects& effects) {
+        const client::Client& machine = m_socket->machine();
+        const auto step = std::make_shared<Step>(Step{sanitized(effects), machine.session(), machine.established()});
+        handoff::releaseFence();
+        emit stepped(generation, step);
+    });
+    connect(m_socket, &ClientSocket::connectionLost, this,
+            [this, generation](NodeId server, QAbstractSocket::SocketError error, const QString& reason) {
+                handoff::releaseFence();
+                emit connectionLost(generation, server, error, reason);
+            });
+    m_socket->start();
+}
+
+}  // namespace qs::app
+
+#include "moc_remote_session.cpp"

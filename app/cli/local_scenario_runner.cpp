@@ -1,0 +1,243 @@
+#include "app/cli/local_scenario_runner.h"
+
+#include <algorithm>
+
+#include "app/backend/local/unsupported_commands.h"
+#include "engine/trace/command/select.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Time within which servers tell of what a command does to them at once, such as a crash.
+constexpr VirtualTime MaxEffectDelay = VirtualTime::ofMs(30);
+
+}  // namespace
+
+/// The servers as a scenario sees them.
+class LocalScenarioRunner::ClusterProbe final : public scenario::EnsembleProbe {
+public:
+    explicit ClusterProbe(const LocalScenarioRunner& runner) : m_runner(runner) {}
+
+    const trace::Tables& tables() const override { return m_runner.m_tables; }
+    std::vector<NodeId> nodes(const command::Selection& selection) const override {
+        command::NodeRoles roles{m_runner.m_setting.membership, leader(), {}, {}};
+        for (const auto& [id, node] : m_runner.m_state.nodes())
+            if (node.alive && node.zab.role == trace::Role::Following) roles.following.insert(id);
+        const auto found = command::select(roles, selection);
+        return found ? *found : std::vector<NodeId>();
+    }
+    NodeId leader() const override { return m_runner.m_state.leader(); }
+    trace::Role role(NodeId node) const override {
+        const NodeState& view = m_runner.m_state.node(node);
+        return view.alive ? view.zab.role : trace::Role::Down;
+    }
+    bool serving(NodeId node) const override {
+        const NodeState& view = m_runner.m_state.node(node);
+        return view.alive && view.serving && !view.frozen;
+    }
+    const tree::Tree* treeOf(NodeId node) const override {
+        const NodeState& view = m_runner.m_state.node(node);
+        return view.alive ? &view.tree : nullptr;
+    }
+    bool converged() const override {
+        std::optional<trace::TxnRef> history;
+        for (const auto& [id, node] : m_runner.m_state.nodes()) {
+            if (!node.alive) continue;
+            if (!serving(id) || (history && *history != node.history)) return false;
+            history = node.history;
+        }
+        return leader() && history;
+    }
+    bool hasClient(const std::string& name) const override {
+        return std::ranges::any_of(m_runner.m_state.clients(), [&](const auto& client) {
+            const SessionId session = client.second.session;
+            return session &&
+                   (m_runner.m_requests.externalName(session) == name || m_runner.m_requests.clientOf(session) == name);
+        });
+    }
+    std::vector<std::string> clients() const override {
+        std::vector<std::string> out;
+        for (const auto& [connection, client] : m_runner.m_state.clients()) {
+            if (!client.session) continue;
+            const std::string& external = m_runner.m_requests.externalName(client.session);
+            const std::string& name = external.empty() ? m_runner.m_requests.clientOf(client.session) : external;
+            if (!name.empty()) out.push_back(name);
+        }
+        return out;
+    }
+    const PaxosRules& paxos() const override { return m_runner.m_setting.paxos; }
+    std::string status() const override {
+        std::string out;
+        for (const auto& [id, node] : m_runner.m_state.nodes())
+            out += (out.empty() ? "" : "; ") +
+                   trace::formatNodeStatus(id, role(id), node.zab.epoch, node.logged, node.serving, node.frozen);
+        return out;
+    }
+
+private:
+    const LocalScenarioRunner& m_runner;
+};
+
+LocalScenarioRunner::LocalScenarioRunner(scenario::Scenario scenario, const trace::EnsembleSettings& setting,
+                                         CommandDispatcher& dispatcher, FinishedCallback onFinished)
+    : m_scenario(std::move(scenario)),
+      m_setting(setting),
+      m_dispatcher(dispatcher),
+      m_onFinished(std::move(onFinished)),
+      m_histories(setting.firstSequence),
+      m_state(setting, m_tables, m_histories) {}
+
+std::string LocalScenarioRunner::validate(const scenario::Scenario& scenario) {
+    using namespace scenario;
+    if (scenario.config.protocol != Protocol::Zab) return scenario.file + ": a local cluster supports only ZAB";
+    command::Bindings names;  // the nodes behind the names make no difference here
+    for (const Step& step : scenario.steps) {
+        const std::string location = scenario.file + ":" + std::to_string(step.line) + ": ";
+        if (const auto* leader = std::get_if<ExpectLeader>(&step.action)) names.emplace(leader->as, NodeId{1});
+        if (const auto* doStep = std::get_if<Do>(&step.action)) {
+            const auto command = command::parse(doStep->text, names);
+            if (const Text reason = command ? localUnsupportedReason(*command) : Text(); !reason.empty())
+                return location + reason.english;
+        }
+        const Action& action = step.action;
+        if (std::holds_alternative<HandleEvents>(action))
+            return location + "this step requires the simulator, because a local cluster runs in real time";
+        if (std::holds_alternative<Ask>(action) || std::holds_alternative<Task>(action) ||
+            std::holds_alternative<Explain>(action))
+            return location + "lessons require the simulator, because a local cluster runs in real time";
+    }
+    return {};
+}
+
+void LocalScenarioRunner::startSteps() {
+    m_running = true;
+    proceed();
+}
+
+void LocalScenarioRunner::observe(const trace::Batch& batch) {
+    m_tables.append(batch.texts, batch.txns);
+    for (const trace::Record& record : batch.records) {
+        m_clients.apply(record);
+        m_requests.apply(record);
+    }
+    m_queued.insert(m_queued.end(), batch.records.begin(), batch.records.end());
+    m_receivedUpTo = std::max(m_receivedUpTo, batch.endTime);
+    if (!batch.checkers.empty()) m_checks = batch.checkers;
+    proceed();
+}
+
+void LocalScenarioRunner::observe(const client::NamedResponse& response) {
+    m_evaluator.observe({response});
+    proceed();
+}
+
+/// Whether the steps may look: the trace has told of their last command, and of its effects.
+bool LocalScenarioRunner::isReady() const {
+    return m_running && !m_awaitingResponse && !m_executed && m_now >= m_effectsUpTo;
+}
+
+/// Shows the steps what has happened, one record after the other.
+void LocalScenarioRunner::proceed() {
+    while (!m_finished) {
+        if (isReady()) {
+            if (!m_unseen.empty()) m_evaluator.observe(std::exchange(m_unseen, {}), m_tables);
+            runSteps();
+        }
+        if (m_finished || (m_queued.empty() && m_now >= m_receivedUpTo)) return;
+        if (m_queued.empty()) {
+            m_now = m_receivedUpTo;
+            continue;
+        }
+        const trace::Record record = m_queued.front();
+        m_queued.pop_front();
+        if (m_unseen.empty()) m_evaluator.resolveNodesBefore(nextOn(), ClusterProbe(*this));
+        m_state.apply(record);
+        m_unseen.push_back(record);
+        m_now = std::max(m_now, record.at);
+        checkCommandIssued(record);
+    }
+}
+
+/// Notices when the trace tells of the command that was given. What it told before was before the command.
+void LocalScenarioRunner::checkCommandIssued(const trace::Record& record) {
+    const auto* issued = trace::as<trace::CommandIssued>(record);
+    if (!issued || !m_executed || m_tables.text(issued->text) != *m_executed) return;
+    m_executed.reset();
+    m_effectsUpTo = record.at + MaxEffectDelay;
+    m_evaluator.observe(std::exchange(m_unseen, {}), m_tables);
+}
+
+/// The `on` step that the next record can complete.
+const scenario::On* LocalScenarioRunner::nextOn() const {
+    for (std::size_t i = m_next; i < m_scenario.steps.size(); ++i)
+        if (const auto* on = std::get_if<scenario::On>(&m_scenario.steps[i].action)) return on;
+    return nullptr;
+}
+
+/// Takes steps until one has to wait.
+void LocalScenarioRunner::runSteps() {
+    while (!m_finished && m_next < m_scenario.steps.size()) {
+        if (!std::exchange(m_started, true)) {
+            m_stepStart = m_now;
+            m_timesDone = 0;
+        }
+        if (attempt(m_scenario.steps[m_next].action) == Progress::Waiting || m_finished) return;
+        ++m_next;
+        m_started = false;
+    }
+    if (!m_finished) finish();
+}
+
+LocalScenarioRunner::Progress LocalScenarioRunner::attempt(const scenario::Action& action) {
+    using namespace scenario;
+    if (const auto* delay = std::get_if<Delay>(&action)) {
+        const VirtualTime due = delay->absolute ? delay->time : m_stepStart + delay->time;
+        return m_now >= due ? Progress::Done : Progress::Waiting;
+    }
+    if (const auto* doStep = std::get_if<Do>(&action)) return execute(*doStep);
+    if (const auto* by = std::get_if<By>(&action)) m_source = by->source;
+    if (!StepEvaluator::canEvaluate(action)) return Progress::Done;
+    const auto done = m_evaluator.isDone(action, ClusterProbe(*this), m_checks);
+    if (!done) {
+        fail(done.error().text.english);
+    } else if (!*done && hasTimedOut(timeoutOf(action))) {
+        fail(m_evaluator.timeoutMessage(action, ClusterProbe(*this)));
+    }
+    return done && *done ? Progress::Done : Progress::Waiting;
+}
+
+LocalScenarioRunner::Progress LocalScenarioRunner::execute(const scenario::Do& step) {
+    if (m_timesDone == step.times) return Progress::Done;
+    const auto command = command::parse(step.text, m_evaluator.names());
+    if (!command) {
+        fail(step.text + ": " + command.error().message());
+        return Progress::Waiting;
+    }
+    m_awaitingResponse = true;
+    m_executed = command::formatRedacted(*command);
+    m_dispatcher.execute(*command, m_source, [this, given = *command, text = step.text](bool ok, const Text& response) {
+        if (m_finished) return;
+        m_awaitingResponse = false;
+        if (!ok) return fail(scenario::withoutPassword(text) + ": " + response.english);
+        ++m_timesDone;
+        if (const auto* request = std::get_if<command::ClientRequest>(&given))
+            m_evaluator.onRequestSent(request->client);
+        proceed();
+    });
+    return Progress::Waiting;
+}
+
+void LocalScenarioRunner::fail(const std::string& reason) {
+    if (m_finished) return;
+    m_finished = true;
+    const std::string location = m_scenario.file + ":" + std::to_string(m_scenario.steps[m_next].line);
+    m_onFinished({m_next, Error{location, reason}, m_checks, m_evaluator.violations(m_checks), m_now, true});
+}
+
+void LocalScenarioRunner::finish() {
+    m_finished = true;
+    m_onFinished({m_next, std::nullopt, m_checks, m_evaluator.violations(m_checks), m_now, true});
+}
+
+}  // namespace qs::app

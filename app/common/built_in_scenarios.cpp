@@ -1,0 +1,32 @@
+#include "app/common/built_in_scenarios.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QFile>
+
+namespace qs::app {
+
+QString builtInScenarioDirectory() {
+    QDir at(QCoreApplication::applicationDirPath());
+    QString installed = QDir::cleanPath(at.filePath(QStringLiteral("../share/quorumscope/scenarios")));
+    if (QDir(installed).exists()) return installed;
+    const QString inSources = QStringLiteral("resources/scenarios");
+    while (!at.exists(inSources)) {
+        if (!at.cdUp()) return {};
+    }
+    return at.filePath(inSources);
+}
+
+QHash<QString, QString> searchKeywords() {
+    const QDir directory(builtInScenarioDirectory());
+    QFile file(directory.filePath(QStringLiteral("search.txt")));
+    QHash<QString, QString> out;
+    if (!file.open(QIODevice::ReadOnly)) return out;
+    for (const QString& line : QString::fromUtf8(file.readAll()).split(u'\n', Qt::SkipEmptyParts)) {
+        if (line.startsWith(u'#')) continue;
+        out.insert(directory.filePath(line.section(u' ', 0, 0) + QStringLiteral(".scenario")), line.section(u' ', 1));
+    }
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,121 @@
+#include "app/model/clients/gui_client.h"
+
+#include <utility>
+
+namespace qs::app {
+
+using command::ClientRequest;
+using command::ClientVerb;
+
+namespace {
+
+ClientRequest requestFor(ClientVerb verb, const std::string& path) {
+    ClientRequest request;
+    request.client = GuiClient::ClientName;
+    request.verb = verb;
+    request.path = path;
+    return request;
+}
+
+bool isSequential(CreateMode mode) {
+    return mode == CreateMode::PersistentSequential || mode == CreateMode::EphemeralSequential ||
+           mode == CreateMode::TtlSequential;
+}
+
+}  // namespace
+
+ClientRequest createRequest(const std::string& path, const std::string& data, CreateMode mode, std::int64_t ttlMs,
+                            const std::string& acl) {
+    ClientRequest request = requestFor(ClientVerb::Create, path);
+    request.data = data;
+    request.acl = acl;
+    request.ephemeral = mode == CreateMode::Ephemeral || mode == CreateMode::EphemeralSequential;
+    request.sequential = isSequential(mode);
+    request.container = mode == CreateMode::Container;
+    if (mode == CreateMode::Ttl || mode == CreateMode::TtlSequential) request.ttlMs = ttlMs;
+    return request;
+}
+
+ClientRequest setRequest(const std::string& path, const std::string& data, std::int32_t version) {
+    ClientRequest request = requestFor(ClientVerb::Set, path);
+    request.data = data;
+    request.version = version;
+    return request;
+}
+
+ClientRequest deleteRequest(const std::string& path, std::int32_t version) {
+    ClientRequest request = requestFor(ClientVerb::Delete, path);
+    request.version = version;
+    return request;
+}
+
+ClientRequest setAclRequest(const std::string& path, const std::string& acl, std::int32_t aversion) {
+    ClientRequest request = requestFor(ClientVerb::SetAcl, path);
+    request.acl = acl;
+    request.version = aversion;
+    return request;
+}
+
+ClientRequest authRequest(const std::string& userAndPassword) {
+    ClientRequest request = requestFor(ClientVerb::Auth, {});
+    request.data = userAndPassword;
+    return request;
+}
+
+ClientRequest watchRequest(const std::string& path, tree::WatchKind kind) {
+    using tree::WatchKind;
+    const bool isPersistent = kind == WatchKind::Persistent || kind == WatchKind::PersistentRecursive;
+    const ClientVerb oneTimeVerb = kind == WatchKind::DataWatch     ? ClientVerb::Get
+                                   : kind == WatchKind::ExistsWatch ? ClientVerb::Exists
+                                                                    : ClientVerb::List;
+    ClientRequest request = requestFor(isPersistent ? ClientVerb::AddWatch : oneTimeVerb, path);
+    request.watch = !isPersistent;
+    request.recursive = kind == WatchKind::PersistentRecursive;
+    return request;
+}
+
+ClientRequest unwatchRequest(const std::string& path) {
+    return requestFor(ClientVerb::RemoveWatches, path);
+}
+
+ClientRequest closeRequest(const std::string& client) {
+    ClientRequest request = requestFor(ClientVerb::Close, {});
+    request.client = client;
+    return request;
+}
+
+command::Command resetConnectionCommand(const std::string& client, ConnectionId external) {
+    if (external && !command::isClientName(client)) return command::ConnectionClose{external};
+    return command::ResetClient{client};
+}
+
+bool isGuiClient(const std::string& name) {
+    const std::string first = GuiClient::ClientName;
+    if (!name.starts_with(first)) return false;
+    const std::string rest = name.substr(first.size());
+    return rest.empty() ||
+           (rest.size() > 1 && rest[0] == '-' && rest.find_first_not_of("0123456789", 1) == std::string::npos);
+}
+
+std::string guiClientName(const RequestTracker& requests) {
+    std::string name = GuiClient::ClientName;
+    for (int count = 2;; ++count) {
+        const auto known = requests.clients().find(name);
+        if (known == requests.clients().end() || !known->second.isClosing) return name;
+        name = GuiClient::ClientName + ("-" + std::to_string(count));
+    }
+}
+
+void GuiClient::send(ClientRequest request) {
+    request.client = guiClientName(m_requests);
+    if (std::exchange(m_started, request.client) != request.client && !m_requests.hasStarted(request.client))
+        m_sink.submit(command::ClientStart{request.client, {command::NodeSelector::all()}});
+    m_sink.submit(std::move(request));
+}
+
+QString GuiClient::text(ClientRequest request) {
+    request.client = ClientName;
+    return briefCommand(commandText(request));
+}
+
+}  // namespace qs::app

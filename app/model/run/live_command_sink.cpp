@@ -1,0 +1,59 @@
+#include "app/model/run/live_command_sink.h"
+
+#include <QGuiApplication>
+#include <QStyleHints>
+#include <algorithm>
+
+namespace qs::app {
+
+namespace {
+
+/// Whether the selection may mean other nodes a moment later.
+bool isDynamic(const command::Selection& nodes) {
+    using Kind = command::NodeSelector::Kind;
+    const auto isRole = [](const auto& each) { return each.kind != Kind::Node && each.kind != Kind::All; };
+    return nodes.any || std::ranges::any_of(nodes.set, isRole) || std::ranges::any_of(nodes.except, isRole);
+}
+
+bool selectsByRole(const command::Command& command) {
+    if (const auto* act = std::get_if<command::ClientAction>(&command)) return act->client.empty();
+    return std::visit(
+        [](const auto& each) {
+            if constexpr (requires { each.nodes; }) {
+                return isDynamic(each.nodes);
+            } else if constexpr (requires { each.from, each.to; }) {
+                return isDynamic(each.from) || isDynamic(each.to);
+            } else {
+                return false;
+            }
+        },
+        command);
+}
+
+}  // namespace
+
+bool LiveCommandSink::checkLive() {
+    if (m_index.isLive()) return true;
+    emit rejected(tr("You cannot make changes while viewing history. Go to live (Ctrl+End) first."));
+    return false;
+}
+
+bool LiveCommandSink::isDoubleClick(std::span<const command::Command> commands) {
+    const auto named = std::ranges::find_if(commands, selectsByRole);
+    if (named == commands.end()) return false;
+    // Buttons act when they are released, which may be later than the double click by the time they are held.
+    const int doubleClickMs = QGuiApplication::styleHints()->mouseDoubleClickInterval();
+    const bool soon = m_sinceLast.isValid() && !m_sinceLast.hasExpired(qint64{2} * doubleClickMs);
+    const bool again = soon && m_last == *named;
+    m_last = *named;
+    m_sinceLast.start();
+    return again;
+}
+
+QString LiveCommandSink::disabledReason(const command::Command& command) const {
+    return m_index.isLive() ? m_sink.disabledReason(command) : tr("Not available while viewing history.");
+}
+
+}  // namespace qs::app
+
+#include "moc_live_command_sink.cpp"

@@ -1,0 +1,74 @@
+#include "app/shell/backend_button.h"
+
+#include <QHelpEvent>
+#include <QMenu>
+#include <QToolTip>
+
+#include "app/model/text/paxos_text.h"
+#include "app/shell/run_files.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+QString BackendButton::bugDescription() const {
+    switch (m_run.index.setting().variant) {
+        case ProtocolVariant::None:
+            return {};
+        case ProtocolVariant::EarlyAck:
+            return tr("Injected bug: followers acknowledge a write before it is on disk.");
+        case ProtocolVariant::IgnoreAccepted:
+            return tr("Injected bug: a promise does not report the acceptor's accepted value.");
+        case ProtocolVariant::Forgetful:
+            return tr("Injected bug: acceptors forget their promises when they crash.");
+        case ProtocolVariant::HalfQuorum:
+            return tr("Injected bug: half of the acceptors count as a quorum.");
+    }
+    return {};
+}
+
+BackendButton::BackendButton(const WindowInfo& info, const Run& run, RunFiles& files) : m_info(info), m_run(run) {
+    setObjectName(u"backendButton"_s);
+    const int nodes = run.index.membership().all().size();
+    setText(info.capabilities.inMemory ? tr("Simulator: ZAB, %n node(s)", nullptr, nodes)
+                                       : tr("Local cluster: ZAB, %n node(s)", nullptr, nodes));
+    const PaxosRules& roles = run.index.setting().paxos;
+    if (!roles.all().empty())
+        setText(roles.proposers == roles.acceptors ? tr("Simulator: Paxos, %n node(s)", nullptr, nodes)
+                                                   : tr("Simulator: Paxos, 3 roles"));
+    if (run.index.live().isLeaderless())
+        setText(run.index.setting().store.isAlwaysAvailable()
+                    ? tr("Simulator: AP store, %n node(s)", nullptr, nodes)
+                    : tr("Simulator: leaderless, %n node(s)", nullptr, nodes));
+    if (!bugDescription().isEmpty()) setText(tr("%1 - bug enabled").arg(text()));
+    setAccessibleName(text());
+    setPopupMode(QToolButton::InstantPopup);
+    setFocusPolicy(Qt::TabFocus);
+    auto* menu = new QMenu(this);
+    for (const int voters : {3, 5, 7}) {
+        menu->addAction(tr("Simulate &%n node(s)", nullptr, voters), &files,
+                        [&files, voters] { files.startSimulator(voters); });
+    }
+    menu->addAction(tr("Simulate &Paxos"), &files, &RunFiles::startPaxos);
+    menu->addSeparator();
+    files.addNewActionsTo(*menu);
+    setMenu(menu);
+}
+
+/// The tooltip says what the ensemble is doing at this moment, and what runs it.
+bool BackendButton::event(QEvent* event) {
+    if (event->type() != QEvent::ToolTip) return QToolButton::event(event);
+    const TraceIndex& index = m_run.index;
+    const QString kind = m_info.capabilities.timeControl
+                             ? tr("The nodes are simulated in this process using virtual time. The same seed and "
+                                  "commands always produce the same run.")
+                             : tr("The nodes are server processes on this computer and run in real time.");
+    const QString now = ensembleStatusText(index);
+    QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(),
+                       QStringList{now, m_info.badge(), kind, bugDescription()}.join(u"\n\n"_s).trimmed(), this);
+    return true;
+}
+
+}  // namespace qs::app
+
+#include "moc_backend_button.cpp"

@@ -1,0 +1,50 @@
+#include "app/shell/branch_dialog.h"
+
+#include <QCoreApplication>
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QVBoxLayout>
+
+#include "app/model/store/text.h"
+#include "app/ui/widgets/page_button.h"
+#include "app/ui/widgets/wrapped_label.h"
+
+namespace qs::app {
+
+namespace {
+
+struct BranchDialogText {
+    Q_DECLARE_TR_FUNCTIONS(FutureChoice)
+};
+
+}  // namespace
+
+void chooseBranch(const scenario::Scenario& scenario, QWidget& window,
+                  const std::function<void(const scenario::Scenario& branch)>& play) {
+    if (scenario.branches.empty()) return play(scenario);
+    auto* dialog = new QDialog(&window);
+    dialog->setObjectName(QStringLiteral("chooseFuture"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(translated(scenario.name));
+    auto* column = new QVBoxLayout(dialog);
+    auto* prompt = new WrappedLabel(dialog);
+    prompt->setText(
+        BranchDialogText::tr("This scenario has %n branches with the same beginning. Which one do you want to play?",
+                             nullptr, static_cast<int>(scenario.branches.size())));
+    column->addWidget(prompt);
+    const std::vector<scenario::Scenario> branches = scenario::expandBranches(scenario);
+    for (std::size_t i = 0; i < branches.size(); ++i) {
+        auto* button = new PageButton(translated(scenario.branches[i]), dialog);
+        QObject::connect(button, &QPushButton::clicked, dialog, [dialog, play, branch = branches[i]] {
+            dialog->close();
+            play(branch);
+        });
+        column->addWidget(button);
+    }
+    auto* cancel = new QDialogButtonBox(QDialogButtonBox::Cancel, dialog);
+    QObject::connect(cancel, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    column->addWidget(cancel);
+    dialog->open();
+}
+
+}  // namespace qs::app

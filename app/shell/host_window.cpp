@@ -1,0 +1,65 @@
+#include "app/shell/host_window.h"
+
+#include <QCloseEvent>
+#include <QCoreApplication>
+#include <QProcess>
+#include <QSettings>
+#include <QVBoxLayout>
+
+#include "app/ui/widgets/window_placement.h"
+
+namespace qs::app {
+
+namespace {
+
+const QString GeometryKey = QStringLiteral("window/geometry");
+constexpr int CascadeOffset = 40;  ///< distance of a further window to the right and down, in pixels
+
+}  // namespace
+
+HostWindow::HostWindow() : m_column(new QVBoxLayout(this)) {
+    m_column->setContentsMargins(0, 0, 0, 0);
+}
+
+void HostWindow::setContent(QWidget& content) {
+    const bool isFirst = isHidden();
+    if (isFirst) resize(content.size());
+    if (m_content) {
+        m_content->hide();
+        m_column->removeWidget(m_content);
+    }
+    m_content = &content;
+    QWidget* focused = content.focusWidget();
+    m_column->addWidget(&content);
+    setWindowTitle(content.windowTitle());
+    content.show();
+    if (isFirst) {
+        restoreGeometry(QSettings().value(GeometryKey).toByteArray());
+        ensureOnScreen(*this);  // the screen may be smaller than at the last start
+        show();
+    }
+    if (focused) focused->setFocus();
+}
+
+void HostWindow::storeGeometry() const {
+    QSettings().setValue(GeometryKey, saveGeometry());
+}
+
+/// The other window opens where the settings say, so they get a place beside this one.
+void HostWindow::openNewWindow() const {
+    QWidget other;
+    other.setGeometry(normalGeometry().translated(CascadeOffset, CascadeOffset));
+    QSettings settings;
+    settings.setValue(GeometryKey, other.saveGeometry());
+    settings.sync();
+    QProcess::startDetached(QCoreApplication::applicationFilePath(), {});
+}
+
+/// The main window decides whether it may be closed.
+void HostWindow::closeEvent(QCloseEvent* event) {
+    event->setAccepted(!m_content || m_content->close());
+}
+
+}  // namespace qs::app
+
+#include "moc_host_window.cpp"

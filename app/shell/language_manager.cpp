@@ -1,0 +1,69 @@
+#include "app/shell/language_manager.h"
+
+#include <QAction>
+#include <QActionGroup>
+#include <QCoreApplication>
+#include <QLibraryInfo>
+#include <QLocale>
+#include <QMenu>
+#include <string_view>
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+QString AppTranslator::translate(const char* context, const char* text, const char* comment, int count) const {
+    constexpr std::string_view Namespace = "qs::app::";
+    const std::string_view name(context);
+    QString out = QTranslator::translate(context, text, comment, count);
+    if (out.isNull() && name.starts_with(Namespace)) {
+        out = QTranslator::translate(context + Namespace.size(), text, comment, count);
+    }
+    return out.isNull() ? QTranslator::translate("qs::app", text, comment, count) : out;
+}
+
+LanguageManager::LanguageManager(const QString& name, QObject* parent)
+    : QObject(parent), m_name(name == u"en" || name == u"zh_CN" ? name : QString()) {
+    install();
+}
+
+void LanguageManager::install() {
+    QCoreApplication::removeTranslator(&m_appTranslator);
+    QCoreApplication::removeTranslator(&m_qtTranslator);
+    const QLocale locale = m_name.isEmpty() ? QLocale::system() : QLocale(m_name);
+    QLocale::setDefault(locale);
+    // English is the fallback for every other language. Its translation file holds the plural forms.
+    for (const QLocale& each : {locale, QLocale(QLocale::English)}) {
+        if (!m_appTranslator.load(each, u"quorumscope"_s, u"_"_s, u":/translations"_s)) continue;
+        QCoreApplication::installTranslator(&m_appTranslator);
+        break;
+    }
+    if (m_qtTranslator.load(locale, u"qtbase"_s, u"_"_s, QLibraryInfo::path(QLibraryInfo::TranslationsPath))) {
+        QCoreApplication::installTranslator(&m_qtTranslator);
+    }
+}
+
+void LanguageManager::setLanguage(const QString& name) {
+    if (name == m_name) return;
+    m_name = name;
+    install();
+    emit languageChanged();
+}
+
+QList<std::pair<QString, QString>> LanguageManager::choices() {
+    return {{QString(), tr("&System default")}, {u"en"_s, u"&English"_s}, {u"zh_CN"_s, u"简体中文(&C)"_s}};
+}
+
+void LanguageManager::addTo(QMenu& menu) {
+    auto* group = new QActionGroup(&menu);
+    for (const auto& [name, title] : choices()) {
+        QAction* action = menu.addAction(title, this, [this, name = name] { setLanguage(name); });
+        action->setCheckable(true);
+        action->setChecked(name == m_name);
+        group->addAction(action);
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_language_manager.cpp"

@@ -1,0 +1,108 @@
+#include "app/shell/shortcuts_dialog.h"
+
+#include <QDialogButtonBox>
+#include <QGridLayout>
+#include <QMenu>
+#include <QMenuBar>
+#include <QRegularExpression>
+#include <QVBoxLayout>
+
+#include "app/shell/presenter_mode.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/stable_scroll_area.h"
+#include "app/ui/widgets/window_placement.h"
+
+namespace qs::app {
+
+ShortcutsDialog::ShortcutsDialog(QWidget* parent) : QDialog(parent) {
+    setWindowTitle(tr("Keyboard shortcuts"));
+    auto* body = new QWidget;
+    m_column = new QVBoxLayout(body);
+    m_column->setSpacing(4);
+    auto* scroll = new StableScrollArea(this);
+    scroll->setWidget(body);
+    scroll->setFocusPolicy(Qt::StrongFocus);  // the arrow keys scroll
+    scroll->setFocus();
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
+    auto* column = new QVBoxLayout(this);
+    column->addWidget(scroll, 1);
+    column->addWidget(buttons);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    const int em = fontMetrics().height();
+    resize(QSize(em * 34, em * 36).boundedTo(maxSizeOnScreen(*this)));
+}
+
+void ShortcutsDialog::collect(const QList<QAction*>& actions, KeyList& keys) {
+    for (const QAction* action : actions) {
+        if (action->menu()) {
+            collect(action->menu()->actions(), keys);
+        } else if (!action->shortcut().isEmpty()) {
+            // Removes the mnemonic: the ampersand or, in a title like "简体中文(&C)", the whole bracket.
+            QString text = action->text();
+            text.remove(QRegularExpression(QStringLiteral("\\(&\\w\\)"))).remove(u'&');
+            keys.append({action->shortcut().toString(QKeySequence::NativeText), text});
+        }
+    }
+}
+
+void ShortcutsDialog::addAllKeys(const QMenuBar& menus, const PresenterMode& presenter) {
+    KeyList presenterKeys;
+    for (const PresenterMode::Key& key : presenter.keys())
+        if (presenter.isOn() ? presenter.isActive(key) : key.workspace.isEmpty())
+            presenterKeys.append({QKeySequence(key.key).toString(QKeySequence::NativeText), key.description});
+    if (presenter.isOn()) addKeys(tr("Presenter mode"), presenterKeys);
+    KeyList menuKeys;
+    collect(menus.actions(), menuKeys);
+    addKeys(tr("Menus"), menuKeys);
+    addKeys(tr("Topology view"), {{tr("Arrow keys"), tr("Select a node or link")},
+                                  {tr("Ctrl+K, Ctrl+Shift+K"), tr("Crash or restart the selected node")},
+                                  {tr("Ctrl+X, Ctrl+H"), tr("Cut or heal the selected link, or all of a node's links")},
+                                  {tr("+, -, 0"), tr("Zoom in, zoom out, fit to view")},
+                                  {tr("Shift+Arrow keys"), tr("Pan the view")}});
+    addKeys(tr("Lessons"),
+            {{tr("1 to 4"), tr("Select an answer")}, {tr("Page Down"), tr("Do it for me, or continue")}});
+    addKeys(tr("Sidebar"), {{tr("Up, Down"), tr("Previous or next panel")},
+                            {tr("Enter"), tr("Open or close the panel")},
+                            {tr("Shift+click"), tr("Open below the current panel")},
+                            {tr("Esc"), tr("Return to the topology view")}});
+    addKeys(tr("Transaction log"), {{tr("Arrow keys"), tr("Select a node and transaction")},
+                                    {tr("Enter"), tr("Go to the time of the cell's last change")},
+                                    {tr("+, -, End"), tr("Widen, narrow, follow the latest entry")}});
+    addKeys(tr("Timeline"), {{tr("Left, Right"), tr("Previous or next marker")},
+                             {tr("Home, End"), tr("Go to the start, go to live")},
+                             {tr("Enter"), tr("Open or close the sequence diagram")}});
+    addKeys(tr("Sequence diagram"), {{tr("Left, Right"), tr("Previous or next event in the lane")},
+                                     {tr("Ctrl+Left, Ctrl+Right"), tr("Go to the event's cause or effect")},
+                                     {tr("Enter"), tr("Go to the event in all views")},
+                                     {tr("+, -, Home, End"), tr("Zoom in, zoom out, go to the start, follow live")}});
+    addKeys(tr("Charts"),
+            {{tr("+, -, 0"), tr("Zoom in, zoom out, reset zoom")}, {tr("Left, Right"), tr("Pan while zoomed in")}});
+    addKeys(tr("Znodes"), {{tr("Ctrl+F, Ctrl+Shift+F, Ctrl+L"), tr("Filter, search the subtree, enter a path")},
+                           {tr("F8, Shift+F8"), tr("Next or previous difference between two nodes")}});
+    if (!presenter.isOn()) addKeys(tr("Presenter mode"), presenterKeys);
+}
+
+void ShortcutsDialog::addKeys(const QString& title, const KeyList& keys) {
+    auto* head = new Label(title, this);
+    QFont bold = head->font();
+    bold.setBold(true);
+    head->setFont(bold);
+    head->setContentsMargins(0, 8, 0, 2);
+    m_column->addWidget(head);
+    auto* grid = new QGridLayout;
+    grid->setHorizontalSpacing(20);
+    grid->setColumnMinimumWidth(0, fontMetrics().horizontalAdvance(QStringLiteral("Ctrl+Left, Ctrl+Right")));
+    grid->setColumnStretch(1, 1);
+    for (const auto& [key, meaning] : keys) {
+        const int row = grid->rowCount();
+        auto* what = new Label(meaning, this);
+        what->setWordWrap(true);
+        grid->addWidget(new Label(key, this), row, 0, Qt::AlignTop);
+        grid->addWidget(what, row, 1);
+    }
+    m_column->addLayout(grid);
+}
+
+}  // namespace qs::app
+
+#include "moc_shortcuts_dialog.cpp"

@@ -1,0 +1,39 @@
+#include "app/shell/theme_manager.h"
+
+#include <QAction>
+#include <QActionGroup>
+#include <QMenu>
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+ThemeManager::ThemeManager(QObject* parent) : QObject(parent), m_system(systemScheme()), m_theme(themeFor(m_system)) {}
+
+void ThemeManager::setTheme(const QString& name) {
+    m_name = name == u"light" || name == u"dark" ? name : u"system"_s;
+    const Scheme chosen = name == u"dark" ? Scheme::Dark : Scheme::Light;
+    m_theme = themeFor(m_name == u"system" ? m_system : chosen);
+    applyTheme(m_theme);
+    emit themeChanged(m_theme);
+}
+
+QList<std::pair<QString, QString>> ThemeManager::choices() {
+    return {{u"system"_s, tr("&System default")}, {u"light"_s, tr("&Light")}, {u"dark"_s, tr("&Dark")}};
+}
+
+void ThemeManager::addTo(QMenu& menu) {
+    auto* group = new QActionGroup(&menu);
+    for (const auto& [name, title] : choices()) {
+        QAction* action = menu.addAction(title, this, [this, name = name] { setTheme(name); });
+        action->setCheckable(true);
+        const auto refresh = [this, action, name = name] { action->setChecked(name == this->name()); };
+        group->addAction(action);
+        connect(this, &ThemeManager::themeChanged, action, refresh);
+        refresh();
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_theme_manager.cpp"

@@ -1,0 +1,16 @@
+// Gives a view the theme, now and after each change of it.
+#pragma once
+
+#include "app/model/run/live_status.h"
+
+namespace qs::app {
+
+template <class View>
+View* themed(View* view, const LiveStatus& live) {
+    const auto applyTheme = [view, &live] { view->setTheme(live.appearance().theme); };
+    QObject::connect(&live, &LiveStatus::appearanceChanged, view, applyTheme);
+    applyTheme();
+    return view;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,206 @@
+#include "app/ui/frame/caption_bar.h"
+
+#include <QAction>
+#include <QHBoxLayout>
+#include <QHelpEvent>
+#include <QPainter>
+#include <QPushButton>
+#include <QToolButton>
+#include <QToolTip>
+#include <algorithm>
+
+#include "app/ui/style/fonts.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/widgets/tooltip_refresh.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int BarMargin = 16;
+constexpr int StepButtonSize = 32;
+constexpr int TitleGap = 8;
+/// A line with Chinese and Latin letters is higher than the font says.
+constexpr int TextFlags = Qt::AlignVCenter | Qt::TextDontClip;
+
+/// Offset behind the sentence that begins at `from`; the length of the text if it is the last one.
+qsizetype endOfSentence(const QString& text, qsizetype from) {
+    for (qsizetype i = from; i < text.size(); ++i) {
+        if (text.at(i) == u'。') return i + 1;
+        if (text.at(i) == u'.' && i + 1 < text.size() && text.at(i + 1) == u' ') return i + 1;
+    }
+    return text.size();
+}
+
+}  // namespace
+
+QString fitSentences(const QString& text, int width, const QFontMetrics& metrics) {
+    if (metrics.horizontalAdvance(text) <= width) return text;
+    qsizetype fits = 0;
+    for (qsizetype end = endOfSentence(text, 0); end < text.size(); end = endOfSentence(text, end)) {
+        if (metrics.horizontalAdvance(text.left(end)) > width) break;
+        fits = end;
+    }
+    return fits > 0 ? text.left(fits) : metrics.elidedText(text, Qt::ElideRight, width);
+}
+
+QString firstLineOf(const QString& text, int width, const QFontMetrics& metrics) {
+    QString sentences = fitSentences(text, width, metrics);
+    if (text.startsWith(sentences)) return sentences;
+    const auto upTo = [&](const QString& mark) {
+        qsizetype out = 0;
+        for (qsizetype at = text.indexOf(mark); at >= 0; at = text.indexOf(mark, at + 1)) {
+            const qsizetype end = at + mark.size();
+            if (metrics.horizontalAdvance(text.left(end).trimmed()) > width) break;
+            out = end;
+        }
+        return out;
+    };
+    const qsizetype part = std::max(upTo(u"; "_s), upTo(u"；"_s));
+    const bool restFits = part > 0 && metrics.horizontalAdvance(text.mid(part)) <= width;
+    const qsizetype end = restFits ? part : std::max({part, upTo(u" "_s), upTo(u"，"_s)});
+    return end == 0 ? sentences : text.left(end).trimmed();
+}
+
+CaptionBar::CaptionBar(const Actions& actions, QWidget* parent) : QWidget(parent), m_textArea(new QWidget(this)) {
+    setObjectName(u"sentenceBar"_s);
+    setAccessibleName(tr("Caption"));
+    m_textArea->setAttribute(Qt::WA_TransparentForMouseEvents);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(BarMargin, 0, BarMargin, 0);
+    row->setSpacing(4);
+    if (actions.back) row->addWidget(makeStepButton(actions.back, u"sentenceBack"_s));
+    if (actions.forward) row->addWidget(makeStepButton(actions.forward, u"sentenceForward"_s));
+    if (actions.pauseAtCaptions) row->addWidget(makeStepButton(actions.pauseAtCaptions, u"sentenceStops"_s));
+    if (actions.back) row->addSpacing(12);
+    row->addWidget(m_textArea, 1);
+    row->addSpacing(12);
+    if (actions.goLive) row->addWidget(makeGoLiveButton(actions.goLive));
+    row->addSpacing(8);
+    if (actions.why) row->addWidget(makeButton(actions.why, u"sentenceWhy"_s));
+    updateAppearance();
+}
+
+QToolButton* CaptionBar::makeStepButton(QAction* action, const QString& name) {
+    auto* button = new QToolButton(this);
+    button->setObjectName(name);
+    button->setDefaultAction(action);
+    button->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    button->setAutoRaise(true);
+    button->setAccessibleName(action->iconText());
+    button->setFocusPolicy(Qt::TabFocus);
+    return button;
+}
+
+QAbstractButton* CaptionBar::makeButton(QAction* action, const QString& name) {
+    auto* button = new QPushButton(action->icon(), action->iconText(), this);
+    button->setObjectName(name);
+    button->setFocusPolicy(Qt::TabFocus);
+    const auto refresh = [button, action] {
+        button->setEnabled(action->isEnabled());
+        button->setToolTip(action->toolTip());
+    };
+    connect(action, &QAction::changed, button, refresh);
+    connect(button, &QAbstractButton::clicked, action, &QAction::trigger);
+    refresh();
+    return button;
+}
+
+/// The button keeps its room, so that nothing moves when it comes and goes.
+QAbstractButton* CaptionBar::makeGoLiveButton(QAction* action) {
+    QAbstractButton* button = makeButton(action, u"sentencePresent"_s);
+    QSizePolicy policy = button->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    button->setSizePolicy(policy);
+    const auto refresh = [button, action] { button->setVisible(action->isEnabled()); };
+    connect(action, &QAction::changed, button, refresh);
+    refresh();
+    return button;
+}
+
+void CaptionBar::updateAppearance() {
+    const int side = scaled(StepButtonSize);
+    for (auto* step : findChildren<QToolButton*>()) {
+        step->setFixedSize(side, side);
+        step->setIconSize({scaled(20), scaled(20)});
+    }
+    update();
+}
+
+void CaptionBar::setCaption(const CaptionContent& caption) {
+    if (caption == m_caption) return;
+    m_caption = caption;
+    setAccessibleDescription(QStringList{caption.title, caption.what, caption.why}.join(u' ').simplified());
+    update();
+    refreshToolTip(*this);
+}
+
+void CaptionBar::setTopic(const QString& question) {
+    if (question == m_topic) return;
+    m_topic = question;
+    update();
+}
+
+QRect CaptionBar::textBox() const {
+    return QRect(m_textArea->x(), 0, m_textArea->width(), height());
+}
+
+void CaptionBar::paintEvent(QPaintEvent*) {
+    QPainter p(this);
+    const Theme theme = themeOf(palette());
+    p.fillRect(rect(), theme.surface);
+    p.fillRect(0, 0, width(), 1, theme.border);
+    const QRect box = textBox();
+    const QFont bold = uiFont(FontSize::Caption, true);
+    const QFont plain = uiFont(FontSize::Caption);
+    const QFont small = uiFont(FontSize::Body);
+    const QFont headline = uiFont(FontSize::Body, true);
+    const QString title = QFontMetrics(bold).elidedText(m_caption.title, Qt::ElideRight, box.width());
+    const int indent = title.isEmpty() ? 0 : QFontMetrics(bold).horizontalAdvance(title) + scaled(TitleGap);
+    const QString what = firstLineOf(m_caption.what, box.width() - indent, QFontMetrics(plain));
+    const QString rest = m_caption.what.startsWith(what) ? m_caption.what.mid(what.size()).trimmed() : QString();
+    const bool isLong = !rest.isEmpty();  // then the reason gives way to the end of the sentence
+    const QString& why = isLong ? rest : m_caption.why;
+
+    const int gap = scaled(m_topic.isEmpty() ? 4 : 1);
+    const int first = QFontMetrics(plain).height();
+    const QFont& below = isLong ? plain : small;
+    const int second = why.isEmpty() ? 0 : gap + QFontMetrics(below).height();
+    const int above = m_topic.isEmpty() ? 0 : QFontMetrics(headline).height() + gap;
+    QRect line(box.x(), (height() - above - first - second) / 2, box.width(), 0);
+    const auto draw = [&](const QFont& font, const QColor& color, const QString& text, int x) {
+        line.setHeight(QFontMetrics(font).height());
+        p.setFont(font);
+        p.setPen(color);
+        p.drawText(line.adjusted(x, 0, 0, 0), TextFlags, text);
+    };
+    if (!m_topic.isEmpty()) {
+        draw(headline, theme.muted, QFontMetrics(headline).elidedText(m_topic, Qt::ElideRight, box.width()), 0);
+        line.moveTop(line.y() + above);
+    }
+    draw(bold, theme.text, title, 0);
+    draw(plain, theme.text, what, indent);
+    if (why.isEmpty()) return;
+    line.moveTop(line.y() + first + gap);
+    draw(below, isLong ? theme.text : theme.muted, fitSentences(why, box.width(), QFontMetrics(below)), 0);
+}
+
+bool CaptionBar::event(QEvent* event) {
+    if (event->type() != QEvent::ToolTip) return QWidget::event(event);
+    const auto* help = static_cast<QHelpEvent*>(event);
+    if (!textBox().contains(help->pos())) return QWidget::event(event);
+    const QString fullText = u"%1 %2\n\n%3"_s.arg(m_caption.title, m_caption.what, m_caption.why).trimmed();
+    QToolTip::showText(help->globalPos(), fullText, this);
+    return true;
+}
+
+void CaptionBar::changeEvent(QEvent* event) {
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::FontChange) updateAppearance();
+}
+
+}  // namespace qs::app
+
+#include "moc_caption_bar.cpp"

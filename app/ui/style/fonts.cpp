@@ -1,0 +1,72 @@
+#include "app/ui/style/fonts.h"
+
+#include <QApplication>
+#include <QFontDatabase>
+#include <QFontInfo>
+#include <algorithm>
+#include <cmath>
+
+namespace qs::app {
+
+namespace {
+
+constexpr qreal BaseFontPixels = 13;  ///< pixels of the desktop font for which all sizes are given
+constexpr qreal MaxDesktopScale = 1.5;
+
+void setApplicationFontSize(qreal pixels) {
+    QFont font = QApplication::font();
+    font.setPixelSize(static_cast<int>(std::lround(pixels)));
+    QApplication::setFont(font);
+}
+
+/// Lets Chinese signs that the usual fonts lack come from a font of the simplified script. Qt would take the Japanese
+/// one of a collection, in which colons and question marks stand in the middle of their square.
+void preferSimplifiedChineseFonts() {
+    const QStringList simplified{QStringLiteral("Noto Sans CJK SC"), QStringLiteral("Noto Sans SC"),
+                                 QStringLiteral("Source Han Sans SC"), QStringLiteral("WenQuanYi Micro Hei")};
+    for (const QString& family :
+         {QApplication::font().family(), QFontDatabase::systemFont(QFontDatabase::FixedFont).family(),
+          QStringLiteral("DejaVu Sans Mono"), QStringLiteral("monospace")})
+        // The family may be an alias, such as "Sans Serif"; the font that it stands for remains the first choice.
+        QFont::insertSubstitutions(family, QStringList{QFontInfo(QFont(family)).family()} + simplified);
+}
+
+}  // namespace
+
+void installFonts() {
+    preferSimplifiedChineseFonts();
+    setApplicationFontSize(BaseFontPixels * std::clamp(QFontInfo(QApplication::font()).pixelSize() / BaseFontPixels,
+                                                       1.0, MaxDesktopScale));
+}
+
+qreal fontScale() {
+    return std::max(1.0, QFontInfo(QApplication::font()).pixelSize() / BaseFontPixels);
+}
+
+int scaled(int pixels) {
+    return static_cast<int>(std::lround(pixels * fontScale()));
+}
+
+QFont uiFont(FontSize size, bool bold) {
+    QFont font = QApplication::font();
+    font.setPixelSize(scaled(static_cast<int>(size)));
+    font.setBold(bold);
+    return font;
+}
+
+QFont scaledFont(const QFont& font, qreal factor) {
+    QFont out = font;
+    const auto wanted = static_cast<int>(std::lround(QFontInfo(font).pixelSize() * factor));
+    out.setPixelSize(std::max(static_cast<int>(FontSize::Small), wanted));
+    return out;
+}
+
+ScopedFontScale::ScopedFontScale(qreal factor) : m_originalFont(QApplication::font()) {
+    setApplicationFontSize(std::ceil(QFontInfo(m_originalFont).pixelSize() * factor));
+}
+
+ScopedFontScale::~ScopedFontScale() {
+    QApplication::setFont(m_originalFont);
+}
+
+}  // namespace qs::app

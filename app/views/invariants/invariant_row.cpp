@@ -1,0 +1,161 @@
+#include "app/views/invariants/invariant_row.h"
+
+#include <QCoreApplication>
+#include <QPainter>
+#include <QPushButton>
+
+#include "app/model/store/text.h"
+#include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/wrapped_label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QColor stateColor(InvariantState state, const Theme& theme) {
+    switch (state) {
+        case InvariantState::NotExercised:
+            return theme.idle;
+        case InvariantState::Holds:
+            return theme.good;
+        case InvariantState::Violated:
+            return theme.bad;
+    }
+    return {};
+}
+
+QString stateText(InvariantState state) {
+    switch (state) {
+        case InvariantState::NotExercised:
+            return InvariantRow::tr("not tested yet");
+        case InvariantState::Holds:
+            return InvariantRow::tr("holds");
+        case InvariantState::Violated:
+            return InvariantRow::tr("violated");
+    }
+    return {};
+}
+
+QString checkCountText(const trace::CheckerStatus& status) {
+    if (status.premiseTrue == 0) return InvariantRow::tr("Nothing to check yet.");
+    return InvariantRow::tr("Checks so far: %1.").arg(status.premiseTrue);
+}
+
+/// The translation of a name or promise of a check (trace::CheckerStatus), which is a literal.
+QString translateInvariant(std::string_view literal) {
+    return QCoreApplication::translate("Checks", literal.data());
+}
+
+}  // namespace
+
+InvariantState invariantState(const trace::CheckerStatus& status) {
+    if (status.violations > 0) return InvariantState::Violated;
+    return status.premiseTrue > 0 ? InvariantState::Holds : InvariantState::NotExercised;
+}
+
+/// A disc with a check mark if the invariant holds, with a cross if it is violated, and otherwise empty.
+class InvariantIcon : public QWidget {
+public:
+    explicit InvariantIcon(QWidget* parent) : QWidget(parent) { setFixedSize(18, 18); }
+
+    void setState(InvariantState state, const Theme& theme) {
+        m_state = state;
+        m_theme = theme;
+        update();
+    }
+
+private:
+    void paintEvent(QPaintEvent* event) override;
+
+    InvariantState m_state = InvariantState::NotExercised;
+    Theme m_theme = lightTheme();
+};
+
+void InvariantIcon::paintEvent(QPaintEvent*) {
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    const QRectF disc = QRectF(rect()).adjusted(1.5, 1.5, -1.5, -1.5);
+    const QColor color = stateColor(m_state, m_theme);
+    painter.setPen(QPen(color, 1.5));
+    painter.setBrush(m_state == InvariantState::NotExercised ? QBrush(Qt::NoBrush) : QBrush(color));
+    painter.drawEllipse(disc);
+    const QPointF c = disc.center();
+    painter.setPen(QPen(m_theme.surface, 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    if (m_state == InvariantState::Holds) {
+        painter.drawPolyline(QPolygonF{c + QPointF(-3.5, 0.2), c + QPointF(-1, 2.8), c + QPointF(3.6, -2.8)});
+    } else if (m_state == InvariantState::Violated) {
+        painter.drawLine(c + QPointF(-2.8, -2.8), c + QPointF(2.8, 2.8));
+        painter.drawLine(c + QPointF(2.8, -2.8), c + QPointF(-2.8, 2.8));
+    }
+}
+
+InvariantRow::InvariantRow(QWidget* parent)
+    : QWidget(parent),
+      m_icon(new InvariantIcon(this)),
+      m_name(new WrappedLabel(this)),
+      m_stateLabel(named(new Label(this), u"invariantState"_s)),
+      m_messageLabel(named(new WrappedLabel(this), u"invariantMessage"_s)),
+      m_jump(named(new QPushButton(tr("Show"), this), u"invariantJump"_s)) {
+    m_messageLabel->setForegroundRole(QPalette::PlaceholderText);
+    m_jump->setToolTip(tr("Select the violating record in the Events panel"));
+
+    auto* heading = hbox({{m_name, 1}, {m_stateLabel, 0, Qt::AlignTop}});
+    heading->setSpacing(6);
+    auto* textColumn = vbox(nullptr, {heading, m_messageLabel, {m_jump, 0, Qt::AlignLeft}});
+    textColumn->setSpacing(2);
+    hbox(this, NoMargins, {{m_icon, 0, Qt::AlignTop}, {textColumn, 1}})->setSpacing(8);
+    connect(m_jump, &QPushButton::clicked, this, [this] {
+        if (m_violation) emit jumpRequested(m_violation->record);
+    });
+    refresh();
+}
+
+void InvariantRow::setStatus(const trace::CheckerStatus& status) {
+    m_status = status;
+    refresh();
+}
+
+void InvariantRow::setViolation(const trace::Violation& violation) {
+    if (m_violation) return;
+    m_violation = violation;
+    refresh();
+}
+
+void InvariantRow::setTheme(const Theme& theme) {
+    m_theme = theme;
+    refresh();
+}
+
+void InvariantRow::refresh() {
+    m_icon->setState(state(), m_theme);
+    QFont font = m_name->font();
+    font.setBold(state() == InvariantState::Violated);
+    m_name->setFont(font);
+    m_name->setWrappedText(translateInvariant(m_status.name));
+    m_stateLabel->setText(stateText(state()));
+    QPalette colored = palette();
+    colored.setColor(QPalette::WindowText,
+                     state() == InvariantState::NotExercised ? m_theme.muted : stateColor(state(), m_theme));
+    m_stateLabel->setPalette(colored);
+    const QString description = tr("%1 %2").arg(translateInvariant(m_status.description), checkCountText(m_status));
+    const QString sentence = m_violation ? translated(m_violation->text) : description;
+    m_messageLabel->setWrappedText(sentence);
+    // The tooltip explains the property; the sentence below the name appears only for a finding.
+    m_messageLabel->setVisible(m_violation.has_value());
+    m_jump->setVisible(m_violation.has_value());
+    setAccessibleName(tr("%1: %2").arg(m_name->text(), m_stateLabel->text()));
+    setAccessibleDescription(sentence);
+    const QString counts = tr("%1. Evaluated: %2, applicable: %3, violated: %4")
+                               .arg(QString::fromUtf8(m_status.id))
+                               .arg(m_status.evaluated)
+                               .arg(m_status.premiseTrue)
+                               .arg(m_status.violations);
+    setToolTip(description + u"\n\n"_s + counts);
+}
+
+}  // namespace qs::app
+
+#include "moc_invariant_row.cpp"

@@ -1,0 +1,143 @@
+#include "app/views/invariants/invariants_panel.h"
+
+#include <QToolButton>
+
+#include "app/ui/style/icons.h"
+#include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/stable_scroll_area.h"
+#include "app/views/invariants/invariant_row.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+InvariantsPanel::InvariantsPanel(QWidget* parent)
+    : QWidget(parent),
+      m_summary(named(wrappingLabel(this), u"invariantSummary"_s)),
+      m_scroll(new StableScrollArea(this)),
+      m_empty(wrappingLabel(tr("Invariants appear here once the ensemble is running."), nullptr)),
+      m_untested(toolButton(u"invariantsUntested"_s, {}, {}, nullptr)),
+      m_column(vbox(new QWidget, m_scroll->panelMargins(), {m_empty, m_untested, Spacer{}})) {
+    m_summary->setContentsMargins(16, 0, 16, 8);
+    m_summary->setTextFormat(Qt::RichText);
+    m_summary->hide();
+    m_column->setSpacing(8);
+    m_column->setSizeConstraint(QLayout::SetMinimumSize);
+    m_untested->setCheckable(true);
+    m_untested->setAutoRaise(true);
+    m_untested->setIcon(lineIcon(Icon::Forward));
+    m_untested->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_untested->hide();
+    connect(m_untested, &QToolButton::toggled, this, [this](bool on) {
+        m_untested->setIcon(lineIcon(on ? Icon::DropDown : Icon::Forward));
+        for (const auto& [id, row] : m_rows)
+            positionRow(*row);
+    });
+    m_scroll->setWidget(m_column->parentWidget());
+    vbox(this, NoMargins, {m_summary, m_scroll})->setSpacing(0);
+}
+
+void InvariantsPanel::setTraceIndex(const TraceIndex& index) {
+    m_index = &index;
+    connect(&index, &TraceIndex::updated, this, [this] {
+        if (isVisible()) updateFromIndex();
+    });
+    connect(&index, &TraceIndex::cursorChanged, this, [this] { setViewingHistory(!m_index->isLive()); });
+    updateFromIndex();
+    setViewingHistory(!index.isLive());
+}
+
+void InvariantsPanel::updateFromIndex() {
+    const auto& violations = m_index->violations();
+    addViolations({violations.begin() + static_cast<std::ptrdiff_t>(m_violationsRead), violations.end()});
+    m_violationsRead = violations.size();
+    if (!m_index->checks().empty()) setChecks(m_index->checks());
+}
+
+void InvariantsPanel::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    if (m_index) updateFromIndex();
+}
+
+void InvariantsPanel::positionRow(InvariantRow& row) {
+    const bool untested = row.state() == InvariantState::NotExercised;
+    const int fold = m_column->indexOf(m_untested);
+    const int at = m_column->indexOf(&row);
+    if (untested && at < fold) m_column->insertWidget(fold, &row);  // below the fold, which moves up by the removal
+    if (!untested && at > fold) m_column->insertWidget(fold, &row);
+    row.setVisible(!untested || m_untested->isChecked());
+}
+
+InvariantRow* InvariantsPanel::rowOf(const std::string& id) {
+    InvariantRow*& row = m_rows[id];
+    if (!row) {
+        row = new InvariantRow;
+        row->setTheme(m_theme);
+        m_column->insertWidget(m_column->count() - 1, row);
+        row->setVisible(m_untested->isChecked());
+        connect(row, &InvariantRow::jumpRequested, this, &InvariantsPanel::jumpRequested);
+        m_empty->hide();
+    }
+    return row;
+}
+
+void InvariantsPanel::setTheme(const Theme& theme) {
+    m_theme = theme;
+    for (const auto& [id, row] : m_rows) {
+        row->setTheme(theme);
+    }
+    if (!m_rows.empty()) updateSummary();
+}
+
+void InvariantsPanel::setViewingHistory(bool viewingHistory) {
+    m_viewingHistory = viewingHistory;
+    if (!m_rows.empty()) updateSummary();
+}
+
+void InvariantsPanel::setChecks(const std::vector<trace::CheckerStatus>& checks) {
+    for (const trace::CheckerStatus& status : checks) {
+        InvariantRow* row = rowOf(std::string(status.id));
+        row->setStatus(status);
+        positionRow(*row);
+    }
+    updateSummary();
+}
+
+void InvariantsPanel::addViolations(const std::vector<trace::Violation>& violations) {
+    if (violations.empty()) return;
+    for (const trace::Violation& violation : violations) {
+        InvariantRow* row = rowOf(violation.checkerId);
+        if (row->state() != InvariantState::Violated) m_column->insertWidget(0, row);
+        row->setViolation(violation);
+        row->show();
+    }
+    m_scroll->ensureVisible(0, 0);
+    updateSummary();
+}
+
+void InvariantsPanel::updateSummary() {
+    int holds = 0;
+    int waiting = 0;
+    int violated = 0;
+    for (const auto& [id, row] : m_rows) {
+        const InvariantState state = row->state();
+        ++(state == InvariantState::Holds ? holds : state == InvariantState::Violated ? violated : waiting);
+    }
+    QStringList parts;
+    if (violated > 0)
+        parts << u"<span style=\"color: %1\">%2</span>"_s.arg(m_theme.bad.name(), tr("%1 violated").arg(violated));
+    parts << tr("%1 hold").arg(holds);
+    if (waiting > 0) parts << tr("%1 not tested yet").arg(waiting);
+    const QString counts = parts.join(u" · "_s);
+    m_summary->setText(m_viewingHistory ? tr("Entire run: %1").arg(counts) : counts);
+    QPalette colored = palette();
+    colored.setColor(QPalette::WindowText, m_theme.muted);
+    m_summary->setPalette(colored);
+    m_summary->show();
+    m_untested->setText(tr("%n not tested yet", nullptr, waiting));
+    m_untested->setVisible(waiting > 0);
+}
+
+}  // namespace qs::app
+
+#include "moc_invariants_panel.cpp"

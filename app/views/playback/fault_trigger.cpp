@@ -1,0 +1,119 @@
+#include "app/views/playback/fault_trigger.h"
+
+#include <tuple>
+#include <utility>
+
+#include "app/model/store/text.h"
+
+namespace qs::app {
+
+using command::NodeSelector;
+
+FaultTrigger::FaultTrigger(PlaybackController& playback, CommandSink& sink, const TraceIndex& index, LiveStatus& live,
+                           QObject* parent)
+    : QObject(parent), m_playback(playback), m_sink(sink), m_index(index), m_live(live) {
+    connect(&live, &LiveStatus::disarmRequested, this, &FaultTrigger::disarm);
+    connect(&index, &TraceIndex::updated, this, &FaultTrigger::checkGoal);
+    connect(&playback, &PlaybackController::goalRequested, this,
+            [this](const RunGoal& goal) { m_isRunningToGoal = goal == m_goal; });
+    connect(&playback, &PlaybackController::goalReached, this, [this] {
+        if (!std::exchange(m_resumeAfterGoal, false)) return;
+        Speed on = m_playback.pace();
+        on.paused = false;
+        m_playback.requestSpeed(on);
+    });
+    // A change of pace cancels the goal, so it is set again. The call is queued, as the new pace must take effect
+    // first.
+    connect(
+        &playback, &PlaybackController::speedRequested, this,
+        [this](const Speed& pace) {
+            if (isArmed() && !pace.paused) m_playback.runUntil(m_goal);
+        },
+        Qt::QueuedConnection);
+}
+
+/// True: the ensemble runs in real time, and the user was told so. An arrangement needs time that can pause.
+bool FaultTrigger::rejectIfRealTime() {
+    if (!m_playback.controlsTime())
+        emit m_live.noticePosted(tr("This requires the simulator. A local cluster runs in real time."));
+    return !m_playback.controlsTime();
+}
+
+void FaultTrigger::killLeaderAtNextAck() {
+    if (rejectIfRealTime()) return;
+    const NodeId leader = m_index.live().leader();
+    if (!leader) return emit m_live.noticePosted(tr("There is no leader to crash."));
+    const QString message = tr("Node %1, the leader, will crash when it receives the next ACK.").arg(toQString(leader));
+    emit m_live.noticePosted(message);
+    arm(next<trace::ProposalAcked>(leader), {command::Kill{{NodeSelector::of(leader)}}}, message, false);
+}
+
+void FaultTrigger::withholdBestVote() {
+    if (rejectIfRealTime()) return;
+    const NodeId best = bestCandidate();
+    if (!best) return emit m_live.noticePosted(tr("This requires at least two running voters that can become leader."));
+    command::MessageSelector votes;
+    votes.from = {NodeSelector::of(best)};
+    votes.to = {NodeSelector::all()};
+    votes.kind = MessageKind::Notification;
+    const NodeId leader = m_index.live().leader();
+    std::vector<command::Command> now{command::Hold{votes}};
+    if (leader) now.push_back(command::Reset{{NodeSelector::of(leader)}, {NodeSelector::all()}, true});
+    m_sink.submitAll(now);
+    emit m_live.noticePosted(
+        leader
+            ? tr("Leader %1 is disconnected. Votes from the best candidate, node %2, are held until another node wins.")
+                  .arg(toQString(leader), toQString(best))
+            : tr("Votes from the best candidate, node %1, are held until another node wins.").arg(toQString(best)));
+    arm(next<trace::EpochProposed>(), {command::Release{votes}},
+        tr("Votes from node %1 are held until another node wins.").arg(toQString(best)), true);
+}
+
+void FaultTrigger::arm(const RunGoal& goal, std::vector<command::Command> commands, const QString& description,
+                       bool runOnDisarm) {
+    m_goal = goal;
+    m_goal.fullSpeed = false;
+    m_commands = std::move(commands);
+    m_runOnDisarm = runOnDisarm;
+    m_lastCheckedSeq = m_index.records().size();
+    m_resumeAfterGoal = false;
+    m_live.setArmedTrigger(description);
+    if (!m_playback.pace().paused) m_playback.runUntil(m_goal);
+}
+
+void FaultTrigger::disarm() {
+    if (!isArmed()) return;
+    const auto pendingCommands = std::exchange(m_commands, {});
+    m_live.setArmedTrigger({});
+    m_isRunningToGoal = false;
+    m_playback.cancelGoal();
+    if (m_runOnDisarm) m_sink.submitAll(pendingCommands);
+}
+
+void FaultTrigger::checkGoal() {
+    if (!isArmed()) return;
+    const RecordStore& records = m_index.records();
+    while (m_lastCheckedSeq < records.size()) {
+        if (!m_goal.metBy(records.at(++m_lastCheckedSeq))) continue;
+        m_resumeAfterGoal = std::exchange(m_isRunningToGoal, false);
+        m_live.setArmedTrigger({});
+        return m_sink.submitAll(std::exchange(m_commands, {}));
+    }
+}
+
+/// The living voter that wins an election by its epoch, last transaction and id; none: fewer than two voters can lead.
+NodeId FaultTrigger::bestCandidate() const {
+    const auto rank = [](const NodeState& n) { return std::tuple(n.zab.epoch, n.logged, n.id); };
+    const NodeState* best = nullptr;
+    int candidates = 0;
+    for (const auto& [id, node] : m_index.live().nodes()) {
+        if (!node.voter || !node.alive || m_index.membership().weightOf(id) == 0) continue;
+        ++candidates;
+        if (!best || rank(*best) < rank(node)) best = &node;
+    }
+    return candidates < 2 ? NodeId{} : best->id;
+}
+
+}  // namespace qs::app
+
+#include "moc_fault_trigger.cpp"

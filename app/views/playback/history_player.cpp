@@ -1,0 +1,101 @@
+#include "app/views/playback/history_player.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/common/slow_motion.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int FrameMs = 20;
+constexpr double MaxIdleUs = 1'000'000;   ///< longest wall time of a wait in which no message is under way
+constexpr double MaxBacklogUs = 100'000;  ///< more wall time than this is dropped, so that the past never jumps
+
+}  // namespace
+
+HistoryPlayer::HistoryPlayer(const TraceIndex& index, ViewState& state, const LiveStatus& live, QObject* parent)
+    : QObject(parent), m_index(index), m_state(state), m_live(live) {
+    m_frameTimer.setInterval(FrameMs);
+    m_frameTimer.setTimerType(Qt::PreciseTimer);
+    connect(&m_frameTimer, &QTimer::timeout, this, [this] { advance(m_wallClock.nsecsElapsed() / 1000); });
+}
+
+void HistoryPlayer::play() {
+    m_backlogUs = 0;
+    m_holdUs = 0;
+    m_awaited.reset();
+    m_wallClock.start();
+    m_frameTimer.start();
+    emit playingChanged();
+}
+
+void HistoryPlayer::stop() {
+    if (!m_frameTimer.isActive()) return;
+    m_frameTimer.stop();
+    emit playingChanged();
+}
+
+quint64 HistoryPlayer::nextNotableRecord(quint64 seq) const {
+    const RecordStore& records = m_index.records();
+    for (++seq; records.contains(seq); ++seq)
+        if (!slow_motion::isRoutine(records.at(seq))) return seq;
+    return 0;
+}
+
+double HistoryPlayer::speed(quint64 eventSeq, VirtualTime next) {
+    const Speed& pace = m_live.speedSetting();
+    if (!pace.automatic) return pace.factor;
+    const double wanted = m_index.leader() ? slow_motion::WriteUs : slow_motion::ElectionUs;
+    double shortest = 0;
+    for (const auto& [sent, flight] : m_index.inFlightMessages()) {
+        if (flight.held || flight.message.opensSession || trace::isHeartbeat(flight.message.kind)) continue;
+        const auto span = static_cast<double>(std::max<std::int64_t>((flight.endAt - flight.startAt).us, 1));
+        if (shortest == 0 || span < shortest) shortest = span;
+    }
+    if (shortest > 0) return std::min(shortest / wanted, 1.0);
+    if (std::exchange(m_awaited, eventSeq) != eventSeq)
+        m_waitSpeed = std::max(1.0, static_cast<double>((next - m_index.now()).us) / MaxIdleUs);
+    return m_waitSpeed;
+}
+
+void HistoryPlayer::advance(qint64 wallUs) {
+    m_wallClock.start();
+    if (m_index.isLive()) return stop();
+    const qint64 heldUs = std::min(wallUs, m_holdUs);
+    m_holdUs -= heldUs;
+    m_backlogUs = std::min(m_backlogUs + static_cast<double>(wallUs - heldUs), MaxBacklogUs);
+    const VirtualTime now = m_index.now();
+    const quint64 seq = m_index.shown().seq();
+    const quint64 eventSeq = nextNotableRecord(seq);
+    const VirtualTime next = eventSeq ? m_index.records().at(eventSeq).at : m_index.live().now();
+    const double factor = speed(eventSeq, next);
+    const VirtualTime reached = now + VirtualTime{static_cast<std::int64_t>(m_backlogUs * factor)};
+    if (reached == now && next > now) return;
+    const VirtualTime until = std::min(reached, next);  // the speed may change there
+    m_backlogUs = std::max(0.0, m_backlogUs - static_cast<double>((until - now).us) / factor);
+    const std::optional<Cursor> nextCaption = m_index.captions().after(seq);
+    if (m_live.speedSetting().pausesAtCaptions && nextCaption && nextCaption->time <= until) {
+        m_state.setCursor(*nextCaption);
+        return stop();
+    }
+    if (until >= m_index.live().now()) {
+        stop();
+        return m_state.setCursor({});
+    }
+    m_state.setCursor(Cursor{until, 0});
+    const bool isZab = m_index.setting().protocol == Protocol::Zab;
+    for (quint64 i = seq + 1; m_live.speedSetting().automatic && i <= m_index.shown().seq(); ++i) {
+        const trace::Record& r = m_index.records().at(i);
+        if (slow_motion::isValueAdopted(r)) m_holdUs = slow_motion::ValueAdoptedUs;
+        const auto* committed = trace::as<trace::Committed>(r);
+        if (isZab && committed && !opensSession(committed->txn, m_index.tables()) &&
+            slow_motion::isEarlyCommit(r, m_index.membership().voters.size()))
+            m_holdUs = slow_motion::CommitUs;
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_history_player.cpp"

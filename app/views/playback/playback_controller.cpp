@@ -1,0 +1,365 @@
+#include "app/views/playback/playback_controller.h"
+
+#include <QAction>
+#include <QActionGroup>
+#include <QMenu>
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <utility>
+
+#include "app/model/run/manual_delivery.h"
+#include "app/ui/style/icons.h"
+#include "app/views/playback/history_player.h"
+#include "app/views/playback/run_until_dialog.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The speeds to choose from: 1, 2 and 5 of each decade.
+constexpr std::array<double, 16> Speeds{0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000};
+constexpr double Fast = 10;
+
+/// Makes one choice of the menu's entries: at most one of them is checked, and the menu shows that.
+void makeExclusive(QMenu& menu) {
+    auto* group = new QActionGroup(&menu);
+    for (QAction* action : menu.actions())
+        group->addAction(action);
+}
+
+}  // namespace
+
+QString speedText(double speed) {
+    if (speed <= 0) return u"0x"_s;
+    if (speed >= 1) return u"%1x"_s.arg(speed, 0, 'g', speed >= 1000 ? 4 : 3);
+    const double inverse = 1 / speed;
+    if (inverse < 1.5) return u"%1x"_s.arg(speed, 0, 'g', 2);
+    if (std::abs(inverse - std::round(inverse)) < 0.01) return u"1/%1x"_s.arg(std::round(inverse));
+    return u"%1x"_s.arg(speed, 0, 'g', 2);
+}
+
+QString speedLabel(const Speed& pace) {
+    if (pace.manualDelivery) return PlaybackController::tr("manual");
+    if (pace.automatic) return PlaybackController::tr("slow motion");
+    return pace.factor == 1 ? PlaybackController::tr("real time") : speedText(pace.factor);
+}
+
+PlaybackController::PlaybackController(const TraceIndex& index, ViewState& state, LiveStatus& live, QWidget& window)
+    : QObject(&window),
+      m_index(index),
+      m_state(state),
+      m_live(live),
+      m_window(window),
+      m_historyPlayer(new HistoryPlayer(index, state, live, this)),
+      m_pause(new PauseAction(this)),
+      m_stepEvent(new QAction(lineIcon(Icon::StepEvent), tr("Step e&vent"), this)),
+      m_stepMessage(new QAction(lineIcon(Icon::StepMessage), tr("&Step"), this)),
+      m_record(new QAction(lineIcon(Icon::Record), tr("Reco&rd"), this)),
+      m_untilMenu(new QMenu(tr("Run &until"), &window)),
+      m_speedMenu(new QMenu(tr("Sp&eed"), &window)) {
+    m_pause->setObjectName(u"transportPause"_s);
+    m_stepEvent->setObjectName(u"transportStepEvent"_s);
+    m_stepEvent->setShortcut(Qt::Key_F10);
+    m_stepEvent->setToolTip(tr("Pause, or process the next event if already paused (F10)"));
+    m_stepMessage->setObjectName(u"transportStepMessage"_s);
+    m_stepMessage->setIconText(tr("Step"));
+    m_stepMessage->setShortcut(Qt::Key_F11);
+    m_stepMessage->setToolTip(tr("Pause, or run to the next non-heartbeat message if already paused (F11)"));
+    m_record->setObjectName(u"transportRecord"_s);
+    m_record->setCheckable(true);
+    m_record->setShortcut(Qt::Key_F9);
+    m_record->setToolTip(
+        tr("Record your actions (F9). Click again to save them as a scenario that reproduces this run."));
+    m_latestCaptionSeq = latestCaptionSeq();
+    makeUntilMenu();
+    makeSpeedMenu();
+    connect(m_pause, &QAction::triggered, this, &PlaybackController::togglePause);
+    connect(m_historyPlayer, &HistoryPlayer::playingChanged, this, &PlaybackController::refresh);
+    connect(m_stepEvent, &QAction::triggered, this, [this] {
+        if (!controlsTime() || leaveHistory()) return;
+        if (!pace().paused) return setPaused(true);
+        emit stepEventRequested();
+    });
+    connect(m_stepMessage, &QAction::triggered, this, &PlaybackController::step);
+    connect(m_record, &QAction::triggered, this, [this](bool on) {
+        m_live.setRecording(on);
+        emit recordingRequested(on);
+    });
+    connect(&m_live, &LiveStatus::playbackChanged, this, &PlaybackController::refresh);
+    connect(&m_live, &LiveStatus::failed, this, &PlaybackController::refresh);
+    connect(&m_live, &LiveStatus::manualDeliveryRequested, this, &PlaybackController::setManualDelivery);
+    connect(&m_live, &LiveStatus::nextCaptionRequested, this, &PlaybackController::runToNextCaption);
+    connect(&m_index, &TraceIndex::updated, this, &PlaybackController::pauseIfNewCaption);
+    connect(&m_index, &TraceIndex::cursorChanged, this, &PlaybackController::onCursorChanged);
+    connect(&m_index, &TraceIndex::cursorChanged, this, &PlaybackController::refreshPause);
+    refresh();
+}
+
+QList<QAction*> PlaybackController::actions() const {
+    return {m_pause, m_stepMessage, m_stepEvent, m_untilMenu->menuAction(), m_speedMenu->menuAction()};
+}
+
+void PlaybackController::makeUntilMenu() {
+    m_untilMenu->setObjectName(u"transportUntilMenu"_s);
+    const auto add = [this](const QString& label, const RunGoal& goal) {
+        m_untilMenu->addAction(label, this, [this, goal] { runUntil(goal); });
+    };
+    add(tr("A &leader establishes its epoch"), next<trace::EpochEstablished>());
+    add(tr("The next &proposal"), next<trace::Proposed>());
+    add(tr("The next &commit"), next<trace::Committed>());
+    add(tr("A &role changes"), RunGoal{RunGoal::Kind::RoleChange});
+    add(tr("A client gets &a response"), next<trace::ClientReturn>());
+    add(tr("An invariant is &violated"), RunGoal{RunGoal::Kind::Violation});
+    m_untilMenu->addSeparator();
+    for (const int seconds : {1, 10, 60}) {
+        m_untilMenu->addAction(tr("&%n virtual second(s) from now", nullptr, seconds), this, [this, seconds] {
+            RunGoal goal;
+            goal.time = m_index.live().now() + VirtualTime::ofMs(std::int64_t{1000} * seconds);
+            runUntil(goal);
+        });
+    }
+    m_untilMenu->addSeparator();
+    m_untilMenu->addAction(tr("Cu&stom condition..."), Qt::Key_F7, this, &PlaybackController::showRunUntilDialog);
+}
+
+QAction* PlaybackController::addSpeedAction(QMenu& menu, const QString& title, const Speed& pace) {
+    QAction* action = menu.addAction(title, this, [this, pace] {
+        Speed wanted = m_live.speedSetting();
+        wanted.paused = wanted.paused && !wanted.manualDelivery;
+        wanted.manualDelivery = false;
+        wanted.automatic = pace.automatic;
+        wanted.factor = pace.factor;
+        requestSpeed(wanted);
+    });
+    action->setCheckable(true);
+    const auto show = [this, action, pace] {
+        const Speed& now = m_live.speedSetting();
+        const bool same = now.automatic == pace.automatic && (pace.automatic || now.factor == pace.factor);
+        action->setChecked(same && !now.manualDelivery);
+    };
+    connect(&m_live, &LiveStatus::playbackChanged, action, show);
+    connect(action, &QAction::triggered, action, show);  // a click on the present pace must not uncheck it
+    show();
+    return action;
+}
+
+QAction* PlaybackController::addToggleAction(const QString& title, bool Speed::*field,
+                                             void (PlaybackController::*set)(bool)) {
+    QAction* action = m_speedMenu->addAction(title);
+    action->setCheckable(true);
+    connect(action, &QAction::triggered, this, set);
+    connect(&m_live, &LiveStatus::playbackChanged, action,
+            [this, action, field] { action->setChecked(m_live.speedSetting().*field); });
+    action->setChecked(m_live.speedSetting().*field);
+    return action;
+}
+
+void PlaybackController::makeSpeedMenu() {
+    m_speedMenu->setObjectName(u"transportPaceMenu"_s);
+    addSpeedAction(*m_speedMenu, tr("Slow &motion while messages are in flight"), {false, true, 1});
+    m_realTime = addSpeedAction(*m_speedMenu, tr("&Real time"), {false, false, 1});
+    addSpeedAction(*m_speedMenu, tr("&Fast (10x)"), {false, false, Fast});
+    addToggleAction(tr("Manual delivery: &hold every message"), &Speed::manualDelivery,
+                    &PlaybackController::setManualDelivery);
+    makeExclusive(*m_speedMenu);
+    m_speedMenu->addSeparator();
+    m_pauseAtCaptions = addToggleAction(tr("Pau&se at each caption"), &Speed::pausesAtCaptions,
+                                        &PlaybackController::setPauseAtCaptions);
+    m_pauseAtCaptions->setIcon(lineIcon(Icon::Caption));
+    m_pauseAtCaptions->setIconVisibleInMenu(false);
+    m_speedMenu->addSeparator();
+    QMenu* others = m_speedMenu->addMenu(tr("&Other speeds"));
+    for (const double speed : Speeds)
+        addSpeedAction(*others, u'&' + speedText(speed), {false, false, speed});
+    makeExclusive(*others);
+    m_speedMenu->addAction(tr("S&lower"), QKeySequence(u"Ctrl+Down"_s), this, [this] { changeSpeed(-1); });
+    m_speedMenu->addAction(tr("F&aster"), QKeySequence(u"Ctrl+Up"_s), this, [this] { changeSpeed(1); });
+}
+
+void PlaybackController::requestSpeed(const Speed& pace) {
+    m_speedAfterGoal.reset();
+    if (pace == m_live.speedSetting() || !controlsTime()) return;
+    m_isRunningToGoal = false;
+    m_live.setSpeedSetting(pace);
+    emit speedRequested(pace);
+}
+
+void PlaybackController::setPaused(bool paused) {
+    if (!paused) leaveHistory();
+    Speed wanted = pace();
+    wanted.paused = paused;
+    wanted.manualDelivery = wanted.manualDelivery && paused;
+    if (paused && std::exchange(m_pauseOnce, false)) wanted.pausesAtCaptions = false;
+    requestSpeed(wanted);
+}
+
+void PlaybackController::togglePause() {
+    if (m_historyPlayer->isPlaying()) {
+        m_isPausedForHistory = false;
+        m_historyPlayer->stop();
+    } else if (pace().paused && !m_index.isLive()) {
+        m_isPausedForHistory = true;
+        m_historyPlayer->play();
+    } else {
+        setPaused(!pace().paused);
+    }
+}
+
+/// Time waits for whoever looks at the past, unless it is on its way to a goal, or a program from outside is connected,
+/// which would wait for its answers.
+void PlaybackController::onCursorChanged() {
+    if (m_index.isLive()) {
+        if (std::exchange(m_isPausedForHistory, false)) setPaused(false);
+    } else if (!pace().paused && !m_isRunningToGoal && controlsTime() && m_live.clients().isEmpty()) {
+        Speed wanted = pace();
+        wanted.paused = true;
+        requestSpeed(wanted);
+        m_isPausedForHistory = true;
+    }
+}
+
+/// Shows the present again, and leaves the run paused if it is. False: the present is shown already.
+bool PlaybackController::leaveHistory() {
+    m_isPausedForHistory = false;
+    m_historyPlayer->stop();
+    if (m_index.isLive()) return false;
+    m_state.setCursor({});
+    return true;
+}
+
+void PlaybackController::setManualDelivery(bool on) {
+    leaveHistory();
+    Speed wanted = pace();
+    wanted.paused = wanted.manualDelivery = on;
+    requestSpeed(wanted);
+}
+
+void PlaybackController::setPauseAtCaptions(bool on) {
+    m_pauseOnce = false;
+    Speed wanted = pace();
+    wanted.pausesAtCaptions = on;
+    requestSpeed(wanted);
+}
+
+void PlaybackController::runToNextCaption() {
+    if (!controlsTime()) return;
+    leaveHistory();
+    Speed wanted = pace();
+    m_pauseOnce = m_pauseOnce || !wanted.pausesAtCaptions;
+    wanted.paused = wanted.manualDelivery = false;
+    wanted.pausesAtCaptions = true;
+    requestSpeed(wanted);
+}
+
+/// A caption that only grows, such as one more follower that has joined, is no new sentence.
+quint64 PlaybackController::latestCaptionSeq() const {
+    const CaptionLog& log = m_index.captions();
+    const quint64 caption = log.captions().empty() ? 0 : log.captions().back().first;
+    const trace::Narration* narration = log.narration(m_index.live().seq());
+    return std::max<quint64>(caption, narration ? narration->after + 1 : 0);
+}
+
+void PlaybackController::pauseIfNewCaption() {
+    const quint64 newest = latestCaptionSeq();
+    if (newest <= m_latestCaptionSeq) return;
+    m_latestCaptionSeq = newest;
+    if (!pace().pausesAtCaptions || m_isRunningToGoal) return;
+    m_isPausedForHistory = false;
+    setPaused(true);
+}
+
+void PlaybackController::step() {
+    if (!controlsTime() || leaveHistory()) return;
+    if (!pace().paused) return setPaused(true);
+    if (pace().manualDelivery && m_index.setting().protocol == Protocol::Paxos) return stepManually();
+    emit stepMessageRequested();
+}
+
+void PlaybackController::stepManually() {
+    const auto next = nextStep(m_index.live(), m_state.selectedRecord(), m_live);
+    if (next) return emit manualStepRequested(*next);
+    emit m_live.noticePosted(tr("No messages are in flight. Propose a value."));
+}
+
+void PlaybackController::handleGoalReached() {
+    Speed now = pace();
+    now.paused = true;
+    if (std::exchange(m_pauseOnce, false)) now.pausesAtCaptions = false;
+    m_isRunningToGoal = m_isPausedForHistory = false;
+    m_live.setSpeedSetting(now);
+    emit goalReached();
+    if (const auto after = std::exchange(m_speedAfterGoal, {})) requestSpeed(*after);
+}
+
+void PlaybackController::runUntil(const RunGoal& goal) {
+    m_speedAfterGoal.reset();
+    if (!controlsTime()) return;
+    leaveHistory();
+    Speed now = pace();
+    now.paused = now.manualDelivery = false;
+    m_isRunningToGoal = true;
+    m_live.setSpeedSetting(now);
+    emit goalRequested(goal);
+}
+
+void PlaybackController::fastForwardTo(const RunGoal& goal) {
+    if (!controlsTime()) return;
+    const Speed before = pace();
+    runUntil(goal);
+    m_speedAfterGoal = before;
+}
+
+/// A pace that is set anew cancels the goal.
+void PlaybackController::cancelGoal() {
+    if (!pace().paused && controlsTime()) emit speedRequested(pace());
+}
+
+void PlaybackController::showRunUntilDialog() {
+    RunUntilDialog dialog(m_index.membership().all(), m_index.live().now(), &m_window);
+    if (dialog.exec() == QDialog::Accepted && dialog.goal()) runUntil(*dialog.goal());
+}
+
+void PlaybackController::changeSpeed(int direction) {
+    const double from = pace().automatic ? 1 : pace().factor;
+    double wanted = from;
+    if (direction > 0) {
+        const auto faster = std::find_if(Speeds.begin(), Speeds.end(), [&](double each) { return each > from; });
+        wanted = faster == Speeds.end() ? Speeds.back() : *faster;
+    } else {
+        const auto slower = std::find_if(Speeds.rbegin(), Speeds.rend(), [&](double each) { return each < from; });
+        wanted = slower == Speeds.rend() ? Speeds.front() : *slower;
+    }
+    Speed chosen = pace();
+    chosen.paused = chosen.paused && !chosen.manualDelivery;
+    chosen.manualDelivery = chosen.automatic = false;
+    chosen.factor = wanted;
+    requestSpeed(chosen);
+}
+
+void PlaybackController::refreshPause() {
+    const bool paused = pace().paused && !m_historyPlayer->isPlaying();
+    QString tip;
+    if (paused && !m_index.isLive()) tip = tr("Replay from here to the live state (Space)");
+    if (!controlsTime()) tip = tr("A local cluster runs in real time and cannot be paused");
+    m_pause->showPaused(paused, tip);
+}
+
+void PlaybackController::refresh() {
+    const bool runs = controlsTime() && m_live.failure().isEmpty();
+    refreshPause();
+    m_record->setChecked(m_live.isRecording());
+    m_record->setText(m_live.isRecording() ? tr("Save &recording...") : tr("Reco&rd"));
+    for (QAction* action :
+         {pauseAction(), m_stepEvent, m_stepMessage, m_record, m_untilMenu->menuAction(), m_speedMenu->menuAction()})
+        action->setEnabled(runs);
+    for (QMenu* menu : {m_untilMenu, m_speedMenu})
+        for (QAction* action : menu->actions())
+            action->setEnabled(runs);
+}
+
+}  // namespace qs::app
+
+#include "moc_playback_controller.cpp"

@@ -1,0 +1,64 @@
+#include "app/views/playback/propose_controller.h"
+
+#include <QMenu>
+#include <algorithm>
+
+#include "app/model/store/text.h"
+#include "app/model/text/paxos_text.h"
+#include "app/ui/style/icons.h"
+
+namespace qs::app {
+
+ProposeController::ProposeController(const Context& context, QObject* parent) : QObject(parent), m_context(context) {}
+
+NodeId ProposeController::nextProposer() const {
+    const ClusterState& state = m_context.run.index.live();
+    NodeId out;
+    for (const NodeId node : state.paxos().rules().proposers.nodes()) {
+        if (!state.node(node).alive || state.node(node).frozen) continue;
+        if (!out || state.paxos().node(node).ballot < state.paxos().node(out).ballot) out = node;
+    }
+    return out;
+}
+
+std::string ProposeController::nextValue() const {
+    const auto& index = m_context.run.index;
+    const auto& known = index.live().paxos().values();
+    const auto isNew = [&](const char* value) {
+        return std::ranges::none_of(known, [&](trace::TextRef ref) { return index.tables().text(ref) == value; });
+    };
+    const auto next = std::ranges::find_if(Values, isNew);
+    return next == Values.end() ? Values.front() : *next;
+}
+
+QString ProposeController::disabledReason() const {
+    const NodeId node = nextProposer();
+    return node ? m_context.sink.disabledReason(nextCommand()) : tr("No proposer is running.");
+}
+
+QString ProposeController::labelFor(NodeId node, const std::string& value) const {
+    return tr("Propose %1 at %2").arg(toQString(value), nameOf(node, m_context.run.index.tables()));
+}
+
+void ProposeController::proposeNext() {
+    if (disabledReason().isEmpty()) m_context.sink.submit(nextCommand());
+}
+
+void ProposeController::fillMenu(QMenu& menu, NodeId node) {
+    constexpr std::size_t MenuValueCount = 3;
+    const TraceIndex& index = m_context.run.index;
+    const NodeState& view = index.live().node(node);
+    for (std::size_t i = 0; i < MenuValueCount; ++i) {
+        const command::Propose command = propose(node, Values[i]);
+        const QString reason =
+            view.alive && !view.frozen ? m_context.sink.disabledReason(command) : tr("The node is not running.");
+        QAction* action = menu.addAction(lineIcon(Icon::Write), labelFor(node, Values[i]), this,
+                                         [this, command] { m_context.sink.submit(command); });
+        action->setEnabled(reason.isEmpty());
+        action->setToolTip(reason);
+    }
+}
+
+}  // namespace qs::app
+
+#include "moc_propose_controller.cpp"

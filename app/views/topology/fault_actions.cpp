@@ -1,0 +1,65 @@
+#include "app/views/topology/fault_actions.h"
+
+#include <QCoreApplication>
+#include <QMenu>
+#include <QWidgetAction>
+#include <algorithm>
+
+#include "app/ui/style/fonts.h"
+#include "app/ui/widgets/label.h"
+
+namespace qs::app {
+
+namespace {
+
+class FaultActions {
+    Q_DECLARE_TR_FUNCTIONS(TopologyCanvas)
+};
+
+/// Whether no message passes between the node and any other.
+bool isIsolated(NodeId node, const ClusterState& state) {
+    const auto& cuts = state.cuts();
+    return state.nodes().size() > 1 && std::ranges::all_of(state.nodes(), [&](const auto& other) {
+               return other.first == node || (cuts.contains({node, other.first}) && cuts.contains({other.first, node}));
+           });
+}
+
+}  // namespace
+
+std::vector<FaultAction> faultActionsFor(const NodeState& node, const ClusterState& state) {
+    const command::Selection it = command::selectNode(node.id);
+    const command::Selection all{command::NodeSelector::all()};
+    std::vector<FaultAction> out;
+    if (isIsolated(node.id, state)) {
+        out.push_back({Icon::Heal, FaultActions::tr("Reconnect"), command::Heal{it, all, true}});
+    } else {
+        out.push_back({Icon::Partition, FaultActions::tr("Isolate"), command::Cut{it, all, true}});
+    }
+    if (node.alive) {
+        out.push_back({Icon::Fault, FaultActions::tr("Crash"), command::Kill{it}});
+    } else {
+        out.push_back({Icon::Resume, FaultActions::tr("Restart"), command::Restart{it}});
+    }
+    if (node.frozen) {
+        out.push_back({Icon::Freeze, FaultActions::tr("Thaw"), command::Thaw{it}});
+    } else {
+        out.push_back({Icon::Freeze, FaultActions::tr("Freeze"), command::Freeze{it}, node.alive});
+    }
+    const bool slow = node.cost.us != 0;
+    out.push_back({Icon::Slow, slow ? FaultActions::tr("Restore speed") : FaultActions::tr("Slow down"),
+                   command::Slow{it, VirtualTime::ofMs(slow ? 0 : 20)}});
+    return out;
+}
+
+void addMenuTitle(QMenu& menu, const QString& title) {
+    auto* label = new Label(title);
+    label->setFont(uiFont(FontSize::Table, true));
+    label->setContentsMargins(10, 6, 10, 4);
+    auto* action = new QWidgetAction(&menu);
+    action->setDefaultWidget(label);
+    action->setText(title);
+    action->setSeparator(true);  // the keyboard passes over it
+    menu.addAction(action);
+}
+
+}  // namespace qs::app

@@ -1,0 +1,63 @@
+#include "app/views/znodes/actions/batch_progress_bar.h"
+
+#include <QGridLayout>
+#include <QProgressBar>
+#include <QPushButton>
+
+#include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/label.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int MessageTimeoutMs = 10'000;  ///< time to read a sentence
+
+}  // namespace
+
+BatchProgressBar::BatchProgressBar(WriteBatch& batch, QWidget* parent)
+    : QWidget(parent),
+      m_batch(batch),
+      m_label(named(new Label(this), u"runWords"_s)),
+      m_bar(named(new QProgressBar(this), u"runBar"_s)),
+      m_stop(named(new QPushButton(tr("Stop"), this), u"runStop"_s)) {
+    m_label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_bar->setFormat(tr("%v of %m"));
+    m_stop->setToolTip(tr("Stop sending requests. The request in flight may still be applied."));
+    auto* grid = new QGridLayout(this);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->addWidget(m_label, 0, 0, 1, 2);
+    grid->addWidget(m_bar, 1, 0);
+    grid->addWidget(m_stop, 1, 1);
+    connect(m_stop, &QPushButton::clicked, &m_batch, &WriteBatch::cancel);
+    connect(&m_batch, &WriteBatch::changed, this, &BatchProgressBar::refresh);
+    m_messageTimer.setSingleShot(true);
+    m_messageTimer.setInterval(MessageTimeoutMs);
+    connect(&m_messageTimer, &QTimer::timeout, this, &BatchProgressBar::refresh);
+    refresh();
+}
+
+void BatchProgressBar::showResult(const QString& message) {
+    if (m_batch.isRunning()) return;
+    m_label->setText(message);
+    m_messageTimer.start();
+    refresh();
+}
+
+void BatchProgressBar::refresh() {
+    setVisible(m_batch.isRunning() || m_messageTimer.isActive());
+    m_label->setWordWrap(!m_batch.isRunning());  // a label that wraps can push the bar and Stop out of a low panel
+    m_bar->setVisible(m_batch.isRunning());
+    m_stop->setVisible(m_batch.isRunning());
+    if (!m_batch.isRunning()) return;
+    m_label->setText(m_batch.title());
+    m_bar->setToolTip(tr("%1 (waiting for the ensemble)").arg(m_batch.title()));
+    m_bar->setRange(0, m_batch.total());
+    m_bar->setValue(m_batch.completed());
+}
+
+}  // namespace qs::app
+
+#include "moc_batch_progress_bar.cpp"

@@ -1,0 +1,43 @@
+// Work on a thread of the pool, for results that take longer than a key may take.
+#pragma once
+
+#include <QFuture>
+#include <QPromise>
+#include <QThreadPool>
+#include <functional>
+#include <memory>
+
+#include "app/common/handoff.h"
+
+namespace qs::app {
+
+/// Runs `task` on the global thread pool.
+template <class Task>
+void startTask(Task task) {
+    std::function<void()> run = [task = std::move(task)] {
+        handoff::takeOver();
+        task();
+    };
+    handoff::releaseFence();
+    QThreadPool::globalInstance()->start(std::move(run));
+}
+
+/// Requires: `work` owns all that it reads.
+template <class Work>
+auto runAsync(Work work) {
+    const auto promise = std::make_shared<QPromise<decltype(work())>>();
+    promise->start();
+    startTask([promise, work = std::move(work)] {
+        promise->addResult(work());
+        promise->finish();
+    });
+    return promise->future();
+}
+
+/// Destroys a value that has very many parts.
+template <class Value>
+void destroyAsync(Value value) {
+    startTask([owned = std::make_shared<Value>(std::move(value))] {});
+}
+
+}  // namespace qs::app

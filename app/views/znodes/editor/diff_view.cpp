@@ -1,0 +1,269 @@
+#include "app/views/znodes/editor/diff_view.h"
+
+#include <QAction>
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QFontDatabase>
+#include <QScrollBar>
+#include <QSplitter>
+#include <QToolButton>
+#include <algorithm>
+#include <optional>
+
+#include "app/common/plain_text.h"
+#include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/long_line_edit.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A coloured bar and bold type, so that the marks do not depend on colour alone.
+QTextCharFormat markFormat(const QPalette& palette, bool isStrong) {
+    QTextCharFormat format;
+    QColor tint = palette.color(QPalette::Highlight);
+    tint.setAlphaF(isStrong ? 0.35f : 0.15f);
+    format.setBackground(tint);
+    format.setFontWeight(QFont::Bold);
+    format.setProperty(QTextFormat::FullWidthSelection, true);
+    return format;
+}
+
+/// Puts the cursor at the place, and that into the middle of the pane. `line`, `column`: from 0.
+void centerOn(LongLineEdit& edit, int line, int column) {
+    QScrollBar* across = edit.horizontalScrollBar();
+    edit.goTo(line + 1, column + 1);
+    edit.centerCursor();
+    const int x = across->value() + edit.cursorRect().x();
+    const int width = edit.viewport()->width();
+    across->setValue(x < width * 3 / 4 ? 0 : x - width / 2);
+}
+
+}  // namespace
+
+DiffView::DiffView(const std::vector<const std::string*>& values, DataView wanted, QWidget* parent)
+    : QWidget(parent),
+      m_view(wanted),
+      m_count(named(new Label(this), u"differenceCount"_s)),
+      m_splitter(new QSplitter(this)) {
+    for (const std::string* value : values) {
+        if (!isEditableText(*value)) m_view = {DataFormat::Hex};
+        m_view.formatted = m_view.formatted && canBeFormatted(*value);
+        m_isLong = m_isLong || value->size() > LongLineEdit::LargeTextThreshold;
+    }
+    m_splitter->setChildrenCollapsible(false);
+    addNavigationAction(tr("\u25b2 Previous"), u"previousDifference"_s, {Qt::SHIFT | Qt::Key_F8, Qt::ALT | Qt::Key_Up},
+                        -1);
+    addNavigationAction(tr("\u25bc Next"), u"nextDifference"_s, {Qt::Key_F8, Qt::ALT | Qt::Key_Down}, 1);
+    auto* row = new QHBoxLayout;
+    for (QAction* action : actions()) {
+        auto* button = new QToolButton(this);
+        button->setDefaultAction(action);
+        button->setFocusPolicy(Qt::TabFocus);
+        row->addWidget(button);
+        if (action == actions().last()) button->setFocus();
+    }
+    row->addWidget(m_count, 1);
+    vbox(this, NoMargins, {{m_splitter, 1}, row});
+    connect(&m_next, &QTimer::timeout, this, &DiffView::step);
+}
+
+void DiffView::addNavigationAction(const QString& text, const QString& name, const QList<QKeySequence>& keys,
+                                   int offset) {
+    QAction* action = addAction(text, this, [this, offset] { stepDifference(offset); });
+    action->setObjectName(name);
+    action->setShortcuts(keys);
+    action->setToolTip(QKeySequence::listToString(keys, QKeySequence::NativeText));
+    action->setEnabled(false);
+}
+
+LongLineEdit* DiffView::addPane(const QString& title, const QString& name) {
+    auto* box = new QWidget(m_splitter);
+    auto* label = wrappingLabel(title, box);
+    auto* edit = named(new LongLineEdit(box), name);
+    edit->setAccessibleName(title);
+    edit->setReadOnly(true);
+    edit->setTabChangesFocus(true);
+    edit->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
+    // Without wrapping, each row of a long line would be a whole piece to lay out and paint.
+    if (!m_isLong) edit->setLineWrapMode(LongLineEdit::NoWrap);
+    label->setBuddy(edit);
+    vbox(box, NoMargins, {label, {edit, 1}});
+    const auto updateVisibleMarks = [this, i = m_panes.size()] {
+        if (visibleSpanOf(*m_panes[i].edit) != m_panes[i].visibleSpan) showMarks(m_panes[i]);
+    };
+    connect(edit, &LongLineEdit::updateRequest, edit, updateVisibleMarks, Qt::QueuedConnection);
+    connect(edit->verticalScrollBar(), &QScrollBar::rangeChanged, edit, updateVisibleMarks, Qt::QueuedConnection);
+    m_panes.push_back({edit});
+    m_origins.emplace_back();
+    return edit;
+}
+
+void DiffView::enqueue(std::function<void()> step) {
+    if (!m_isLong) return step();
+    m_steps.push_back(std::move(step));
+    m_next.start();
+}
+
+void DiffView::runPendingSteps() {
+    while (!m_steps.empty())
+        step();
+}
+
+void DiffView::step() {
+    const std::function<void()> first = std::move(m_steps.front());
+    m_steps.pop_front();
+    if (m_steps.empty()) m_next.stop();
+    first();
+}
+
+// --- Differences ---------------------------------------------------------------------------------------------------
+
+std::size_t DiffView::paneIndexOf(const LongLineEdit* edit) const {
+    return static_cast<std::size_t>(std::ranges::find(m_panes, edit, &Pane::edit) - m_panes.begin());
+}
+
+void DiffView::compareWith(const LongLineEdit* base) {
+    m_base = paneIndexOf(base);
+    for (std::size_t i = 0; i < m_panes.size(); ++i)
+        enqueue([this, i] { read((m_base + i) % m_panes.size()); });
+    enqueue([this] { findDifferences(); });
+    addMarkingSteps();
+    enqueue([this] { stepDifference(0); });
+}
+
+/// Short texts are compared before their panes have a size.
+void DiffView::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    if (!event->spontaneous()) stepDifference(0);
+}
+
+void DiffView::recompare(const LongLineEdit* edited) {
+    enqueue([this, edited] {
+        read(paneIndexOf(edited));
+        findDifferences();
+    });
+    addMarkingSteps();
+}
+
+/// Do not call this from a step. The new steps would run after later steps that expect the marks to exist.
+void DiffView::addMarkingSteps() {
+    for (std::size_t i = 0; i < m_panes.size(); ++i)
+        enqueue([this, i] { findMarks(i); });
+}
+
+/// Requires: the base was read before any other pane.
+void DiffView::read(std::size_t pane) {
+    Pane& own = m_panes[pane];
+    own.text = own.edit->text();
+    own.lines = linesOf(own.text);
+    m_origins[pane] = originsOf(own.lines, m_panes[m_base].lines);
+}
+
+/// The present difference stays at its place in the base.
+void DiffView::findDifferences() {
+    const int line = m_differences.empty() ? 0 : m_differences[m_current][m_base].begin;
+    m_differences = differencesOf(m_origins);
+    m_current = 0;
+    while (m_current + 1 < m_differences.size() && m_differences[m_current][m_base].end < line)
+        ++m_current;
+    showCount();
+}
+
+/// Marks the lines that the base lacks, or in the base all lines of the differences.
+void DiffView::findMarks(std::size_t pane) {
+    Pane& own = m_panes[pane];
+    const std::vector<int> starts = own.edit->lineStarts();
+    own.marks.clear();
+    for (std::size_t i = 0; i < m_differences.size(); ++i) {
+        const LineRange run = m_differences[i][pane];
+        // The user may have deleted lines since the pane was read.
+        const std::size_t end = std::min(static_cast<std::size_t>(run.end), starts.size() - 1);
+        for (auto line = static_cast<std::size_t>(run.begin); line < end; ++line) {
+            if (pane != m_base && m_origins[pane][line] >= 0) continue;
+            if (own.marks.empty() || own.marks.back().span.end != starts[line])
+                own.marks.push_back({{starts[line]}, i});
+            own.marks.back().span.end = starts[line + 1];
+        }
+    }
+    showMarks(own);
+}
+
+DiffView::Span DiffView::visibleSpanOf(const LongLineEdit& edit) {
+    const QTextBlock last = edit.cursorForPosition(edit.viewport()->rect().bottomLeft()).block();
+    return {edit.cursorForPosition({}).block().position(), last.position() + last.length()};
+}
+
+/// Gives the editor only the marks that are in sight, since it lays out the text of each one.
+void DiffView::showMarks(Pane& pane) const {
+    QTextDocument* document = pane.edit->document();
+    pane.visibleSpan = visibleSpanOf(*pane.edit);
+    QList<QTextEdit::ExtraSelection> shown;
+    for (const Mark& mark : pane.marks) {
+        if (mark.span.end <= pane.visibleSpan.begin || mark.span.begin >= pane.visibleSpan.end) continue;
+        QTextCursor run(document);
+        run.setPosition(std::max(mark.span.begin, pane.visibleSpan.begin));
+        run.setPosition(std::min({mark.span.end, pane.visibleSpan.end, document->characterCount() - 1}),
+                        QTextCursor::KeepAnchor);
+        shown.append({run, markFormat(palette(), mark.difference == m_current)});
+    }
+    pane.edit->setExtraSelections(shown);
+}
+
+void DiffView::stepDifference(int offset) {
+    if (m_differences.empty()) return;
+    const auto count = std::ssize(m_differences);
+    m_current = static_cast<std::size_t>((static_cast<std::ptrdiff_t>(m_current) + offset + count) % count);
+    showCount();
+    const int column = firstColumn();
+    for (std::size_t i = 0; i < m_panes.size(); ++i) {
+        centerOn(*m_panes[i].edit, m_differences[m_current][i].begin, column);
+        showMarks(m_panes[i]);
+    }
+}
+
+/// The column, from 0, at which the present difference begins in its first line. That line may be the whole value.
+int DiffView::firstColumn() const {
+    const TextDifference& difference = m_differences[m_current];
+    std::optional<qsizetype> first;
+    for (std::size_t i = 0; i < m_panes.size(); ++i)
+        if (difference[i].begin == difference[i].end) return 0;
+    const QStringView was = m_panes[m_base].lines[difference[m_base].begin];
+    for (std::size_t i = 0; i < m_panes.size(); ++i) {
+        const QStringView is = m_panes[i].lines[difference[i].begin];
+        if (is == was) continue;
+        qsizetype same = std::ranges::mismatch(is, was).in1 - is.begin();
+        if (same > 0 && is[same - 1].isHighSurrogate()) --same;
+        first = std::min(same, first.value_or(same));
+    }
+    return static_cast<int>(first.value_or(0));
+}
+
+void DiffView::showCount() {
+    m_count->setText(m_differences.empty() ? tr("No differences")
+                                           : tr("Difference %1 of %2").arg(m_current + 1).arg(m_differences.size()));
+    for (QAction* action : actions())
+        action->setEnabled(!m_differences.empty());
+}
+
+void showDiffDialog(const QString& path, const TitledValue& before, const TitledValue& now, QWidget* parent) {
+    auto* dialog = new QDialog(parent);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(DiffView::tr("Compare %1").arg(abbreviated(path)));
+    auto* panes = new DiffView({&before.bytes, &now.bytes}, {DataFormat::Json, true}, dialog);
+    LongLineEdit* left = panes->addPane(before.title, u"comparedBefore"_s);
+    LongLineEdit* right = panes->addPane(now.title, u"comparedNow"_s);
+    panes->enqueue([=] { left->setText(toDisplayText(before.bytes, panes->view())); });
+    panes->enqueue([=] { right->setText(toDisplayText(now.bytes, panes->view())); });
+    panes->compareWith(left);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, dialog);
+    QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    vbox(dialog, {{panes, 1}, buttons});
+    dialog->resize(760, 480);
+    dialog->open();
+}
+
+}  // namespace qs::app

@@ -1,0 +1,25 @@
+#include "app/views/znodes/editor/discard_prompt.h"
+
+#include <QAbstractButton>
+#include <QCoreApplication>
+#include <QMessageBox>
+
+namespace qs::app {
+
+void askToDiscard(QWidget& dialog, const QString& question, const QString& details,
+                  const std::function<void()>& discard) {
+    auto* box =
+        new QMessageBox(QMessageBox::Question, question, question, QMessageBox::Discard | QMessageBox::Cancel, &dialog);
+    box->setInformativeText(details);
+    // Discard has no letter of its own: in a question a bare letter presses its button, also one meant for the text.
+    box->button(QMessageBox::Discard)->setText(QCoreApplication::translate("DiscardQuestion", "Discard"));
+    box->button(QMessageBox::Cancel)->setText(QCoreApplication::translate("DiscardQuestion", "Keep editing"));
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    box->setDefaultButton(QMessageBox::Cancel);
+    QObject::connect(box, &QDialog::finished, &dialog, [discard](int button) {
+        if (button == QMessageBox::Discard) discard();
+    });
+    box->open();
+}
+
+}  // namespace qs::app

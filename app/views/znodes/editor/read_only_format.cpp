@@ -1,0 +1,194 @@
+#include "app/views/znodes/editor/read_only_format.h"
+
+#include <QByteArray>
+#include <QCoreApplication>
+#include <QStringList>
+#include <algorithm>
+#include <optional>
+
+#include "app/model/store/znode_text.h"
+#include "app/ui/widgets/long_line_edit.h"
+#include "app/views/znodes/editor/data_format.h"
+#include "engine/zookeeper/codec/gzip.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::size_t MaxHexDumpBytes = std::size_t{64} * 1024;  ///< bytes shown one by one
+constexpr std::size_t MaxDecompressedBytes =
+    std::size_t{2} * 1024 * 1024;                         ///< a small file can unpack to a thousand times its size
+constexpr std::string_view GzipMagic("\x1f\x8b\x08", 3);  ///< RFC 1952: two bytes of every file, and the only method
+
+struct ReadOnlyFormatText {
+    Q_DECLARE_TR_FUNCTIONS(DataReading)
+};
+
+unsigned char byteAt(const std::string& bytes, std::size_t at) {
+    return static_cast<unsigned char>(bytes[at]);
+}
+
+/// The bytes as an integer, the first byte highest or, if not `bigEndian`, lowest.
+std::uint64_t numberOf(const std::string& bytes, bool bigEndian) {
+    std::uint64_t out = 0;
+    for (std::size_t i = 0; i < bytes.size(); ++i)
+        out = out << 8U | byteAt(bytes, bigEndian ? i : bytes.size() - 1 - i);
+    return out;
+}
+
+QString hexDump(const std::string& bytes) {
+    constexpr std::size_t BytesPerLine = 8;  // fits a narrow panel
+    constexpr int OffsetDigits = 5;
+    QString out;
+    const auto addHex = [&out](std::size_t number, int digits) {
+        while (digits-- > 0)
+            out += QLatin1Char("0123456789abcdef"[number >> (4 * digits) & 0xfU]);
+    };
+    for (std::size_t from = 0; from < std::min(bytes.size(), MaxHexDumpBytes); from += BytesPerLine) {
+        const std::string_view part = std::string_view(bytes).substr(from, BytesPerLine);
+        if (from > 0) out += u'\n';
+        addHex(from, OffsetDigits);
+        out += u' ';
+        for (const char c : part) {
+            out += u' ';
+            addHex(static_cast<unsigned char>(c), 2);
+        }
+        out.resize(out.size() + static_cast<qsizetype>(3 * (BytesPerLine - part.size()) + 2), u' ');
+        for (const char c : part)
+            out += c >= 0x20 && c < 0x7f ? QChar(QLatin1Char(c)) : QChar(u'·');
+    }
+    if (bytes.size() <= MaxHexDumpBytes) return out;
+    return out + u'\n' +
+           ReadOnlyFormatText::tr("… %n more byte(s)", nullptr, static_cast<int>(bytes.size() - MaxHexDumpBytes));
+}
+
+/// Text that need not be UTF-8: printable characters of Latin-1, most of them letters of ASCII.
+bool isPlain(const std::string& bytes) {
+    std::size_t ascii = 0;
+    for (const char c : bytes) {
+        const auto byte = static_cast<unsigned char>(c);
+        const bool isSpace = c == '\t' || c == '\n' || c == '\r';
+        if ((byte < 0x20 && !isSpace) || byte == 0x7f) return false;
+        if (byte < 0x7f) ++ascii;
+    }
+    return !bytes.empty() && (ascii * 4 >= bytes.size() * 3 || QString::fromStdString(bytes).toStdString() == bytes);
+}
+
+QString plain(const std::string& bytes) {
+    const QString utf8 = QString::fromStdString(bytes);
+    QString out = utf8.toStdString() == bytes ? utf8 : QString::fromLatin1(QByteArray::fromStdString(bytes));
+    out.replace(LongLineEdit::ContinuationMark, u'·');
+    return out.replace(u"\r\n"_s, u"\n"_s).replace(u"\r"_s, u"↵\n"_s);
+}
+
+std::string decodeBase64(const std::string& text) {
+    QByteArray bare = QByteArray::fromStdString(text);
+    bare.removeIf([](char c) { return c == '\n' || c == '\r' || c == ' '; });
+    const auto options =
+        bare.contains('-') || bare.contains('_') ? QByteArray::Base64UrlEncoding : QByteArray::Base64Encoding;
+    const auto out = QByteArray::fromBase64Encoding(bare, options | QByteArray::AbortOnBase64DecodingErrors);
+    return out ? out.decoded.toStdString() : std::string();
+}
+
+/// Data that was inside other data, in the form that fits it best.
+QString formatContent(const std::string& bytes) {
+    if (isEditableText(bytes)) {
+        const DataFormat format = detectFormat(bytes);
+        if (format == DataFormat::Xml) return formattedXml(toDisplayText(bytes, {format}));
+        return toDisplayText(bytes, {format, canBeFormatted(bytes)});
+    }
+    return isPlain(bytes) ? plain(bytes) : hexDump(bytes);
+}
+
+/// A time, if the number of milliseconds or seconds since 1970 is one of this or the last century.
+QString timeOf(std::int64_t number) {
+    constexpr std::int64_t Second = 1000;
+    constexpr std::int64_t Earliest = 946'684'800 * Second;  // 2000
+    constexpr std::int64_t Latest = 4'102'444'800 * Second;  // 2100
+    if (number >= Earliest && number < Latest)
+        return ReadOnlyFormatText::tr("Unix time (ms): %1").arg(timestampText(number, false));
+    if (number >= Earliest / Second && number < Latest / Second)
+        return ReadOnlyFormatText::tr("Unix time (s): %1").arg(timestampText(number * Second, false));
+    return {};
+}
+
+std::optional<std::int64_t> decimalOf(const std::string& bytes) {
+    bool isNumber = false;
+    const qlonglong number = QByteArray::fromStdString(bytes).trimmed().toLongLong(&isNumber);
+    return isNumber ? std::optional<std::int64_t>(number) : std::nullopt;
+}
+
+QString numbers(const std::string& bytes) {
+    QStringList lines;
+    const auto add = [&lines](const QString& title, std::int64_t number) {
+        lines << title.arg(number);
+        if (const QString time = timeOf(number); !time.isEmpty()) lines << u"    "_s + time;
+    };
+    if (const auto decimal = decimalOf(bytes)) add(ReadOnlyFormatText::tr("Decimal: %1"), *decimal);
+    if (bytes.size() != 4 && bytes.size() != 8) return lines.join(u'\n');
+    for (const bool bigEndian : {true, false}) {
+        const std::uint64_t number = numberOf(bytes, bigEndian);
+        const bool isShort = bytes.size() == 4;
+        const auto value = isShort ? static_cast<std::int32_t>(number) : static_cast<std::int64_t>(number);
+        add((bigEndian ? ReadOnlyFormatText::tr("%1-bit big-endian: %2")
+                       : ReadOnlyFormatText::tr("%1-bit little-endian: %2"))
+                .arg(bytes.size() * 8),
+            value);
+        if (value < 0) lines << u"    "_s + ReadOnlyFormatText::tr("unsigned: %1").arg(number);
+    }
+    return lines.join(u'\n');
+}
+
+}  // namespace
+
+std::optional<std::size_t> decompressedSize(std::string_view bytes) {
+    constexpr std::size_t Length = 4;
+    if (!bytes.starts_with(GzipMagic) || bytes.size() < Length) return std::nullopt;
+    const std::size_t size = numberOf(std::string(bytes.substr(bytes.size() - Length)), false);
+    return size <= MaxDecompressedBytes ? std::optional(size) : std::nullopt;
+}
+
+std::optional<std::string> decompress(std::string_view bytes) {
+    if (!decompressedSize(bytes)) return std::nullopt;
+    auto content = codec::gunzip(bytes);
+    return content ? std::optional(std::move(content).value()) : std::nullopt;
+}
+
+std::optional<QString> formatReadOnly(const std::string& bytes, ReadOnlyFormat format) {
+    switch (format) {
+        case ReadOnlyFormat::HexDump:
+            return hexDump(bytes);
+        case ReadOnlyFormat::Decompressed:
+            if (const auto content = decompress(bytes)) return formatContent(*content);
+            break;
+        case ReadOnlyFormat::Decoded:
+            if (const std::string content = decodeBase64(bytes); !content.empty()) return formatContent(content);
+            break;
+        case ReadOnlyFormat::Numbers:
+            if (bytes.size() == 4 || bytes.size() == 8 || decimalOf(bytes)) return numbers(bytes);
+            break;
+        case ReadOnlyFormat::Plain:
+            if (!isEditableText(bytes) && isPlain(bytes)) return plain(bytes);
+            break;
+    }
+    return std::nullopt;
+}
+
+std::string_view utf8Prefix(std::string_view bytes, std::size_t length) {
+    const auto isContinuationByte = [bytes](std::size_t at) {
+        return at > 0 && at < bytes.size() && (static_cast<unsigned char>(bytes[at]) & 0xc0U) == 0x80;
+    };
+    for (int back = 0; back < 3 && isContinuationByte(length); ++back)
+        --length;
+    return bytes.substr(0, length);
+}
+
+QString previewText(std::string_view bytes, std::size_t length) {
+    const std::optional<std::string> decompressed = decompress(bytes);
+    const std::string begin(utf8Prefix(decompressed ? std::string_view(*decompressed) : bytes, length));
+    return isPlain(begin) ? plain(begin) : hexDump(begin);
+}
+
+}  // namespace qs::app

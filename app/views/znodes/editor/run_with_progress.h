@@ -1,0 +1,24 @@
+// Work that a deed of the user waits for, behind a dialog that can call it off.
+#pragma once
+
+#include <QCoreApplication>
+#include <QProgressDialog>
+
+#include "app/views/znodes/editor/latest_async_result.h"
+
+namespace qs::app {
+
+/// Does the work at once unless it `isSlow`. nullopt: the user has cancelled. Requires: `work` owns all that it reads.
+template <class Work>
+auto runWithProgress(QWidget* parent, bool isSlow, Work work) -> std::optional<decltype(work())> {
+    if (!isSlow) return work();
+    QProgressDialog progress(parent);
+    progress.setLabelText(QCoreApplication::translate("RunWithProgress", "Scanning znodes…"));
+    progress.setRange(0, 0);
+    LatestAsyncResult<decltype(work())> task([&progress] { progress.accept(); });
+    task.submit(true, std::move(work));
+    if (progress.exec() != QDialog::Accepted) return std::nullopt;
+    return task.take();
+}
+
+}  // namespace qs::app

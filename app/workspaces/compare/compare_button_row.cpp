@@ -1,0 +1,88 @@
+#include "app/workspaces/compare/compare_button_row.h"
+
+#include <QDesktopServices>
+#include <QLayout>
+#include <QMenu>
+#include <QPushButton>
+#include <QUrl>
+
+#include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/large_button.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* parent)
+    : ButtonRow(parent),
+      m_workloadText(tr("%1 requests per second per node, %2% reads").arg(load.rate).arg(load.reads)),
+      m_start(add(Icon::Resume, u"compareStart"_s, tr("Start"))),
+      m_partition(add(Icon::Partition, u"compareCut"_s, tr("Partition 3 | 2"))),
+      m_heal(add(Icon::Heal, u"compareHeal"_s, tr("Heal"))),
+      m_report(add(Icon::File, u"compareReport"_s, tr("Save report..."))),
+      m_open(named(new QPushButton(tr("Open report"), this), u"compareOpenReport"_s)) {
+    m_heal->setShortcut(QKeySequence(u"Ctrl+Shift+H"_s));  // as for the ensemble of the window
+    layout()->addWidget(m_report);                         // at the right end, behind the words
+    layout()->addWidget(m_open);
+    m_open->setFocusPolicy(Qt::TabFocus);
+    m_open->hide();
+    connect(m_open, &QPushButton::clicked, this,
+            [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_reportPath)); });
+    m_start->reserveWidthFor(tr("Start over"));
+    auto* menu = named(new QMenu(this), u"compareFaults"_s);
+    for (const auto& [preset, text] : presetMenu()) {
+        if (preset == FaultPreset::FlappingLink) menu->addSeparator();
+        menu->addAction(text, this, [this, chosen = preset] { emit presetRequested(chosen); });
+    }
+    m_partition->setMenu(menu);
+    connect(m_start, &LargeButton::clicked, this, &CompareButtonRow::startRequested);
+    connect(m_partition, &LargeButton::clicked, this, [this] { emit presetRequested(FaultPreset::LeaderWithThree); });
+    connect(m_heal, &LargeButton::clicked, this, &CompareButtonRow::healRequested);
+    connect(m_report, &LargeButton::clicked, this, &CompareButtonRow::reportRequested);
+    refresh(nullptr, false);
+}
+
+bool CompareButtonRow::canInjectFaults() const {
+    return m_partition->isEnabled();
+}
+
+void CompareButtonRow::setPresenterMode(bool on) {
+    m_report->setVisible(!on);
+    m_open->setVisible(!on && !m_reportPath.isEmpty());
+}
+
+void CompareButtonRow::setSavedReport(const QString& file) {
+    m_reportPath = file;
+    m_open->setToolTip(file);
+    m_open->show();
+}
+
+/// The button that tells the story on has the accent.
+void CompareButtonRow::refresh(const ComparisonState* state, bool hasStarted) {
+    const bool isFinished = state && state->isFinished;
+    const bool isPast = state && state->isViewingHistory();
+    const bool hasFaults = state && (!state->faults.isEmpty() || !state->nextCommandTime().isNever());
+    const QString disabledReason = !state        ? tr("The systems are starting.")
+                                   : !hasStarted ? tr("Click Start first.")
+                                   : isPast      ? tr("You are viewing history. Click Go to live first.")
+                                   : isFinished  ? tr("The comparison has finished. Click Start over to run a new one.")
+                                                 : QString();
+    setStatusText(state && state->activePartition() ? tr("Partitions happen. You only choose the trade-off.")
+                                                    : m_workloadText);
+    m_start->setText(hasStarted ? tr("Start over") : tr("Start"));
+    setButtonState(*m_start, state ? QString() : disabledReason,
+                   tr("Start both systems from scratch with the same workload"));
+    setButtonState(*m_partition, disabledReason,
+                   tr("Partition both systems in the same way. Click the arrow for other faults."));
+    setButtonState(*m_heal, !disabledReason.isEmpty() || hasFaults ? disabledReason : tr("There are no active faults."),
+                   tr("Clear all faults in both systems"));
+    setButtonState(*m_report, hasStarted ? QString() : disabledReason,
+                   tr("Save the results so far as HTML or PDF, with conclusions, metrics and steps to reproduce"));
+    m_start->setPrimary(!hasStarted || isFinished);
+    m_partition->setPrimary(hasStarted && !isFinished && !hasFaults);
+    m_heal->setPrimary(hasStarted && !isFinished && hasFaults);
+}
+
+}  // namespace qs::app
+
+#include "moc_compare_button_row.cpp"

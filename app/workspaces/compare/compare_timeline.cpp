@@ -1,0 +1,128 @@
+#include "app/workspaces/compare/compare_timeline.h"
+
+#include <QPainter>
+#include <algorithm>
+#include <cmath>
+
+#include "app/model/store/text.h"
+#include "app/ui/style/fonts.h"
+#include "app/ui/widgets/tooltip_refresh.h"
+#include "app/views/topology/scene_text.h"
+#include "app/workspaces/compare/compare_text.h"
+
+namespace qs::app {
+
+namespace {
+
+constexpr int MinNameColumnWidth = 76;  ///< at least
+constexpr int NamesGap = 8;
+constexpr int RightMargin = 20;
+constexpr int LineGap = 4;
+constexpr VirtualTime MinSpan = VirtualTime::ofMs(30'000);  ///< time for which the band has room at first
+
+}  // namespace
+
+CompareTimeline::CompareTimeline(QWidget* parent) : TimeStrip(parent) {
+    setObjectName(QStringLiteral("compareBand"));
+    setAccessibleName(tr("Comparison timeline"));
+}
+
+void CompareTimeline::showComparison(const ComparisonStatePtr& state) {
+    m_state = state;
+    update();
+    refreshToolTip(*this);
+}
+
+int CompareTimeline::rowHeight() const {
+    return height() / static_cast<int>(m_state->systems.size() + 1);
+}
+
+int CompareTimeline::nameColumnWidth() const {
+    const QFontMetrics metrics(uiFont(FontSize::Small, true));
+    int out = scaled(MinNameColumnWidth);
+    for (const SystemState& system : m_state->systems)
+        out = std::max(out, metrics.horizontalAdvance(systemName(system.plan)) + scaled(NamesGap));
+    return out;
+}
+
+double CompareTimeline::timeToX(VirtualTime time) const {
+    const double axisWidth = width() - nameColumnWidth() - scaled(RightMargin);
+    const VirtualTime span = std::max(m_state->liveTime, MinSpan);
+    return nameColumnWidth() + axisWidth * static_cast<double>(time.us) / static_cast<double>(span.us);
+}
+
+std::vector<CompareTimeline::Bar> CompareTimeline::barsForRow(int row, const Theme& theme) const {
+    std::vector<Bar> out;
+    if (row == 0) {
+        for (const FaultPeriod& fault : m_state->faultHistory) {
+            const VirtualTime until = std::min(fault.until, m_state->liveTime);
+            const QString text = tr("%1, %2", "fault, duration").arg(fault.text, SceneText::age(until - fault.from));
+            out.push_back({fault.from, until, text, fault.text, {theme.bad, theme.badSoft, true}});
+        }
+        return out;
+    }
+    const SystemState& system = m_state->systems[static_cast<std::size_t>(row) - 1];
+    const auto servers = static_cast<int>(system.scene.nodes.size());
+    for (const AvailabilitySpan& span : system.availability) {
+        const bool isBad = !span.unavailable.empty() || span.stopped.size() == servers;
+        const bool isGood = !isBad && span.readOnly.empty();
+        const QColor color = isGood ? theme.good : isBad ? theme.bad : theme.looking;
+        const QColor fill = isGood ? theme.goodSoft : isBad ? theme.badSoft : theme.lookingSoft;
+        out.push_back({span.from,
+                       span.until,
+                       availabilityText(span, servers),
+                       shortAvailabilityText(span, servers),
+                       {color, fill, !isGood}});
+    }
+    if (!out.empty() && out.back().until < m_state->now)
+        out.push_back(
+            {out.back().until, m_state->now, tr("responses pending"), {}, {theme.border, theme.surface, true}});
+    return out;
+}
+
+void CompareTimeline::paintEvent(QPaintEvent*) {
+    if (!m_state) return;
+    QPainter p(this);
+    p.setRenderHint(QPainter::Antialiasing);
+    const Theme theme = themeOf(palette());
+    const auto rowCount = static_cast<int>(m_state->systems.size()) + 1;
+    for (int row = 0; row < rowCount; ++row) {
+        p.setPen(row == 0 ? theme.muted : theme.text);
+        const std::size_t system = static_cast<std::size_t>(std::max(row, 1)) - 1;
+        const int top = row * rowHeight();
+        p.setFont(uiFont(FontSize::Small, row > 0));
+        p.drawText(QRect(0, top, nameColumnWidth() - scaled(NamesGap), rowHeight()), Qt::AlignVCenter,
+                   row == 0 ? tr("Faults") : systemName(m_state->systems[system].plan));
+        p.setFont(uiFont(FontSize::Small));
+        for (const Bar& bar : barsForRow(row, theme)) {
+            const double left = timeToX(bar.from);
+            const QRectF box = paintBar(
+                p, {left, top + LineGap / 2.0, timeToX(bar.until) - left, qreal(rowHeight() - LineGap)}, bar.style);
+            paintBarLabel(p, {bar.text, bar.shortText}, {box.adjusted(scaled(7), 0, -3, 0)});
+        }
+    }
+    const double now = timeToX(m_state->now);
+    p.setPen(QPen(theme.accent, 2));
+    p.drawLine(QPointF(now, 0), QPointF(now, height()));
+}
+
+void CompareTimeline::seek(double x) {
+    if (!m_state) return;
+    const double left = timeToX({});
+    const double second = timeToX(VirtualTime::ofMs(1000)) - left;
+    emit seekRequested(VirtualTime{std::max<std::int64_t>(0, std::llround((x - left) / second * 1e6))});
+}
+
+QString CompareTimeline::toolTipAt(QPointF point) const {
+    if (!m_state) return {};
+    const int row = std::min(point.toPoint().y() / rowHeight(), static_cast<int>(m_state->systems.size()));
+    QString tip;
+    for (const Bar& bar : barsForRow(row, themeOf(palette())))
+        if (timeToX(bar.from) <= point.x() && point.x() <= timeToX(bar.until))
+            tip = tr("%1, from %2 to %3").arg(bar.text, toQString(bar.from), toQString(bar.until));
+    return tip;
+}
+
+}  // namespace qs::app
+
+#include "moc_compare_timeline.cpp"

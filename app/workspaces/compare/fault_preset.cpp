@@ -1,0 +1,134 @@
+#include "app/workspaces/compare/fault_preset.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+
+namespace qs::app {
+
+namespace {
+
+class PresetText {
+    Q_DECLARE_TR_FUNCTIONS(PresetText)
+};
+
+std::string selectionOf(const NodeSet& nodes) {
+    std::string out;
+    for (const NodeId node : nodes.nodes())
+        out += (out.empty() ? "" : ",") + toString(node);
+    return out;
+}
+
+/// The nodes of an ensemble, as the presets name them.
+struct NodeGroups {
+    NodeSet leader;
+    NodeSet others;
+    NodeSet two;  ///< the first two of the others
+};
+
+NodeGroups nodeGroupsOf(const ComparisonState& state) {
+    NodeGroups out;
+    out.leader.insert(leaderIn(state));
+    for (const NodeItem& node : state.systems.front().scene.nodes)
+        if (!out.leader.contains(node.id)) out.others.insert(node.id);
+    for (const NodeId node : out.others.nodes())
+        if (out.two.size() < 2) out.two.insert(node);
+    return out;
+}
+
+/// The sides of a cut; empty: the preset is none.
+std::vector<NodeSet> sidesOf(FaultPreset preset, const NodeGroups& groups) {
+    NodeSet withLeader = groups.leader;
+    withLeader.insert(groups.others.nodes().back());
+    switch (preset) {
+        case FaultPreset::LeaderWithThree:
+            return {groups.two, groups.others.without(groups.two).unite(groups.leader)};
+        case FaultPreset::LeaderWithTwo:
+            return {withLeader, groups.others.without(withLeader)};
+        case FaultPreset::LeaderIsolated:
+            return {groups.leader, groups.others};
+        case FaultPreset::NoMajority:
+            return {groups.two, groups.others.without(groups.two), groups.leader};
+        case FaultPreset::FlappingLink:
+        case FaultPreset::TwoDistantNodes:
+        case FaultPreset::IncreasingDistance:
+            break;
+    }
+    return {};
+}
+
+std::vector<compare::TimedCommand> partitionCommands(const std::vector<NodeSet>& sides) {
+    std::vector<compare::TimedCommand> out;
+    NodeSet rest;
+    for (const NodeSet& side : sides)
+        rest = rest.unite(side);
+    for (std::size_t i = 0; i + 1 < sides.size(); ++i) {
+        rest = rest.without(sides[i]);
+        out.push_back({{}, "cut " + selectionOf(sides[i]) + "<->" + selectionOf(rest)});
+    }
+    return out;
+}
+
+/// The link is away for longer than the leader waits for a follower.
+std::vector<compare::TimedCommand> flappingCommands(const NodeGroups& groups) {
+    constexpr VirtualTime Downtime = VirtualTime::ofMs(3000);
+    const std::string link = selectionOf(groups.leader) + "<->" + toString(groups.others.nodes().front());
+    std::vector<compare::TimedCommand> out;
+    VirtualTime next;
+    for (int time = 0; time < 3; ++time) {
+        out.push_back({next, "cut " + link});
+        out.push_back({next + Downtime, "heal " + link});
+        next = next + Downtime + Downtime;
+    }
+    return out;
+}
+
+std::string delay(const std::string& link, int oneWayMs) {
+    return "delay " + link + " " + std::to_string(oneWayMs) + "ms";
+}
+
+/// Steps long enough for some requests at each node.
+std::vector<compare::TimedCommand> increasingDelayCommands() {
+    constexpr VirtualTime Step = VirtualTime::ofMs(5000);
+    std::vector<compare::TimedCommand> out;
+    for (const int oneWayMs : {20, 50, 100, 150})
+        out.push_back({VirtualTime{Step.us * std::ssize(out)}, delay("all<->all", oneWayMs)});
+    return out;
+}
+
+}  // namespace
+
+NodeId leaderIn(const ComparisonState& state) {
+    for (const SystemState& system : state.systems)
+        for (const NodeItem& node : system.scene.nodes)
+            if (node.alive && node.role == trace::Role::Leading) return node.id;
+    return state.systems.front().scene.nodes.back().id;
+}
+
+std::vector<std::pair<FaultPreset, QString>> presetMenu() {
+    return {{FaultPreset::LeaderWithThree, PresetText::tr("3 | 2, leader on the majori&ty side")},
+            {FaultPreset::LeaderWithTwo, PresetText::tr("3 | 2, leader on the m&inority side")},
+            {FaultPreset::LeaderIsolated, PresetText::tr("4 | 1, leader isol&ated")},
+            {FaultPreset::NoMajority, PresetText::tr("2 | 2 | 1, &no majority")},
+            {FaultPreset::FlappingLink, PresetText::tr("&Flapping link")},
+            {FaultPreset::TwoDistantNodes, PresetText::tr("No partition: t&wo distant nodes")},
+            {FaultPreset::IncreasingDistance, PresetText::tr("No partition: nodes &move apart")}};
+}
+
+std::vector<compare::TimedCommand> commandsOf(FaultPreset preset, const ComparisonState& state) {
+    const NodeGroups groups = nodeGroupsOf(state);
+    const std::vector<NodeSet> sides = sidesOf(preset, groups);
+    const compare::Partition* cut = state.activePartition();
+    if (cut && std::ranges::is_permutation(sides, cut->sides)) return {};
+    std::vector<compare::TimedCommand> out = partitionCommands(sides);
+    if (preset == FaultPreset::FlappingLink) out = flappingCommands(groups);
+    if (preset == FaultPreset::TwoDistantNodes)
+        out = {{{},
+                delay(selectionOf(groups.two) + "<->" + selectionOf(groups.others.without(groups.two)) + "," +
+                          selectionOf(groups.leader),
+                      100)}};
+    if (preset == FaultPreset::IncreasingDistance) out = increasingDelayCommands();
+    if (!state.faults.isEmpty()) out.insert(out.begin(), {{}, "heal all"});
+    return out;
+}
+
+}  // namespace qs::app

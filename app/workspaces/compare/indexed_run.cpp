@@ -1,0 +1,151 @@
+#include "app/workspaces/compare/indexed_run.h"
+
+#include <algorithm>
+
+#include "app/workspaces/compare/compare_text.h"
+
+namespace qs::app {
+
+namespace {
+
+/// Whether a later proof would say no more. One with an old read names the answer that is wrong.
+bool isFinal(const compare::History& counterexample, const SystemMetrics& metrics) {
+    if (counterexample.empty()) return false;
+    return metrics.consistency == compare::Consistency::None || metrics.staleReads.count == 0 ||
+           compare::countStaleReads(counterexample).count > 0;
+}
+
+/// `before`: the same a moment ago. A broken promise stays broken, so it is not looked for again.
+compare::History findCounterexample(const compare::System& system, compare::Consistency now,
+                                    const compare::History& before, bool isSame) {
+    if (now == compare::Consistency::Linearizable) return {};
+    if (isSame) return before;
+    return now == compare::Consistency::None ? compare::findMonotonicityAnomaly(system.history(), system.lineage())
+                                             : compare::findLinearizabilityAnomaly(system.history());
+}
+
+}  // namespace
+
+IndexedRun::IndexedRun(const compare::Plan& plan, ShouldStop shouldStop)
+    : m_comparison(plan), m_shouldStop(std::move(shouldStop)) {
+    for (const compare::System& system : m_comparison.systems())
+        m_indices.emplace_back(system.simulator().setting());
+    runUntil(plan.load.from);
+}
+
+void IndexedRun::runUntil(VirtualTime until) {
+    const VirtualTime end = std::min(until, m_comparison.plan().end);
+    while (!m_isStopped) {
+        m_comparison.runSlice(end);
+        collectTraces();
+        m_isStopped = exceededLimit() || (m_shouldStop && m_shouldStop(m_records));
+        if (m_comparison.now() >= end) return;
+    }
+}
+
+void IndexedRun::collectTraces() {
+    for (std::size_t i = 0; i < m_indices.size(); ++i) {
+        const trace::Batch batch = m_comparison.systems()[i].takeBatch();
+        m_records += batch.records.size();
+        m_indices[i].append(batch);
+    }
+}
+
+void IndexedRun::execute(const std::vector<compare::TimedCommand>& timedCommands) {
+    m_comparison.dropFutureCommands();
+    for (const compare::TimedCommand& timed : timedCommands)
+        m_comparison.add({m_comparison.now() + timed.at, timed.command});
+}
+
+void IndexedRun::fastForward(VirtualTime until) {
+    constexpr VirtualTime MinStep = VirtualTime::ofMs(500);
+    constexpr std::int64_t MaxSteps = 60;  // the work of a step grows with the run
+    const VirtualTime end = std::min(until, m_comparison.plan().end);
+    const VirtualTime step = std::max(MinStep, VirtualTime{(end - m_comparison.now()).us / MaxSteps});
+    while (m_comparison.now() < end) {
+        runUntil(std::min(m_comparison.now() + step, end));
+        if (m_isStopped) return;
+        recordMetrics();
+    }
+}
+
+void IndexedRun::recordMetrics() {
+    collectTraces();
+    MetricsSample out{m_comparison.now(), {}, {}};
+    for (std::size_t i = 0; i < m_indices.size(); ++i) {
+        const compare::System& system = m_comparison.systems()[i];
+        out.metrics.push_back(metricsOf(system, m_comparison.plan().load.deadline));
+        const compare::Consistency now = out.metrics.back().consistency;
+        const MetricsSample* before = m_samples.empty() ? nullptr : &m_samples.back();
+        const bool wasNone = before && before->metrics[i].consistency == compare::Consistency::None;
+        const bool isSame = before && isFinal(before->counterexamples[i], out.metrics.back()) &&
+                            wasNone == (now == compare::Consistency::None);
+        out.counterexamples.push_back(
+            findCounterexample(system, now, before ? before->counterexamples[i] : compare::History(), isSame));
+    }
+    if (!m_samples.empty() && m_samples.back().at == out.at) m_samples.pop_back();
+    m_samples.push_back(std::move(out));
+}
+
+/// The active faults change with the commands alone, so each of them is looked at once.
+std::vector<FaultPeriod> IndexedRun::faultHistory() {
+    if (m_language != QLocale()) {
+        m_language = QLocale();
+        m_faultHistory.clear();
+        m_processedCommands = 0;
+    }
+    const std::vector<compare::TimedCommand>& script = m_comparison.plan().script;
+    const compare::System& system = m_comparison.systems().front();
+    for (; m_processedCommands < script.size() && script[m_processedCommands].at <= m_comparison.now();
+         ++m_processedCommands) {
+        const VirtualTime at = script[m_processedCommands].at;
+        if (m_processedCommands + 1 < script.size() && script[m_processedCommands + 1].at == at) continue;
+        ComparisonState partial;
+        partial.now = at;
+        partial.partitions = system.partitions();
+        partial.distances = system.distances();
+        m_indices.front().seekToTime(at);
+        partial.faults = activeFaults(m_indices.front());
+        m_indices.front().goLive();
+        const QString text = faultText(partial);
+        if (!m_faultHistory.empty() && m_faultHistory.back().until.isNever()) {
+            if (m_faultHistory.back().text == text) continue;
+            m_faultHistory.back().until = at;
+        }
+        if (!text.isEmpty()) m_faultHistory.push_back({at, VirtualTime::never(), text});
+    }
+    return m_faultHistory;
+}
+
+scenario::Scenario IndexedRun::exportScenario(std::size_t system, VirtualTime until) const {
+    scenario::Scenario out = m_comparison.systems()[system].toScenario(until);
+    out.name = m_comparison.plan().name;
+    return out;
+}
+
+/// The figures of a moment of the past are the first that were noted then or later, so that an event has its effect.
+ComparisonStatePtr IndexedRun::buildState(std::optional<HistoryCursor> cursor) {
+    recordMetrics();
+    auto out = std::make_shared<ComparisonState>();
+    out->liveTime = m_comparison.now();
+    out->now = cursor ? std::min(cursor->at, out->liveTime) : out->liveTime;
+    out->isFinished = isFinished();
+    out->plan = m_comparison.plan();
+    out->partitions = m_comparison.systems().front().partitions();
+    out->distances = m_comparison.systems().front().distances();
+    out->faultHistory = faultHistory();
+    const MetricsSample& sample = *std::ranges::lower_bound(m_samples, out->now, {}, &MetricsSample::at);
+    for (std::size_t i = 0; i < m_indices.size(); ++i) {
+        TraceIndex& index = m_indices[i];
+        if (out->isViewingHistory()) index.seekToTime(out->now);
+        if (i == 0) out->faults = activeFaults(index);
+        out->systems.push_back(systemStateOf(m_comparison.systems()[i], index, out->plan.load.deadline,
+                                             cursor ? cursor->key : DefaultRegister));
+        out->systems.back().metrics = sample.metrics[i];
+        out->systems.back().counterexample = sample.counterexamples[i];
+        index.goLive();
+    }
+    return out;
+}
+
+}  // namespace qs::app

@@ -1,0 +1,50 @@
+// The small picture of the ensemble: nodes, leader, cuts, and beside each node the names of its clients. A click
+// selects a node or a client; the menu of a node offers its faults.
+#pragma once
+
+#include <QWidget>
+#include <map>
+#include <vector>
+
+#include "app/model/run/context.h"
+#include "app/views/topology/scene.h"
+
+namespace qs::app {
+
+class EnsembleOverview : public QWidget {
+    Q_OBJECT
+public:
+    explicit EnsembleOverview(const Context& context, QWidget* parent = nullptr);
+
+    void refresh();
+
+    QSize minimumSizeHint() const override { return {200, 120}; }
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void changeEvent(QEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void contextMenuEvent(QContextMenuEvent* event) override;
+    bool event(QEvent* event) override;
+
+private:
+    /// A client, or the number of those for which there is no room.
+    struct ClientLabel {
+        std::string client;  ///< name in commands; empty: a number
+        QString text;
+        QRectF box;
+    };
+
+    void relayout();
+    void layoutClientLabels(NodeId node, const std::vector<std::string>& clients);
+    const ClientLabel* clientLabelAt(QPointF point) const;
+
+    const Context m_context;
+    Scene m_scene;
+    Layout m_layout;
+    std::map<NodeId, std::vector<std::string>> m_clients;
+    std::vector<ClientLabel> m_names;
+};
+
+}  // namespace qs::app

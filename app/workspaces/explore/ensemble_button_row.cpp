@@ -1,0 +1,75 @@
+#include "app/workspaces/explore/ensemble_button_row.h"
+
+#include <utility>
+
+#include "app/ui/widgets/large_button.h"
+#include "app/views/faults/fault_panel.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int EnsembleRefreshMs = 100;
+
+}  // namespace
+
+QString formatCommands(const std::vector<command::Command>& commands) {
+    QStringList lines;
+    for (const command::Command& each : commands)
+        lines << commandText(each);
+    return lines.join(u'\n');
+}
+
+EnsembleButtonRow::EnsembleButtonRow(const Context& context, QWidget* parent)
+    : ButtonRow(parent),
+      m_context(context),
+      m_manualDeliveryText(tr("Manual delivery: messages wait until you deliver them")) {}
+
+void EnsembleButtonRow::finishSetup() {
+    m_heal = add(Icon::Heal, u"largeHeal"_s, tr("Heal"));
+    connect(m_heal, &LargeButton::clicked, this, [this] { healEverything(m_context); });
+    m_refreshTimer.setSingleShot(true);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &EnsembleButtonRow::refresh);
+    connect(&m_context.run.index, &TraceIndex::updated, this, [this] {
+        if (!m_refreshTimer.isActive()) m_refreshTimer.start(EnsembleRefreshMs);
+    });
+    connect(&m_context.live, &LiveStatus::refreshRequested, this, &EnsembleButtonRow::refresh);
+    connect(&m_context.run.index, &TraceIndex::cursorChanged, this, &EnsembleButtonRow::refresh);
+    connect(&m_context.live, &LiveStatus::armedTriggerChanged, this, &EnsembleButtonRow::refresh);
+    connect(&m_context.live, &LiveStatus::playbackChanged, this, [this, wasManual = false]() mutable {
+        const bool manual = m_context.live.speedSetting().manualDelivery;
+        if (std::exchange(wasManual, manual) != manual || !m_context.run.index.isLive()) refresh();
+    });
+    refresh();
+}
+
+QString EnsembleButtonRow::historyStatusText() const {
+    if (!m_context.live.capabilities().timeControl) return tr("Viewing history. The servers are still running.");
+    return m_context.live.speedSetting().paused ? tr("Viewing history. The simulation is paused.")
+                                                : tr("Viewing history. The simulation is still running.");
+}
+
+void EnsembleButtonRow::refresh() {
+    const TraceIndex& index = m_context.run.index;
+    const QString historyReason = index.isLive() ? QString() : m_context.sink.disabledReason(command::HealAll{});
+    refreshButtons(historyReason);
+    const QList<ActiveFault> faults = activeFaults(index);
+    const bool any = !faults.isEmpty() || !m_context.live.armedTrigger().isEmpty();
+    const QString why = !historyReason.isEmpty() ? historyReason : any ? QString() : tr("There are no active faults.");
+    setButtonState(*m_heal, why, formatCommands(recoveryCommandsFor(faults)));
+
+    const QString& trigger = m_context.live.armedTrigger();
+    if (!historyReason.isEmpty()) return setStatusText(historyStatusText());
+    if (!trigger.isEmpty()) return setStatusText(tr("Armed: %1").arg(trigger));
+    if (faults.isEmpty())
+        return setStatusText(m_context.live.speedSetting().manualDelivery ? m_manualDeliveryText : QString());
+    if (faults.size() > 1) return setStatusText(tr("%n active fault(s)", nullptr, static_cast<int>(faults.size())));
+    const ActiveFault& only = faults.first();
+    setStatusText(only.summary.isEmpty() ? only.label : tr("Active: %1").arg(only.summary));
+}
+
+}  // namespace qs::app
+
+#include "moc_ensemble_button_row.cpp"

@@ -1,0 +1,31 @@
+// The large buttons of Explore for ZAB: write, crash the leader, split, heal.
+#pragma once
+
+#include "app/views/faults/network_shapes.h"
+#include "app/views/playback/writer.h"
+#include "app/workspaces/explore/ensemble_button_row.h"
+
+class QMenu;
+
+namespace qs::app {
+
+class ZabButtonRow : public EnsembleButtonRow {
+    Q_OBJECT
+public:
+    ZabButtonRow(const Context& context, Writer& writer, QWidget* parent = nullptr);
+
+private:
+    void refreshButtons(const QString& historyReason) override;
+    QMenu* makeWriteMenu();
+    QMenu* makePartitionMenu();
+    void partition(NetworkShape shape);
+    QString writeTip() const;
+
+    Writer& m_writer;
+    LargeButton* m_write;
+    LargeButton* m_crash;
+    LargeButton* m_partition;
+    QList<QAction*> m_shapes;
+};
+
+}  // namespace qs::app

@@ -1,0 +1,366 @@
+#include "app/workspaces/learn/lesson_panel.h"
+
+#include <QApplication>
+#include <QPainter>
+#include <QRegularExpression>
+#include <QShortcut>
+#include <QToolButton>
+#include <algorithm>
+
+#include "app/common/plain_text.h"
+#include "app/model/store/text.h"
+#include "app/ui/style/fonts.h"
+#include "app/ui/style/icons.h"
+#include "app/ui/style/theme.h"
+#include "app/ui/widgets/builders.h"
+#include "app/ui/widgets/label.h"
+#include "app/ui/widgets/page_button.h"
+#include "app/ui/widgets/stable_scroll_area.h"
+#include "app/ui/widgets/wrapped_label.h"
+#include "app/workspaces/learn/choice_button.h"
+#include "app/workspaces/learn/lesson_progress.h"
+#include "app/workspaces/learn/task_card.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+using Stage = LessonPosition::Stage;
+
+namespace {
+
+constexpr int ColumnMargin = 24;
+constexpr qsizetype MaxHeadingLength = 64;  ///< letters of a question that is a heading as a whole
+
+/// Begin of the last sentence, which is the question itself; 0: the text is short enough to stay whole.
+qsizetype lastSentenceStart(const QString& text) {
+    // A Chinese sign is about as wide as two letters.
+    const auto wide = std::ranges::count_if(text, [](QChar c) { return c.unicode() >= 0x2e80; });
+    if (text.size() + wide <= MaxHeadingLength) return 0;
+    const qsizetype chinese = text.lastIndexOf(u'。');
+    return chinese >= 0 ? chinese + 1 : text.lastIndexOf(u". "_s) + 1;  // 0: there is one sentence
+}
+
+/// The text with each path, such as /hello, on one line. Else a line could end after its slash.
+QString withNonBreakingPaths(QString text) {
+    static const QRegularExpression begin(u"(?<![A-Za-z0-9])/(?=[A-Za-z0-9])"_s);
+    return text.replace(begin, u"/\u2060"_s);
+}
+
+}  // namespace
+
+/// A progress bar with one segment for each page of a lesson.
+class StepBar : public QWidget {
+public:
+    StepBar(int parts, QWidget* parent) : QWidget(parent), m_parts(parts) { setFixedHeight(scaled(Height)); }
+
+    void setFilled(int parts) {
+        m_filled = parts;
+        update();
+    }
+
+protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter p(this);
+        p.setRenderHint(QPainter::Antialiasing);
+        p.setPen(Qt::NoPen);
+        const Theme theme = themeOf(palette());
+        const qreal wide = (width() - Gap * (m_parts - 1)) / m_parts;
+        for (int i = 0; i < m_parts; ++i) {
+            p.setBrush(i < m_filled ? theme.accent : theme.border);
+            p.drawRoundedRect(QRectF(i * (wide + Gap), 0, wide, height()), height() / 2.0, height() / 2.0);
+        }
+    }
+
+private:
+    static constexpr int Height = 6;
+    static constexpr qreal Gap = 6;
+
+    const int m_parts;
+    int m_filled = 0;
+};
+
+LessonPanel::LessonPanel(LessonState& lesson, QWidget* parent) : QWidget(parent), m_lesson(lesson) {
+    setObjectName(u"lessonColumn"_s);
+    setFixedWidth(scaled(Width));
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(ColumnMargin, 16, 0, 20);
+    column->setSpacing(0);
+    createHeader(*column);
+    createBody(*column);
+    createFooter(*column);
+    new QShortcut(Qt::Key_PageDown, this, [this] { (m_doIt->isVisible() ? m_doIt : m_next)->click(); });
+    connect(&m_lesson, &LessonState::changed, this, &LessonPanel::refresh);
+    refresh();
+}
+
+void LessonPanel::createHeader(QVBoxLayout& column) {
+    m_name = toolButton(u"lessonName"_s, buttonText(translated(m_lesson.lesson().name)), tr("All lessons"), this);
+    m_name->setAutoRaise(true);
+    m_name->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_name->setIcon(lineIcon(Icon::Back));
+    m_name->setFont(uiFont(FontSize::Table));
+    m_name->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+    connect(m_name, &QToolButton::clicked, this, &LessonPanel::listRequested);
+    m_step = new Label(this);
+    m_step->setFont(uiFont(FontSize::Table));
+    m_step->setForegroundRole(QPalette::PlaceholderText);
+    m_bar = new StepBar(static_cast<int>(m_lesson.lesson().pages.size()), this);
+    auto* row = hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_name, Spacer{1}, m_step});
+    auto* bar = hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_bar});
+    column.addLayout(row);
+    column.addSpacing(6);
+    column.addLayout(bar);
+    column.addSpacing(scaled(16));
+}
+
+/// The part that scrolls if the window is low. Its scroll bar stands in the margin of the column.
+void LessonPanel::createBody(QVBoxLayout& column) {
+    m_area = new StableScrollArea(this);
+    auto* inside = new QWidget;
+    const auto makeLabel = [inside](const QString& name, const QFont& font) {
+        auto* label = named(new WrappedLabel(inside), name);
+        label->setFont(font);
+        return label;
+    };
+    m_question = makeLabel(u"lessonQuestion"_s, uiFont(FontSize::Heading, true));
+    m_answers = new QVBoxLayout;
+    m_answers->setSpacing(8);
+    m_task = named(new TaskCard(inside), u"lessonTask"_s);
+    m_verdict = makeLabel(u"lessonVerdict"_s, uiFont(FontSize::Body, true));
+    m_explanation = makeLabel(u"lessonWords"_s, uiFont(FontSize::Body));
+    m_situation = makeLabel(u"lessonSituation"_s, uiFont(FontSize::Body));
+    m_situation->setContentsMargins(0, 0, 0, scaled(6));
+    const int rightMargin = ColumnMargin - m_area->verticalScrollBar()->sizeHint().width();
+    auto* body = vbox(inside, {0, 0, rightMargin, 0}, {m_situation, m_question});
+    body->setSpacing(0);
+    body->addSpacing(scaled(12));
+    body->addLayout(m_answers);
+    body->addSpacing(scaled(16));
+    body->addWidget(m_task);
+    body->addSpacing(scaled(16));
+    body->addWidget(m_verdict);
+    body->addSpacing(4);
+    body->addWidget(m_explanation);
+    body->addStretch(1);
+    m_area->setWidget(inside);
+    column.addWidget(m_area, 1);
+}
+
+void LessonPanel::createFooter(QVBoxLayout& column) {
+    m_back = named(new PageButton(tr("Back"), this), u"lessonBack"_s);
+    m_doIt = named(new PageButton(tr("Do it for me"), this), u"lessonDoIt"_s);
+    m_next = named(new PageButton(tr("Next"), this), u"lessonNext"_s);
+    m_next->setPrimary(true);
+    // A click leaves the keyboard where it was, because the button may go at once.
+    for (PageButton* each : {m_back, m_doIt, m_next})
+        each->setFocusPolicy(Qt::TabFocus);
+    // A place for each button, so that nothing moves when one of them goes.
+    QSizePolicy policy = m_doIt->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    m_doIt->setSizePolicy(policy);
+    auto* row = hbox(nullptr, {0, 0, ColumnMargin, 0}, {m_back, Spacer{1}, m_doIt, Spacer{1}, m_next});
+    row->setSpacing(12);
+    column.addSpacing(12);
+    column.addLayout(row);
+    connect(m_back, &QPushButton::clicked, this, [this] { emit backRequested(backPage()); });
+    connect(m_doIt, &QPushButton::clicked, &m_lesson, &LessonState::taskRequested);
+    connect(m_next, &QPushButton::clicked, this, &LessonPanel::advance);
+}
+
+void LessonPanel::advance() {
+    if (m_lesson.position().stage == Stage::Finished) return emit listRequested();
+    m_lesson.next();
+}
+
+int LessonPanel::backPage() const {
+    const bool untouched = m_lesson.position().stage == Stage::Question && m_lesson.guess() < 0;
+    return static_cast<int>(m_lesson.position().page) - (untouched ? 1 : 0);
+}
+
+void LessonPanel::refresh() {
+    const LessonPosition& position = m_lesson.position();
+    const bool hadFocus = isAncestorOf(QApplication::focusWidget());
+    // Qt would hand the keyboard on to Back as soon as the choices are disabled.
+    if (hadFocus && position.stage == Stage::Playing) setFocus(Qt::OtherFocusReason);
+    if (position.page != m_loadedPage) loadPage();
+    if (position.stage == Stage::Explanation) saveProgress();
+    refreshChoices();
+    refreshText();
+    refreshButtons();
+    collapseToFit();
+    if (hadFocus) restoreFocus();
+}
+
+void LessonPanel::saveProgress() {
+    const auto page = static_cast<int>(m_lesson.position().page);
+    const int guess = m_lesson.guess();
+    savePagesDone(m_lesson.lesson().file, page);
+    saveAnswerResult(m_lesson.lesson().file, page,
+                     guess >= 0 && m_lesson.page()->choices.at(static_cast<std::size_t>(guess)).isCorrect());
+}
+
+void LessonPanel::setPlaybackState(PlaybackState playbackState) {
+    if (std::exchange(m_playbackState, playbackState) == playbackState) return;
+    refreshText();
+    collapseToFit();
+}
+
+/// Gives the keyboard to what leads on, if the button that had it is disabled or gone. While nothing leads on, the
+/// column itself keeps it: on Back, a second Enter would undo the step.
+void LessonPanel::restoreFocus() {
+    const QWidget* focused = QApplication::focusWidget();
+    const bool isUsable = focused != this && isAncestorOf(focused) && focused->isEnabled();
+    if (isUsable && m_next->isEnabled() == m_next->hasFocus()) return;
+    const bool mayChoose = !m_choices.isEmpty() && m_choices.first()->isEnabled() && m_lesson.guess() < 0;
+    const bool hasFailed = m_lesson.position().stage == Stage::Failed;
+    QWidget* next = m_next->isEnabled()   ? static_cast<QWidget*>(m_next)
+                    : mayChoose           ? m_choices.first()
+                    : m_doIt->isVisible() ? static_cast<QWidget*>(m_doIt)
+                    : hasFailed           ? static_cast<QWidget*>(m_back)
+                                          : this;
+    next->setFocus(Qt::OtherFocusReason);
+}
+
+/// Replaces question, choices and task by those of the present page.
+void LessonPanel::loadPage() {
+    m_loadedPage = m_lesson.position().page;
+    const LessonPage& page = *m_lesson.page();
+    const QString question = withNonBreakingPaths(translated(page.question));
+    const qsizetype last = lastSentenceStart(question);
+    m_situation->setWrappedText(question.left(last).trimmed());
+    m_situation->setVisible(last > 0);
+    m_question->setWrappedText(question.mid(last).trimmed());
+    qDeleteAll(m_choices);
+    m_choices.clear();
+    QWidget* before = m_name;  // in the order of the Tab key
+    for (const Choice& each : page.choices) {
+        auto* button = new ChoiceButton(translated(each.label));
+        const auto index = static_cast<int>(m_choices.size());
+        button->setObjectName(u"lessonChoice%1"_s.arg(index + 1));
+        new QShortcut(Qt::Key_1 + index, button, [button] { button->click(); });
+        connect(button, &ChoiceButton::clicked, this, [this, index] { m_lesson.choose(index); });
+        m_answers->addWidget(button);
+        m_choices.append(button);
+        setTabOrder(before, button);
+        before = button;
+    }
+    m_task->setTask(translated(page.task));
+    const auto count = static_cast<int>(m_lesson.lesson().pages.size());
+    m_step->setText(tr("step %1 of %2").arg(m_loadedPage).arg(count));
+    m_bar->setFilled(static_cast<int>(m_loadedPage));
+    m_area->verticalScrollBar()->setValue(0);
+}
+
+void LessonPanel::refreshChoices() {
+    const Stage stage = m_lesson.position().stage;
+    const bool open = stage == Stage::Question || stage == Stage::Task;
+    const bool isGraded = stage == Stage::Explanation;
+    for (int i = 0; i < m_choices.size(); ++i) {
+        ChoiceButton& button = *m_choices.at(i);
+        const bool right = m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isCorrect();
+        const bool chosen = m_lesson.guess() == i;
+        using Verdict = ChoiceButton::Verdict;
+        button.setVerdict(!isGraded ? Verdict::Ungraded
+                          : right   ? Verdict::Correct
+                          : chosen  ? Verdict::Incorrect
+                                    : Verdict::Ungraded);
+        button.setChecked(chosen);
+        button.setEnabled(open);
+        button.setVisible(stage != Stage::Finished);
+    }
+}
+
+void LessonPanel::refreshText() {
+    const LessonPage* page = m_lesson.page();
+    const Stage stage = m_lesson.position().stage;
+    const bool hasTask = page && !page->task.text.empty() && stage != Stage::Finished && stage != Stage::Failed;
+    m_task->setVisible(hasTask);
+    m_task->setState(stage == Stage::Question ? TaskCard::State::Later
+                     : stage == Stage::Task   ? TaskCard::State::Now
+                                              : TaskCard::State::Done);
+    QString verdict;
+    QString text;
+    if (m_playbackState == PlaybackState::ViewingHistory && (stage == Stage::Task || stage == Stage::Playing)) {
+        verdict = tr("You are viewing history. Click Go to live below to continue.");
+    } else if (m_playbackState == PlaybackState::Paused && stage == Stage::Playing) {
+        verdict = tr("The simulation is paused. Click Resume below to see the answer.");
+    } else if (stage == Stage::Question) {
+        text = m_lesson.canContinue() ? tr("Click Next to see what happens.") : tr("Paused until you answer.");
+    } else if (stage == Stage::Playing) {
+        text = tr("Watch the simulation to see the answer.");
+    } else if (stage == Stage::Explanation) {
+        const auto guess = static_cast<std::size_t>(std::max(0, m_lesson.guess()));
+        const Choice& chosen = page->choices.at(guess);
+        verdict = chosen.isCorrect() ? tr("Correct.") : tr("Not quite.");
+        if (!chosen.isCorrect()) text = translated(chosen.feedback) + u"\n\n"_s;
+        text += translated(page->explanation);
+    } else if (stage == Stage::Failed) {
+        verdict = tr("The simulation did not go as this step expected.");
+        text = tr("Click Back to replay the step.");
+    } else if (stage == Stage::Finished) {
+        m_question->setWrappedText(tr("Lesson complete."));
+        m_situation->hide();
+        verdict = tr("You answered %1 of %2 correctly.")
+                      .arg(correctAnswerCount(m_lesson.lesson().file))
+                      .arg(m_lesson.lesson().pages.size());
+        text =
+            tr("The simulation keeps running, so feel free to experiment. Right-click a node to inject a fault, or "
+               "open the Explore tab for more tools.");
+    }
+    m_verdict->setWrappedText(verdict);
+    m_verdict->setVisible(!verdict.isEmpty());
+    m_explanation->setWrappedText(withNonBreakingPaths(text));
+    m_explanation->setVisible(!text.isEmpty());
+}
+
+void LessonPanel::refreshButtons() {
+    const Stage stage = m_lesson.position().stage;
+    const bool last = m_lesson.position().page == m_lesson.lesson().pages.size();
+    m_next->setText(stage == Stage::Finished              ? tr("All lessons")
+                    : last && stage == Stage::Explanation ? tr("Finish")
+                                                          : tr("Next"));
+    m_next->setEnabled(stage == Stage::Finished || m_lesson.canContinue());
+    m_next->setToolTip(stage == Stage::Question && m_lesson.guess() < 0 ? tr("Select an answer first.")
+                       : stage == Stage::Task                           ? tr("Complete the task first.")
+                                                                        : QString());
+    m_back->setEnabled(backPage() > 0);
+    m_back->setToolTip(backPage() > 0 ? tr("Replay the lesson up to step %1").arg(backPage()) : QString());
+    m_doIt->setVisible(stage == Stage::Task);
+    QStringList commands;
+    for (const std::string& each : m_lesson.position().task)
+        commands << toQString(each);
+    m_doIt->setToolTip(commands.join(u'\n'));
+}
+
+/// Hides what a low window has no room for once the guess is judged: the other choices, the task and the situation.
+void LessonPanel::collapseToFit() {
+    if (m_lesson.position().stage != Stage::Explanation) return;
+    const auto alwaysVisible = [&](int i) {
+        return i == m_lesson.guess() || m_lesson.page()->choices.at(static_cast<std::size_t>(i)).isCorrect();
+    };
+    const auto showAll = [&](bool all) {
+        for (int i = 0; i < m_choices.size(); ++i)
+            m_choices.at(i)->setVisible(all || alwaysVisible(i));
+        m_situation->setVisible(all && !m_situation->text().isEmpty());
+        m_task->setVisible(all && !m_lesson.page()->task.text.empty());
+    };
+    showAll(true);
+    const QWidget& inside = *m_area->widget();
+    if (inside.layout()->heightForWidth(inside.width()) <= m_area->viewport()->height()) return;
+    showAll(false);
+    inside.layout()->activate();
+    m_area->ensureWidgetVisible(m_explanation, 0, 0);
+}
+
+void LessonPanel::paintEvent(QPaintEvent*) {
+    QPainter(this).fillRect(0, 0, 1, height(), palette().color(QPalette::Mid));
+}
+
+void LessonPanel::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    collapseToFit();
+}
+
+}  // namespace qs::app
+
+#include "moc_lesson_panel.cpp"

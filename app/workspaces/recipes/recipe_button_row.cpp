@@ -1,0 +1,250 @@
+#include "app/workspaces/recipes/recipe_button_row.h"
+
+#include <QLayout>
+
+#include <utility>
+
+#include "app/model/recipes/watched_reads.h"
+#include "app/model/store/text.h"
+#include "app/ui/style/fonts.h"
+#include "app/ui/widgets/large_button.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+using command::ClientAction;
+using command::Recipe;
+
+namespace {
+
+constexpr int SpareMargins = 28;  ///< width that a button can give up beside its words
+constexpr int RowRefreshMs = 100;
+/// Client that deletes the znodes of unique names.
+constexpr const char* Cleaner = "mop";
+
+}  // namespace
+
+RecipeButtonRow::RecipeButtonRow(const Context& context, std::shared_ptr<const RecipeSelection> shown, QWidget* parent)
+    : ButtonRow(parent), m_context(context), m_shown(std::move(shown)) {
+    addQueueButtons();
+    addRegistryButtons();
+    addConfigButtons();
+    addNamingButtons();
+    m_refreshTimer.setSingleShot(true);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &RecipeButtonRow::refresh);
+    connect(&context.run.index, &TraceIndex::updated, this, [this] {
+        if (!m_refreshTimer.isActive()) m_refreshTimer.start(RowRefreshMs);
+    });
+    connect(&context.run.index, &TraceIndex::cursorChanged, this, &RecipeButtonRow::refresh);
+    connect(&context.live, &LiveStatus::refreshRequested, this, &RecipeButtonRow::refresh);
+    refresh();
+}
+
+/// The first button of a recipe is filled.
+void RecipeButtonRow::addButton(Recipe recipe, Icon icon, const QString& name, const QString& text,
+                                std::function<ButtonState()> getState) {
+    LargeButton* button = add(icon, name, text);
+    button->setPrimary(m_actions.empty() || m_actions.back().recipe != recipe);
+    button->reserveWidthFor(text);
+    connect(button, &LargeButton::clicked, this, [this, getState] { m_context.sink.submitAll(getState().commands); });
+    m_actions.push_back({recipe, button, text, std::move(getState)});
+}
+
+void RecipeButtonRow::refresh() {
+    const TraceIndex& index = m_context.run.index;
+    const trace::RecipeChanged* group = tracker().group(m_shown->recipe);
+    const bool isExternal = group && !m_shown->path.empty() && index.tables().text(group->path) != m_shown->path;
+    const command::RunRecipe any = defaultRecipeCommand(m_shown->recipe);
+    const QString reason =
+        isExternal ? tr("These clients belong to another program.") : m_context.sink.disabledReason(any);
+    int remainingWidth = contentsRect().marginsRemoved(layout()->contentsMargins()).width() + layout()->spacing();
+    for (const RecipeAction& action : m_actions) {
+        const bool isShown = action.recipe == m_shown->recipe;
+        if (isShown) remainingWidth -= action.button->sizeHint().width() - scaled(SpareMargins) + layout()->spacing();
+        // Beside the column of a lesson on a stage, the last buttons go, so that the first ones keep their words.
+        action.button->setVisible(isShown && (remainingWidth >= 0 || !isVisible()));
+        if (!isShown) continue;
+        const ButtonState buttonState = action.buttonState();
+        const QString text = buttonState.text.isEmpty() ? action.text : buttonState.text;
+        if (action.button->text() != text) action.button->setText(text);
+        QStringList commands;
+        for (const command::Command& each : buttonState.commands)
+            commands << commandText(each);
+        setButtonState(*action.button, reason.isEmpty() ? buttonState.disabledReason : reason, commands.join(u'\n'));
+    }
+    setStatusText(index.isLive() ? QString() : reason);
+}
+
+void RecipeButtonRow::resizeEvent(QResizeEvent* event) {
+    ButtonRow::resizeEvent(event);
+    m_refreshTimer.start(0);
+}
+
+// --- All recipes ---------------------------------------------------------------------------------------------------
+
+RecipeButtonRow::ButtonState RecipeButtonRow::addClient() const {
+    command::RunRecipe request = defaultRecipeCommand(m_shown->recipe);
+    const trace::RecipeChanged* group = tracker().group(m_shown->recipe);
+    if (!group) {
+        // One client joins the queue of another program that is shown. Elsewhere the first ones begin together.
+        const bool isQueue = request.recipe == Recipe::Lock || request.recipe == Recipe::Election;
+        const NodeState* node = freshestReplica(m_context.run.index);
+        if (isQueue && node && !node->tree.children(m_shown->path).empty()) {
+            request.path = m_shown->path;
+            request.clients = 1;
+        }
+        return {{request}};
+    }
+    const std::uint32_t maxClients = command::RunRecipe::MaxClients;
+    if (group->clients >= maxClients) return {{}, tr("The limit of %1 clients has been reached.").arg(maxClients)};
+    return {{command::RunRecipe{request.recipe, m_context.run.index.tables().text(group->path), group->clients + 1}}};
+}
+
+RecipeButtonRow::ButtonState RecipeButtonRow::toggleFreeze(const std::string& client,
+                                                           const QString& disabledReason) const {
+    std::string frozen;
+    VirtualTime since;
+    for (const auto& [name, each] : tracker().clients()) {
+        const bool isInRecipe = each.session && each.recipe == m_shown->recipe;
+        if (!isInRecipe || each.state != trace::ClientProcessState::Frozen || each.since < since) continue;
+        frozen = name;
+        since = each.since;
+    }
+    if (!frozen.empty())
+        return {{ClientAction{ClientAction::Kind::Thaw, frozen}},
+                {},
+                tr("Thaw %1", "a frozen client").arg(toQString(frozen))};
+    if (client.empty()) return {{}, disabledReason};
+    return {{ClientAction{ClientAction::Kind::Freeze, client}}};
+}
+
+// --- Lock and election ---------------------------------------------------------------------------------------------
+
+RecipeButtonRow::ButtonState RecipeButtonRow::actOnHolder(Recipe recipe, ClientAction::Kind what) const {
+    if (what == ClientAction::Kind::Freeze) {
+        if (ButtonState thaw = toggleFreeze({}, {}); !thaw.commands.empty()) return thaw;
+    }
+    const bool isLock = recipe == Recipe::Lock;
+    const std::string holder = tracker().holder(recipe);
+    if (holder.empty())
+        return {{}, isLock ? tr("No built-in client holds the lock.") : tr("No built-in client is the leader.")};
+    ButtonState out{{ClientAction{what, isLock ? std::string() : holder}}};
+    if (what != ClientAction::Kind::Kill && tracker().clients().at(holder).state == trace::ClientProcessState::Frozen)
+        out.disabledReason = isLock ? tr("The holder is frozen.") : tr("The leader is frozen.");
+    return out;
+}
+
+void RecipeButtonRow::addQueueButtons() {
+    using enum ClientAction::Kind;
+    const auto addOnHolder = [this](Recipe recipe, ClientAction::Kind what, Icon icon, const QString& name,
+                                    const QString& text) {
+        addButton(recipe, icon, name, text, [this, recipe, what] { return actOnHolder(recipe, what); });
+    };
+    addOnHolder(Recipe::Lock, Release, Icon::Key, u"lockRelease"_s, tr("Release", "a lock"));
+    addOnHolder(Recipe::Lock, Kill, Icon::Fault, u"lockCrash"_s, tr("Crash holder"));
+    addOnHolder(Recipe::Lock, Freeze, Icon::Freeze, u"lockFreeze"_s, tr("Freeze holder"));
+    addButton(Recipe::Lock, Icon::Add, u"lockAdd"_s, tr("Add client"), [this] { return addClient(); });
+
+    addOnHolder(Recipe::Election, Release, Icon::Forward, u"electionResign"_s, tr("Resign leadership"));
+    addOnHolder(Recipe::Election, Kill, Icon::Fault, u"electionCrash"_s, tr("Crash this leader"));
+    addOnHolder(Recipe::Election, Freeze, Icon::Freeze, u"electionFreeze"_s, tr("Freeze this leader"));
+    addButton(Recipe::Election, Icon::Add, u"electionAdd"_s, tr("Add candidate"), [this] { return addClient(); });
+}
+
+// --- Registry ------------------------------------------------------------------------------------------------------
+
+std::string RecipeButtonRow::lastProvider() const {
+    const NodeState* node = freshestReplica(m_context.run.index);
+    std::string out;
+    for (const auto& [name, each] : tracker().clients()) {
+        const bool isInRecipe =
+            each.session && each.recipe == Recipe::Registry && each.state == trace::ClientProcessState::Running;
+        if (isInRecipe && node && !node->tree.ephemeralsOf(each.session).empty()) out = name;
+    }
+    return out;
+}
+
+std::string RecipeButtonRow::lastWatcher(tree::WatchKind kind) const {
+    std::string out;
+    for (const WatchedRead& each : watchedReads(m_shown->path, kind, m_context.run.index, m_context.run.clients)) {
+        const RecipeClient* own = tracker().clientOf(each.session);
+        if (own && own->state == trace::ClientProcessState::Running)
+            out = m_context.run.clients.requests.clientOf(each.session);
+    }
+    return out;
+}
+
+void RecipeButtonRow::addRegistryButtons() {
+    addButton(Recipe::Registry, Icon::Fault, u"registryCrash"_s, tr("Crash instance"), [this] {
+        const std::string name = lastProvider();
+        if (name.empty()) return ButtonState{{}, tr("No built-in client is providing a service.")};
+        return ButtonState{{ClientAction{ClientAction::Kind::Kill, name}}};
+    });
+    addButton(Recipe::Registry, Icon::Freeze, u"registryFreeze"_s, tr("Freeze consumer"), [this] {
+        return toggleFreeze(lastWatcher(tree::WatchKind::ChildWatch),
+                            tr("No built-in client is watching the registry."));
+    });
+    addButton(Recipe::Registry, Icon::Add, u"registryAdd"_s, tr("Add instance"), [this] { return addClient(); });
+}
+
+// --- Configuration -------------------------------------------------------------------------------------------------
+
+/// The values are named after the versions that they get.
+RecipeButtonRow::ButtonState RecipeButtonRow::publish(int values) const {
+    const trace::RecipeChanged* group = tracker().group(Recipe::Config);
+    const NodeState* node = freshestReplica(m_context.run.index);
+    if (!group || !node) return {{defaultRecipeCommand(Recipe::Config)}};
+    command::RunRecipe request{Recipe::Config, m_context.run.index.tables().text(group->path)};
+    const tree::Znode* znode = node->tree.find(request.path);
+    ButtonState out;
+    for (int i = 1; i <= values; ++i) {
+        request.value = "v" + std::to_string((znode ? znode->version : 0) + i);
+        out.commands.emplace_back(request);
+    }
+    return out;
+}
+
+void RecipeButtonRow::addConfigButtons() {
+    addButton(Recipe::Config, Icon::Write, u"configPublish"_s, tr("Publish value"), [this] { return publish(1); });
+    addButton(Recipe::Config, Icon::Events, u"configBurst"_s, tr("Publish 3 at once"), [this] { return publish(3); });
+    addButton(Recipe::Config, Icon::Freeze, u"configFreeze"_s, tr("Freeze reader"), [this] {
+        return toggleFreeze(lastWatcher(tree::WatchKind::DataWatch), tr("No built-in client is watching the value."));
+    });
+    addButton(Recipe::Config, Icon::Add, u"configAdd"_s, tr("Add reader"), [this] { return addClient(); });
+}
+
+// --- Names ---------------------------------------------------------------------------------------------------------
+
+/// Deletes the znodes of the names, and then their parent.
+RecipeButtonRow::ButtonState RecipeButtonRow::deleteParent() const {
+    const trace::RecipeChanged* group = tracker().group(Recipe::Names);
+    const NodeState* node = freshestReplica(m_context.run.index);
+    const std::string path = group ? m_context.run.index.tables().text(group->path) : std::string();
+    if (path.empty() || path == "/" || !node || !node->tree.find(path))
+        return {{}, tr("There is no parent to delete.")};
+    command::ClientRequest request;
+    request.client = Cleaner;
+    request.verb = command::ClientVerb::Multi;
+    for (const std::string& name : node->tree.children(path))
+        request.parts.push_back({command::ClientVerb::Delete, (path + "/").append(name), {}});
+    request.parts.push_back({command::ClientVerb::Delete, path, {}});
+    return {{command::ClientStart{Cleaner, {command::NodeSelector::all()}}, request}};
+}
+
+void RecipeButtonRow::addNamingButtons() {
+    addButton(Recipe::Names, Icon::Add, u"namesTake"_s, tr("Assign names"), [this] {
+        const trace::RecipeChanged* group = tracker().group(Recipe::Names);
+        if (!group) return ButtonState{{defaultRecipeCommand(Recipe::Names)}};
+        if (group->namesPerClient >= command::RunRecipe::MaxNames)
+            return ButtonState{{}, tr("Every client has the maximum number of names.")};
+        command::RunRecipe request{Recipe::Names, m_context.run.index.tables().text(group->path)};
+        request.namesPerClient = group->namesPerClient + 1;
+        return ButtonState{{request}};
+    });
+    addButton(Recipe::Names, Icon::Close, u"namesDelete"_s, tr("Delete parent"), [this] { return deleteParent(); });
+    addButton(Recipe::Names, Icon::Client, u"namesAdd"_s, tr("Add client"), [this] { return addClient(); });
+}
+
+}  // namespace qs::app
+
+#include "moc_recipe_button_row.cpp"

@@ -1,0 +1,47 @@
+#include "app/workspaces/start/ensemble_options.h"
+
+#include <QSettings>
+
+#include "engine/simulation/scenario/ensemble_line.h"
+
+namespace qs::app {
+
+using namespace Qt::StringLiterals;
+
+QString scenarioLine(const EnsembleOptions& options) {
+    return QString::fromStdString(scenario::formatEnsembleLine(options.simulator));
+}
+
+std::optional<QString> shellCommand(const EnsembleOptions& options) {
+    sim::SimulatorConfig expressible;
+    expressible.voters = options.simulator.voters;
+    expressible.observers = options.simulator.observers;
+    expressible.seed = options.simulator.seed;
+    if (scenario::formatEnsembleLine(expressible) != scenario::formatEnsembleLine(options.simulator) ||
+        options.clientPort == 0)
+        return {};
+    const QString line =
+        u"quorumscope --replicas %1 --observers %2 --seed %3 --client-port %4"_s.arg(expressible.voters)
+            .arg(expressible.observers)
+            .arg(expressible.seed)
+            .arg(options.clientPort);
+    return options.paused ? line + u" --paused"_s : line;
+}
+
+EnsembleOptions lastEnsemble(const QSettings& settings) {
+    EnsembleOptions out;
+    const auto last = scenario::parseEnsembleLine(settings.value(u"newEnsemble/line"_s).toString().toStdString());
+    if (last) out.simulator = *last;
+    if (!settings.value(u"newEnsemble/externalClients"_s, true).toBool()) out.clientPort = 0;
+    out.paused = settings.value(u"newEnsemble/paused"_s).toBool();
+    return out;
+}
+
+void rememberEnsemble(QSettings& settings, const EnsembleOptions& options) {
+    settings.setValue(u"newEnsemble/line"_s, scenarioLine(options));
+    if (options.simulator.protocol != Protocol::Paxos)  // it has no outside clients, whatever the user wants elsewhere
+        settings.setValue(u"newEnsemble/externalClients"_s, options.clientPort != 0);
+    settings.setValue(u"newEnsemble/paused"_s, options.paused);
+}
+
+}  // namespace qs::app
