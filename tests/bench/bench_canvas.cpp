@@ -59,7 +59,7 @@ trace::Batch oneMoreRole(std::uint64_t seq, int i) {
 class BenchCanvas : public QObject {
     Q_OBJECT
 private slots:
-    void aFrame_data() {
+    void frameStaysWithinAllocationLimit_data() {
         QTest::addColumn<int>("messages");
         QTest::addColumn<bool>("changes");
         QTest::addColumn<int>("maxAllocations");
@@ -67,7 +67,7 @@ private slots:
         QTest::newRow("500 messages, new state in every frame") << 500 << true << 900;
         QTest::newRow("5000 messages") << 5000 << false << 300;
     }
-    void aFrame() {
+    void frameStaysWithinAllocationLimit() {
         QFETCH(int, messages);
         QFETCH(bool, changes);
         QFETCH(int, maxAllocations);

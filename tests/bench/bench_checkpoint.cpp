@@ -20,7 +20,7 @@ void create(sim::Simulator& simulator, int from, int to) {
     }
 }
 
-std::uint64_t blocksOfCopy(const sim::Simulator& simulator) {
+std::uint64_t allocationsPerCopy(const sim::Simulator& simulator) {
     const auto before = test::allocated;
     const sim::Simulator copy(simulator);
     return (test::allocated - before).blocks;
@@ -31,15 +31,15 @@ std::uint64_t blocksOfCopy(const sim::Simulator& simulator) {
 class BenchCheckpoint : public QObject {
     Q_OBJECT
 private slots:
-    void aCheckpointOfALongRunIsAsCheap() {
+    void checkpointCostDoesNotGrowWithRunLength() {
         sim::Simulator simulator(sim::SimulatorConfig{});
         simulator.runUntil(VirtualTime::ofMs(3000));
         if (!simulator.execute(command::parse("client c at all").value(), trace::CommandSource::Campaign).ok())
             qFatal("command rejected");
         create(simulator, 0, 100);
-        const std::uint64_t early = blocksOfCopy(simulator);
+        const std::uint64_t early = allocationsPerCopy(simulator);
         create(simulator, 100, 2000);
-        const std::uint64_t late = blocksOfCopy(simulator);
+        const std::uint64_t late = allocationsPerCopy(simulator);
         qInfo("blocks allocated for a copy: %d after 100 writes, %d after 2,000", int(early), int(late));
         QVERIFY(late < early + 100);
     }

@@ -50,16 +50,16 @@ using namespace qs;
 
 constexpr int Clients = 4;
 constexpr VirtualTime Slice = VirtualTime::ofMs(200);  ///< interval between two client operations
-constexpr VirtualTime BetweenFaults = VirtualTime::ofMs(20000);
-constexpr VirtualTime FaultLasts = VirtualTime::ofMs(8000);
+constexpr VirtualTime FaultInterval = VirtualTime::ofMs(20000);
+constexpr VirtualTime FaultDuration = VirtualTime::ofMs(8000);
 
 /// A simulated ensemble of three replicas under load. Clients send five operations per second, half of them writes.
 /// Every twenty seconds a random fault is injected, and repaired eight seconds later.
 class Load {
 public:
-    explicit Load(std::uint64_t seed, bool checksOn) : m_rng(seed), m_simulator(configOf(seed)) {
+    explicit Load(std::uint64_t seed, bool checksOn) : m_rng(seed), m_simulator(makeConfig(seed)) {
         if (checksOn) m_suite.emplace(m_simulator.setting());
-        pass(VirtualTime::ofMs(2000));
+        advance(VirtualTime::ofMs(2000));
         for (int i = 1; i <= Clients; ++i)
             execute("client c" + std::to_string(i) + " at all");
     }
@@ -77,8 +77,8 @@ public:
             execute(client + "set " + path + " other-bytes-of-data");
         }
         if (m_simulator.now() >= m_nextFault) fault();
-        if (m_simulator.now() >= m_mendAt) mend();
-        pass(Slice);
+        if (m_simulator.now() >= m_repairAt) repair();
+        advance(Slice);
     }
 
     std::uint64_t records() const { return m_records; }
@@ -88,7 +88,7 @@ public:
     VirtualTime now() const { return m_simulator.now(); }
 
 private:
-    static sim::SimulatorConfig configOf(std::uint64_t seed) {
+    static sim::SimulatorConfig makeConfig(std::uint64_t seed) {
         sim::SimulatorConfig c;
         c.seed = seed;
         return c;
@@ -98,19 +98,19 @@ private:
         return command && m_simulator.execute(*command, trace::CommandSource::Campaign).ok();
     }
     void fault() {
-        m_nextFault = m_simulator.now() + BetweenFaults;
-        m_mendAt = m_simulator.now() + FaultLasts;
+        m_nextFault = m_simulator.now() + FaultInterval;
+        m_repairAt = m_simulator.now() + FaultDuration;
         const Membership& membership = m_simulator.membership();
-        const bool ofDisk = m_rng.chance(1, 3);
+        const bool isDiskFault = m_rng.chance(1, 3);
         m_faults +=
-            execute(ofDisk ? campaign::drawDiskFault(membership, m_rng) : campaign::drawFault(membership, m_rng));
+            execute(isDiskFault ? campaign::drawDiskFault(membership, m_rng) : campaign::drawFault(membership, m_rng));
     }
-    void mend() {
-        m_mendAt = VirtualTime::never();
+    void repair() {
+        m_repairAt = VirtualTime::never();
         for (const char* command : {"heal all", "disk all ok", "thaw all", "restart all"})
             execute(command);
     }
-    void pass(VirtualTime span) {
+    void advance(VirtualTime span) {
         m_simulator.runUntil(m_simulator.now() + span);
         trace::Batch batch = m_simulator.takeBatch();
         if (m_suite) m_suite->observe(batch, m_simulator.tables());
@@ -129,7 +129,7 @@ private:
     std::uint64_t m_committed = 0;
     std::uint64_t m_faults = 0;
     VirtualTime m_nextFault = VirtualTime::ofMs(10000);
-    VirtualTime m_mendAt = VirtualTime::never();
+    VirtualTime m_repairAt = VirtualTime::never();
 };
 
 /// Runs load and faults for a quarter of a virtual hour per iteration.
@@ -193,11 +193,11 @@ void idleEnsemble(benchmark::State& state) {
     double each = 0;
     for (auto _ : state) {
         const std::size_t before = allocated;
-        std::vector<sim::Simulator> labs;
+        std::vector<sim::Simulator> simulators;
         for (std::size_t i = 0; i < Count; ++i) {
-            labs.push_back(settled(3));
-            labs.back().runUntil(VirtualTime::ofMs(10000));
-            (void)labs.back().takeBatch();
+            simulators.push_back(settled(3));
+            simulators.back().runUntil(VirtualTime::ofMs(10000));
+            (void)simulators.back().takeBatch();
         }
         each = static_cast<double>(allocated - before) / Count;
     }

@@ -117,7 +117,7 @@ private slots:
         report("scroll at the end", scrolls);
     }
 
-    void past() {
+    void redrawHistory() {
         Frames frames;
         const std::uint64_t size = m_index.records().size();
         for (std::uint64_t i = 1; i <= 20; ++i) {

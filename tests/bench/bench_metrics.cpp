@@ -47,16 +47,16 @@ private slots:
         const Plan plan = parsePlan(Busy, "busy").value();
         Comparison comparison(plan);
         const double simulating = timeOf([&] { comparison.runUntil(plan.end); });
-        double judging = 0;
+        double analyzing = 0;
         for (const System& system : comparison.systems()) {
             const double seconds = timeOf([&] { readAllMetrics(system, plan.load.deadline); });
             const auto operations = static_cast<double>(system.history().size());
             QCOMPARE(operations, 30'000.0);
             qInfo("all metrics on %.0f operations: %.3f s, %.0f per second", operations, seconds, operations / seconds);
-            judging += seconds;
+            analyzing += seconds;
         }
         qInfo("simulating both: %.3f s", simulating);
-        QVERIFY(judging * 5 < simulating);
+        QVERIFY(analyzing * 5 < simulating);
     }
 };
 

@@ -25,7 +25,7 @@
 #include "tests/support/allocations.h"
 #include "tests/support/cpu_clock.h"
 #include "tests/support/memory.h"
-#include "tests/support/own_settings.h"
+#include "tests/support/temporary_settings.h"
 
 using namespace qs;
 using namespace qs::app;
@@ -37,9 +37,9 @@ namespace {
 double msSinceStart() {
     QFile file(u"/proc/self/stat"_s);
     if (!file.open(QIODevice::ReadOnly)) qFatal("no /proc");
-    const QByteArray behindName = file.readAll().split(')').last();
+    const QByteArray afterName = file.readAll().split(')').last();
     constexpr int StartTime = 20;  // index of starttime, field 22 in proc(5), counted after the name in field 2
-    const double ticks = behindName.split(' ').at(StartTime).toDouble();
+    const double ticks = afterName.split(' ').at(StartTime).toDouble();
     timespec now{};
     clock_gettime(CLOCK_BOOTTIME, &now);
     return 1000.0 * static_cast<double>(now.tv_sec) + static_cast<double>(now.tv_nsec) / 1e6 -
@@ -69,18 +69,18 @@ scenario::Scenario busyRun() {
 }
 
 /// Costs of turns of the event loop, in this thread's CPU time and allocated bytes.
-struct Turns {
+struct LoopCost {
     double longestMs = 0;
     double maxBytes = 0;
 };
 
 /// Measures `deed` as the first turn, and further ones until `isDone`.
-Turns turnsOf(const std::function<void()>& action, const std::function<bool()>& isDone) {
-    Turns out;
-    const auto measure = [&out](const std::function<void()>& turn) {
+LoopCost measureLoop(const std::function<void()>& action, const std::function<bool()>& isDone) {
+    LoopCost out;
+    const auto measure = [&out](const std::function<void()>& iteration) {
         const auto before = test::allocated;
         const double begin = test::cpuMs();
-        turn();
+        iteration();
         const double ms = test::cpuMs() - begin;
         out = {std::max(out.longestMs, ms),
                std::max(out.maxBytes, static_cast<double>((test::allocated - before).bytes))};
@@ -154,40 +154,40 @@ private slots:
         QVERIFY2(idle < 80, "an idle window must use less than 80 MB");
     }
 
-    void aMillionRecordsAtFullSpeed() {
+    void millionRecordsAtFullSpeed() {
         constexpr std::uint64_t Records = 1'000'000;
         SimulatorBackendOptions simulator;
         simulator.clientPort = 0;
         simulator.scenario = busyRun();
         simulator.speed = app::Speed{false, false, 1000};
         LiveSession session(simulator, m_screen, m_theme, m_language, {});
-        QElapsedTimer sinceTurn;
-        double cpuAtTurn = 0;
+        QElapsedTimer sinceIteration;
+        double cpuAtIteration = 0;
         double longestCpu = 0;
         qint64 longestNs = 0;
-        std::uint64_t seenAtTurn = 0;
+        std::uint64_t seenAtIteration = 0;
         std::uint64_t maxAtOnce = 0;
-        qint64 turns = 0;
-        QTimer everyTurn;
-        connect(&everyTurn, &QTimer::timeout, this, [&] {
-            if (sinceTurn.isValid()) longestNs = std::max(longestNs, sinceTurn.nsecsElapsed());
+        qint64 iterations = 0;
+        QTimer everyIteration;
+        connect(&everyIteration, &QTimer::timeout, this, [&] {
+            if (sinceIteration.isValid()) longestNs = std::max(longestNs, sinceIteration.nsecsElapsed());
             const double cpu = test::cpuMs();
-            longestCpu = std::max(longestCpu, cpu - std::exchange(cpuAtTurn, cpu));
+            longestCpu = std::max(longestCpu, cpu - std::exchange(cpuAtIteration, cpu));
             const std::uint64_t size = session.run().index.records().size();
-            maxAtOnce = std::max(maxAtOnce, size - std::exchange(seenAtTurn, size));
-            sinceTurn.start();
-            ++turns;
+            maxAtOnce = std::max(maxAtOnce, size - std::exchange(seenAtIteration, size));
+            sinceIteration.start();
+            ++iterations;
         });
         QTest::qWait(1000);  // start-up is over by then
         QElapsedTimer run;
         run.start();
         const std::uint64_t before = session.run().index.records().size();
-        cpuAtTurn = test::cpuMs();
-        seenAtTurn = before;
-        everyTurn.start(0);
+        cpuAtIteration = test::cpuMs();
+        seenAtIteration = before;
+        everyIteration.start(0);
         while (session.run().index.records().size() < Records && run.elapsed() < 120'000)
             QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
-        everyTurn.stop();
+        everyIteration.stop();
         const auto seen = session.run().index.records().size();
         const double rate = static_cast<double>(seen - before) * 1000 / static_cast<double>(run.elapsed());
         const double full = test::residentMb();
@@ -195,7 +195,7 @@ private slots:
             "%llu records, %.0f per second: longest event loop iteration %.1f ms (%.1f ms CPU); %lld iterations with "
             "at most %llu records each; %.0f MB",
             static_cast<unsigned long long>(seen), rate, static_cast<double>(longestNs) / 1e6, longestCpu,
-            static_cast<long long>(turns), static_cast<unsigned long long>(maxAtOnce), full);
+            static_cast<long long>(iterations), static_cast<unsigned long long>(maxAtOnce), full);
         QVERIFY(seen >= Records);
         QVERIFY(session.run().index.live().leader());
         // The ensemble waits while nine batches wait for the window; a batch has some 10,000 records.
@@ -203,11 +203,11 @@ private slots:
         QVERIFY2(full < 250, "one million records must use less than 250 MB");
     }
 
-    void savingALargeValue_data() {
+    void savingLargeValue_data() {
         addLayoutRows({"clients", "faults", "inbox", "logs", "events", "charts", "promises"});
     }
     /// The value of a write passes through many views besides the editor. None may work on all of it for each frame.
-    void savingALargeValue() {
+    void savingLargeValue() {
         constexpr std::size_t ValueBytes = 900 * 1024;
         std::string value;
         while (value.size() < ValueBytes)
@@ -219,17 +219,18 @@ private slots:
         editor->editBytesWithConfirmation(std::string(ValueBytes, 'x'));
         QTest::qWait(1000);
 
-        const Turns saving = turnsOf([editor] { editor->save(); }, [&] { return editor->unsavedPaths().empty(); });
+        const LoopCost saving =
+            measureLoop([editor] { editor->save(); }, [&] { return editor->unsavedPaths().empty(); });
         QCOMPARE(atLeader(session, "/large")->version, 1);
-        const Turns told = turnsOf([] {}, after(500));
-        const Turns later = turnsOf([&] { session.window().update(); }, after(500));
+        const LoopCost notifying = measureLoop([] {}, after(500));
+        const LoopCost later = measureLoop([&] { session.window().update(); }, after(500));
         qInfo("longest iteration while saving %.1f ms CPU, just after %.1f ms, later %.1f ms with %.2f MB allocated",
-              saving.longestMs, told.longestMs, later.longestMs, later.maxBytes / 1e6);
+              saving.longestMs, notifying.longestMs, later.longestMs, later.maxBytes / 1e6);
         QVERIFY2(later.maxBytes < 2 * ValueBytes, "frame cost must not grow with the size of the value");
     }
 
-    void keysAmongThreeHundredThousandChildren_data() { addLayoutRows({"events"}); }
-    void keysAmongThreeHundredThousandChildren() {
+    void navigatingManyChildren_data() { addLayoutRows({"events"}); }
+    void navigatingManyChildren() {
         constexpr int Children = 300'000;
         constexpr int AtOnce = 100;
         std::string steps = "client ada: create /folder \"\"\n";
@@ -252,13 +253,13 @@ private slots:
         double longestMs = 0;
         using enum Qt::Key;
         for (const Qt::Key key : {Key_Right, Key_Down, Key_PageDown, Key_End, Key_PageUp, Key_Up, Key_Home})
-            longestMs = std::max(longestMs, turnsOf([&] { QTest::keyClick(view, key); }, after(400)).longestMs);
+            longestMs = std::max(longestMs, measureLoop([&] { QTest::keyClick(view, key); }, after(400)).longestMs);
         qInfo("longest iteration %.1f ms CPU, during %d writes", longestMs, static_cast<int>(children() - before));
         QVERIFY(children() > before);
     }
 
-    void keysBesideAThousandSessions_data() { addLayoutRows({"clients"}); }
-    void keysBesideAThousandSessions() {
+    void navigatingWithManySessions_data() { addLayoutRows({"clients"}); }
+    void navigatingWithManySessions() {
         constexpr int Sessions = 1000;
         std::string steps = "client ada: create /folder \"\"\nwait 1s\n";
         for (int i = 0; i < Sessions; ++i) {
@@ -272,12 +273,12 @@ private slots:
                                  300'000);
         auto* view = showZnode(session, "/folder").findChild<QTreeView*>(u"znodeTree"_s);
         QTest::qWait(1000);
-        const Turns turns = turnsOf([view] { QTest::keyClick(view, Qt::Key_Right); }, after(3000));
-        qInfo("longest iteration %.1f ms CPU", turns.longestMs);
+        const LoopCost cost = measureLoop([view] { QTest::keyClick(view, Qt::Key_Right); }, after(3000));
+        qInfo("longest iteration %.1f ms CPU", cost.longestMs);
     }
 
 private:
-    test::OwnSettings m_settings;
+    test::TemporarySettings m_settings;
     ThemeManager m_theme;
     HostWindow m_screen;
     LanguageManager m_language{u"en"_s};

@@ -25,7 +25,7 @@
 #include "app/workspaces/remote/remote_znodes.h"
 #include "tests/support/allocations.h"
 #include "tests/support/cpu_clock.h"
-#include "tests/support/folder_server.h"
+#include "tests/support/fake_zookeeper_server.h"
 #include "tests/support/memory.h"
 #include "tests/support/small_ensemble.h"
 
@@ -38,14 +38,14 @@ namespace {
 constexpr int Children = 100'000;
 constexpr std::size_t ValueBytes = 900 * 1024;
 
-struct Bench {
+struct Fixture {
     test::SmallEnsemble ensemble;
     ViewState state;
     ClientInfo clients{ensemble.index};
     ZnodePanel panel{ensemble.index, state, clients, ensemble};
     QTreeView* view = panel.findChild<QTreeView*>(u"znodeTree"_s);
 
-    explicit Bench(int children = Children, const std::string& name = "child-") {
+    explicit Fixture(int children = Children, const std::string& name = "child-") {
         ensemble.observer = [this](const trace::Batch&) { clients.finishBatch(); };
         ensemble.create("/folder");
         for (int i = 0; i < children; ++i) {
@@ -86,8 +86,9 @@ void send(QWidget* widget, int key, Qt::KeyboardModifiers modifiers = {}) {
 class Typist {
 public:
     /// `bench`: an ensemble that creates, changes and deletes children of /folder after each deed; null: none.
-    explicit Typist(QWidget& window, Bench* bench = nullptr) : m_bench(bench), m_text(window.findChild<DataEdit*>()) {
-        window.resize(bench ? 400 : 1100, 900);
+    explicit Typist(QWidget& window, Fixture* fixture = nullptr)
+        : m_fixture(fixture), m_text(window.findChild<DataEdit*>()) {
+        window.resize(fixture ? 400 : 1100, 900);
         window.show();
         if (!QTest::qWaitForWindowActive(&window)) qFatal("the window never became active");
         wait(pauseMs);
@@ -107,7 +108,7 @@ public:
         step(action);
         for (const QDeadlineTimer end(120'000); isDone && !isDone(); wait(KeyMs, false)) {
             if (end.hasExpired()) qFatal("timed out: %s", title);
-            if (m_bench) write();
+            if (m_fixture) write();
         }
         finish(title);
     }
@@ -147,7 +148,7 @@ private:
             action();
             QCoreApplication::sendPostedEvents();
         });
-        if (m_bench) write();
+        if (m_fixture) write();
         wait(KeyMs, false);
     }
 
@@ -162,7 +163,7 @@ private:
     /// `isIdle`: the time counts from the last work of the window.
     void wait(int millis, bool isIdle = true) {
         constexpr double BusyMs = 3;
-        const auto* model = m_bench ? static_cast<const ZnodeTreeModel*>(m_bench->view->model()) : nullptr;
+        const auto* model = m_fixture ? static_cast<const ZnodeTreeModel*>(m_fixture->view->model()) : nullptr;
         for (QDeadlineTimer end(millis); !end.hasExpired(); QThread::msleep(1)) {
             const double ms = measure(m_between, [] { QCoreApplication::processEvents(); });
             if (isIdle && (ms > BusyMs || !m_text->isValidated() || (model && model->isLoadingPages())))
@@ -173,14 +174,14 @@ private:
     void write() {
         const auto path = [](int number) { return "/folder/新-" + std::to_string(number * 7919 % 100'000); };
         for (int i = 0; i < writesPerKey; ++i) {
-            m_bench->ensemble.create(path(++m_written), "新");
-            if (m_written > 20) m_bench->ensemble.set(path(m_written - 10), "旧");
-            if (m_written > 20) m_bench->ensemble.remove(path(m_written - 20));
+            m_fixture->ensemble.create(path(++m_written), "新");
+            if (m_written > 20) m_fixture->ensemble.set(path(m_written - 10), "旧");
+            if (m_written > 20) m_fixture->ensemble.remove(path(m_written - 20));
         }
-        measure(m_records, [this] { m_bench->deliver(KeyMs); });
+        measure(m_records, [this] { m_fixture->deliver(KeyMs); });
     }
 
-    Bench* m_bench;
+    Fixture* m_fixture;
     const DataEdit* m_text;
     Peak m_action;
     Peak m_between;
@@ -190,7 +191,7 @@ private:
 };
 
 /// Names of 300,000 children in no order, as a server lists them. Each `every`-th of them is another one.
-std::vector<std::string> namesWithOthers(int every) {
+std::vector<std::string> childNames(int every) {
     constexpr int Count = 300'000;
     std::vector<std::string> out;
     for (std::int64_t i = 0; i < Count; ++i)
@@ -206,7 +207,7 @@ std::string valueOf(std::string begin, const std::string& item, const std::strin
 }
 
 /// A gzip file: the stream of qCompress() between another head and tail.
-std::string packed(const std::string& content) {
+std::string gzipped(const std::string& content) {
     std::uint32_t crc = ~0U;
     for (const char c : content) {
         crc ^= static_cast<unsigned char>(c);
@@ -226,8 +227,8 @@ std::string packed(const std::string& content) {
 class BenchZnodes : public QObject {
     Q_OBJECT
 private slots:
-    void aHundredThousandChildren() {
-        Bench b;
+    void expandingAndScrollingManyChildren() {
+        Fixture b;
         const double closedMb = test::residentMb();
         QElapsedTimer timer;
         timer.start();
@@ -276,9 +277,9 @@ private slots:
         QVERIFY2(opened < 30, "an expanded znode must use less than 30 MB");
     }
 
-    void keysAmongThreeHundredThousandChildren() {
+    void navigatingManyChildren() {
         using enum Qt::Key;
-        Bench b(300'000, "订单-");
+        Fixture b(300'000, "订单-");
         Typist typist(b.panel, &b);
         const QPersistentModelIndex folder = b.folder();
         typist.press("expanding the znode", b.view, {Key_Right});
@@ -301,9 +302,9 @@ private slots:
         QVERIFY2(typist.takeMaxBlocks() <= 40'000, "step cost must not grow with the number of children");
     }
 
-    void keysAmongThreeHundredThousandChildrenOfOthers() {
+    void navigatingManyChildrenOfExternalEnsemble() {
         using enum Qt::Key;
-        test::FolderServer server;
+        test::FakeZooKeeperServer server;
         RemoteClient client(client::parseConnectString(server.address().toStdString()).value());
         RemoteZnodes znodes(client, {});
         Typist typist(znodes);
@@ -323,11 +324,11 @@ private slots:
             for (int row = 0; const std::string& name : names)
                 QCOMPARE(model->index(row++, 0, folder).data().toString().toStdString(), name);
         };
-        list("expanding the znode", namesWithOthers(1), [&] { send(view, Key_Right); });
+        list("expanding the znode", childNames(1), [&] { send(view, Key_Right); });
         typist.press("arrows and pages", view, {Key_Down, Key_PageDown, Key_End, Key_PageUp, Key_Up});
         const QPersistentModelIndex chosen = view->currentIndex();
-        list("3 children are replaced", namesWithOthers(100'000), [] {});
-        list("3,000 children are replaced", namesWithOthers(100), [] {});
+        list("3 children are replaced", childNames(100'000), [] {});
+        list("3,000 children are replaced", childNames(100), [] {});
         QVERIFY(chosen.isValid() && chosen == view->currentIndex());
         auto* search = znodes.findChild<ZnodeSearch*>();
         auto* query = znodes.findChild<ZnodeBrowser*>()->findChild<QLineEdit*>();
@@ -341,7 +342,7 @@ private slots:
         QVERIFY2(typist.takeMaxBlocks() <= 40'000, "step cost must not grow with the number of children");
     }
 
-    void keysInLargeValues_data() {
+    void editingLargeValues_data() {
         QTest::addColumn<QByteArray>("value");
         const auto add = [](const char* name, const std::string& value) {
             QTest::newRow(name) << QByteArray::fromStdString(value);
@@ -354,10 +355,10 @@ private slots:
         add("base64", valueOf("port", "IG9mIHRoZSBkYXkK"));
         add("hex", valueOf("", "\x01\xff\x10 port"));
     }
-    void keysInLargeValues() {
+    void editingLargeValues() {
         using enum Qt::Key;
         QFETCH(QByteArray, value);
-        Bench b(1000, "订单-");
+        Fixture b(1000, "订单-");
         for (const char* path : {"/值0", "/值1", "/值2"})
             b.ensemble.create(path, value.toStdString());
         b.deliver(0);
@@ -436,14 +437,14 @@ private slots:
         QVERIFY2(typist.takeMaxBlocks() <= 40'000, "action cost must not grow with the number of lines");
     }
 
-    void keysInPackedValues() {
+    void viewingCompressedValues() {
         using enum Qt::Key;
-        Bench b(1000, "订单-");
+        Fixture b(1000, "订单-");
         std::string json = "[0";
         for (int i = 0; json.size() < 2 * ValueBytes; ++i)
             json += R"(,{"名称":"订单","id":)" + std::to_string(i * 2'654'435'761LL % 1'000'000'007) + "}";
         for (const char* path : {"/值0", "/值1", "/值2"})
-            b.ensemble.create(path, packed(json + "]"));
+            b.ensemble.create(path, gzipped(json + "]"));
         b.deliver(0);
         b.panel.refreshNow();
         Typist typist(b.panel, &b);
@@ -459,7 +460,7 @@ private slots:
 
     /// Each deed opens its dialogs, which run event loops of their own, so a timer measures the turns.
     void subtreeActionsOnManyChildren() {
-        Bench b(300'000, "订单-");
+        Fixture b(300'000, "订单-");
         const auto measure = [&b](const char* title, const char* field, const std::function<void()>& action) {
             double last = test::cpuMs();
             double longest = 0;
@@ -471,8 +472,8 @@ private slots:
                 peak = std::max(peak, (test::allocated - blocks).blocks);
                 blocks = test::allocated;
             };
-            QTimer turns;
-            connect(&turns, &QTimer::timeout, [&] {
+            QTimer probe;
+            connect(&probe, &QTimer::timeout, [&] {
                 note();
                 QWidget* dialog = QApplication::activeModalWidget();
                 auto* edit = dialog ? dialog->findChild<QLineEdit*>(QLatin1String(field)) : nullptr;
@@ -481,7 +482,7 @@ private slots:
                 const auto isWorking = [](const QLabel* label) { return label->text().startsWith(u"Scanning"_s); };
                 if (std::ranges::none_of(dialog->findChildren<QLabel*>(), isWorking)) dialog->close();
             });
-            turns.start(1);
+            probe.start(1);
             action();
             note();
             qInfo("%-12s longest iteration %.1f ms, %llu allocations", title, longest,
@@ -504,9 +505,9 @@ private slots:
         measure("import", "importTarget", [&] { actions->importFrom(file); });
     }
 
-    void keysWhileTwoReplicasAreCompared() {
+    void navigatingWhileComparingReplicas() {
         using enum Qt::Key;
-        Bench b(300'000, "订单-");
+        Fixture b(300'000, "订单-");
         b.ensemble.followed = false;
         Typist typist(b.panel, &b);
         const TraceZnodeSource* source = &b.panel.findChild<TreePage*>()->source();

@@ -27,7 +27,7 @@
 #include "app/workspaces/compare/compare_page.h"
 #include "app/workspaces/start/local_cluster_dialog.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
-#include "tests/support/own_settings.h"
+#include "tests/support/temporary_settings.h"
 
 using namespace qs;
 using namespace qs::app;
@@ -65,7 +65,7 @@ Arrange panel(const QString& name, const std::function<void(SnapshotWindow&)>& b
     };
 }
 
-QWidget* stage(SnapshotWindow& scene) {
+QWidget* presenterMode(SnapshotWindow& scene) {
     const QSize size = scene.window().size();
     scene.window().presenter().setOn(true);
     scene.window().setWindowState(Qt::WindowNoState);
@@ -73,9 +73,9 @@ QWidget* stage(SnapshotWindow& scene) {
     return &scene.window();
 }
 
-QWidget* stageWithSpotlight(SnapshotWindow& scene) {
+QWidget* presenterModeWithSpotlight(SnapshotWindow& scene) {
     scene.run().state.selectNode(NodeId{2});
-    QWidget* window = stage(scene);
+    QWidget* window = presenterMode(scene);
     for (const PresenterMode::Key& key : scene.window().presenter().keys())
         if (key.key == Qt::Key_S && scene.window().presenter().isActive(key)) key.action();
     return window;
@@ -88,10 +88,10 @@ QWidget* settings(SnapshotWindow& scene) {
 }
 
 /// Shows a dialog and, unlike exec(), does not wait for its answer.
-template <class Dialog, class... Of>
-Arrange dialog(Of... of) {
+template <class Dialog, class... Args>
+Arrange dialog(Args... args) {
     return [=](SnapshotWindow& scene) {
-        auto* out = new Dialog(of..., &scene.window());
+        auto* out = new Dialog(args..., &scene.window());
         out->setAttribute(Qt::WA_DeleteOnClose);
         out->show();
         scene.settle();
@@ -126,9 +126,9 @@ QWidget* twoPanels(SnapshotWindow& scene) {
     return &scene.window();
 }
 
-enum class Compared { Cut, Healed, Apart };
+enum class ComparisonPhase { Partitioned, Healed, Apart };
 /// A comparison during a cut, after it, or while the nodes move apart.
-Arrange comparison(Compared what) {
+Arrange comparison(ComparisonPhase what) {
     return [what](SnapshotWindow& scene) -> QWidget* {
         scene.window().frame().open(u"compare"_s);
         auto* page = static_cast<ComparePage*>(scene.window().frame().currentView());
@@ -147,25 +147,25 @@ Arrange comparison(Compared what) {
         };
         press(nullptr, 0);
         press("compareStart", 5000);
-        if (what == Compared::Apart) {
+        if (what == ComparisonPhase::Apart) {
             page->findChild<QAbstractButton*>(u"comparePlots"_s)->click();
             page->findChild<QMenu*>(u"compareFaults"_s)->actions().last()->trigger();
             press(nullptr, 22'000);
         } else {
             press("compareCut", 12'000);
         }
-        if (what == Compared::Healed) press("compareHeal", 10'000);
+        if (what == ComparisonPhase::Healed) press("compareHeal", 10'000);
         page->comparison().setRunning(false);
-        QTimer gliding;
-        gliding.setSingleShot(true);
-        gliding.start(600);
-        while (gliding.isActive())
+        QTimer animation;
+        animation.setSingleShot(true);
+        animation.start(600);
+        while (animation.isActive())
             QApplication::processEvents(QEventLoop::WaitForMoreEvents);
         return &scene.window();
     };
 }
 
-QWidget* startFilms(SnapshotWindow& scene) {
+QWidget* startDemos(SnapshotWindow& scene) {
     startPage(scene);
     scene.window().frame().currentView()->findChild<QAbstractButton*>(u"startDemos"_s)->click();
     return &scene.window();
@@ -178,7 +178,7 @@ QWidget* startSearch(SnapshotWindow& scene) {
 }
 
 /// The panel remembers its tab from the picture before.
-void sessionsOf(SnapshotWindow& scene) {
+void showSessions(SnapshotWindow& scene) {
     scene.window().findChild<QTabWidget*>(u"clientTabs"_s)->setCurrentIndex(0);
 }
 
@@ -216,24 +216,24 @@ struct PanelShot {
     QString name = {};  ///< in the name of the picture; empty: that of the panel
 };
 
-QList<PanelShot> moments() {
-    const QString life = u"first_light"_s;
+QList<PanelShot> panelShots() {
+    const QString overview = u"first_light"_s;
     const QString partition = u"minority_partition"_s;
     return {{{}, u"five_nodes_split"_s, 3000},
-            {u"znodes"_s, life, 6000, details(u"/greeting"_s, 1)},
-            {u"clients"_s, u"sessions_and_ephemerals"_s, 900, sessionsOf},
+            {u"znodes"_s, overview, 6000, details(u"/greeting"_s, 1)},
+            {u"clients"_s, u"sessions_and_ephemerals"_s, 900, showSessions},
             {u"clients"_s, u"sessions_and_ephemerals"_s, 900, connectClient, u"connect"_s},
             {u"faults"_s, partition, 3000},
             {u"inbox"_s, partition, 2600},
             {u"logs"_s, partition, 6000},
-            {u"events"_s, life, 6000, selectLast},
-            {u"charts"_s, life, 9000},
+            {u"events"_s, overview, 6000, selectLast},
+            {u"charts"_s, overview, 9000},
             {u"promises"_s, u"wiped_disk_loses_a_write"_s, 4000},
-            {ServerLogs, life, 6000}};
+            {ServerLogs, overview, 6000}};
 }
 
 /// The picture on every screen, in both themes and languages. Each look adds its words to the name.
-QList<Shot> inEveryLook(const Shot& shot) {
+QList<Shot> allVariants(const Shot& shot) {
     QList<Shot> out;
     for (const auto& [size, scale] :
          {std::pair(QSize(1280, 720), 1), {{1440, 900}, 1}, {{1920, 1080}, 1}, {{1280, 720}, 2}}) {
@@ -254,29 +254,30 @@ QList<Shot> inEveryLook(const Shot& shot) {
 
 /// The workspaces Start and Compare, and Explore with each panel.
 QList<Shot> shotsOfPanels() {
-    QList<Shot> out = inEveryLook({u"start"_s, u"first_light"_s, 172, startPage});
-    for (const auto& [name, what] :
-         {std::pair(u"cut"_s, Compared::Cut), {u"healed"_s, Compared::Healed}, {u"apart"_s, Compared::Apart}})
-        out += inEveryLook({u"compare-"_s + name, u"first_light"_s, 172, comparison(what)});
-    for (const PanelShot& each : moments()) {
+    QList<Shot> out = allVariants({u"start"_s, u"first_light"_s, 172, startPage});
+    for (const auto& [name, what] : {std::pair(u"cut"_s, ComparisonPhase::Partitioned),
+                                     {u"healed"_s, ComparisonPhase::Healed},
+                                     {u"apart"_s, ComparisonPhase::Apart}})
+        out += allVariants({u"compare-"_s + name, u"first_light"_s, 172, comparison(what)});
+    for (const PanelShot& each : panelShots()) {
         const QString panelName = each.panel.isEmpty() ? u"alone"_s : each.panel;
         Shot shot{u"explore-"_s + (each.name.isEmpty() ? panelName : each.name), each.scenario, each.millis,
                   each.panel.isEmpty() ? wholeWindow : panel(each.panel, each.before)};
         shot.servers = each.panel == ServerLogs;
-        out += inEveryLook(shot);
+        out += allVariants(shot);
     }
     return out;
 }
 
 /// An ensemble in a state that the picture shows in a way of its own.
-struct Sight {
+struct TopologyCase {
     QString name;
     QString ensemble;
     QStringList steps;
     int millis;
 };
 
-QList<Sight> sights() {
+QList<TopologyCase> topologyCases() {
     const QString five = u"replicas=5 seed=11"_s;
     const QString write = u"at 15s client ada: set /hello b"_s;
     return {
@@ -325,9 +326,9 @@ QList<Sight> sights() {
 }
 
 /// The picture alone and in the window, in the sizes, themes and languages that it has to suit.
-QList<Shot> shotsOfSights() {
+QList<Shot> shotsOfTopology() {
     QList<Shot> out;
-    for (const Sight& each : sights()) {
+    for (const TopologyCase& each : topologyCases()) {
         QStringList lines{u"ensemble zab latency=10ms tick=500ms "_s + each.ensemble, u"client ada at 1"_s,
                           u"at 2s client ada: create /hello a"_s};
         const QString scenario = (lines + each.steps + QStringList{u"wait 5s"_s, {}}).join(u'\n');
@@ -368,7 +369,7 @@ QList<Shot> shotsOfLessons() {
                            const Arrange& arrange = wholeWindow) {
         Shot shot{u"lesson-"_s + name, scenario, 0, arrange};
         shot.lesson = position;
-        return inEveryLook(shot);
+        return allVariants(shot);
     };
     const QString partition = u"minority_partition"_s;
     return lesson(u"task"_s, partition, {2, Stage::Task}) + lesson(u"feedback"_s, partition, {2, Stage::Explanation}) +
@@ -385,7 +386,7 @@ QList<Shot> shotsOfRecipes() {
                                                  {u"config"_s, u"values_nobody_saw"_s, 4000},
                                                  {u"names"_s, u"names_run_over"_s, 2500},
                                                  {u"election"_s, u"leader_of_programs"_s, 4000}})
-        out += inEveryLook({u"recipes-"_s + name, scenario, millis, recipe(name)});
+        out += allVariants({u"recipes-"_s + name, scenario, millis, recipe(name)});
     return out;
 }
 
@@ -424,41 +425,41 @@ QList<Shot> shotsOfDebug() {
         u"at 6s client billing: set /config/billing \"{}\""_s,
         u"wait 20s"_s,
         {}}.join(u'\n');
-    const QString nobody = u"ensemble zab replicas=3\nwait 5s\n"_s;
-    constexpr int OnItsWay = 7600;
+    const QString noClients = u"ensemble zab replicas=3\nwait 5s\n"_s;
+    constexpr int ResponseInFlightMs = 7600;
     QList<Shot> out;
-    for (const auto& [name, scenario] : {std::pair(u"debug"_s, services), {u"debug-empty"_s, nobody}}) {
-        out += inEveryLook({name, scenario, OnItsWay, debugging});
-        out.append({name + u"-minimum"_s, scenario, OnItsWay, debugging, u"light"_s, u"en"_s, {1024, 640}});
+    for (const auto& [name, scenario] : {std::pair(u"debug"_s, services), {u"debug-empty"_s, noClients}}) {
+        out += allVariants({name, scenario, ResponseInFlightMs, debugging});
+        out.append({name + u"-minimum"_s, scenario, ResponseInFlightMs, debugging, u"light"_s, u"en"_s, {1024, 640}});
     }
     return out;
 }
 
 QList<Shot> shots() {
-    const QString life = u"first_light"_s;
+    const QString overview = u"first_light"_s;
     const QString partition = u"minority_partition"_s;
     ManagedServers servers;
     servers.directory = u"/srv/ensemble"_s;
-    return shotsOfPanels() + shotsOfSights() + shotsOfPaxos() + shotsOfLessons() + shotsOfRecipes() + shotsOfDebug() +
+    return shotsOfPanels() + shotsOfTopology() + shotsOfPaxos() + shotsOfLessons() + shotsOfRecipes() + shotsOfDebug() +
            QList<Shot>{
-               {u"window-light"_s, life, 172, wholeWindow},
+               {u"window-light"_s, overview, 172, wholeWindow},
                {u"window-dark"_s, partition, 6000, panel(u"logs"_s), u"dark"_s},
-               {u"window-chinese"_s, life, 172, wholeWindow, u"light"_s, u"zh_CN"_s},
-               {u"stage-light"_s, life, 172, stage, u"light"_s, u"en"_s, {1280, 800}},
-               {u"stage-small-dark"_s, partition, 3000, stage, u"dark"_s, u"zh_CN"_s, {1024, 768}},
-               {u"stage-spotlight"_s, life, 172, stageWithSpotlight, u"light"_s, u"en"_s, {1280, 800}},
-               {u"settings-200-percent-dark"_s, life, 172, settings, u"dark"_s, u"en"_s, {1440, 900}, 2},
-               {u"settings-chinese"_s, life, 172, settings, u"light"_s, u"zh_CN"_s},
-               {u"new-ensemble"_s, life, 172, dialog<NewEnsembleDialog>(EnsembleOptions{})},
-               {u"new-ensemble-chinese-dark"_s, life, 172, dialog<NewEnsembleDialog>(EnsembleOptions{}), u"dark"_s,
+               {u"window-chinese"_s, overview, 172, wholeWindow, u"light"_s, u"zh_CN"_s},
+               {u"stage-light"_s, overview, 172, presenterMode, u"light"_s, u"en"_s, {1280, 800}},
+               {u"stage-small-dark"_s, partition, 3000, presenterMode, u"dark"_s, u"zh_CN"_s, {1024, 768}},
+               {u"stage-spotlight"_s, overview, 172, presenterModeWithSpotlight, u"light"_s, u"en"_s, {1280, 800}},
+               {u"settings-200-percent-dark"_s, overview, 172, settings, u"dark"_s, u"en"_s, {1440, 900}, 2},
+               {u"settings-chinese"_s, overview, 172, settings, u"light"_s, u"zh_CN"_s},
+               {u"new-ensemble"_s, overview, 172, dialog<NewEnsembleDialog>(EnsembleOptions{})},
+               {u"new-ensemble-chinese-dark"_s, overview, 172, dialog<NewEnsembleDialog>(EnsembleOptions{}), u"dark"_s,
                 u"zh_CN"_s},
-               {u"run-until"_s, life, 172, dialog<RunUntilDialog>(NodeSet(0b1110), VirtualTime::ofMs(1500))},
-               {u"new-servers"_s, life, 172, dialog<LocalClusterDialog>(servers, false, ClosingRun{})},
-               {u"new-servers-chinese-dark"_s, life, 172, dialog<LocalClusterDialog>(servers, false, ClosingRun{}),
+               {u"run-until"_s, overview, 172, dialog<RunUntilDialog>(NodeSet(0b1110), VirtualTime::ofMs(1500))},
+               {u"new-servers"_s, overview, 172, dialog<LocalClusterDialog>(servers, false, ClosingRun{})},
+               {u"new-servers-chinese-dark"_s, overview, 172, dialog<LocalClusterDialog>(servers, false, ClosingRun{}),
                 u"dark"_s, u"zh_CN"_s},
-               {u"start-minimum"_s, life, 172, startPage, u"dark"_s, u"en"_s, {1024, 640}},
-               {u"start-search"_s, life, 172, startSearch},
-               {u"start-demos"_s, life, 172, startFilms, u"light"_s, u"en"_s, {1280, 720}},
+               {u"start-minimum"_s, overview, 172, startPage, u"dark"_s, u"en"_s, {1024, 640}},
+               {u"start-search"_s, overview, 172, startSearch},
+               {u"start-demos"_s, overview, 172, startDemos, u"light"_s, u"en"_s, {1280, 720}},
                {u"explore-minimum"_s, partition, 3000, panel(u"faults"_s), u"light"_s, u"en"_s, {1024, 640}},
                {u"explore-two-panels"_s, partition, 2600, twoPanels},
            };
@@ -512,7 +513,7 @@ bool drawAtScale(const Shot& each, const QDir& folder) {
 int main(int argc, char** argv) {
     if (qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM")) qputenv("QT_QPA_PLATFORM", "offscreen");
     QApplication application(argc, argv);
-    const test::OwnSettings settings;
+    const test::TemporarySettings settings;
     QStringList names = QCoreApplication::arguments().mid(1);
     if (names.isEmpty()) {
         QTextStream(stderr) << "usage: gallery FOLDER [NAME...]\n";

@@ -10,13 +10,13 @@
 #include "app/workspaces/remote/server_table.h"
 #include "app/workspaces/remote/session_table.h"
 #include "tests/support/attach_driver.h"
-#include "tests/support/own_settings.h"
+#include "tests/support/temporary_settings.h"
 
 using namespace qs;
 using namespace qs::app;
 using namespace Qt::StringLiterals;
 
-class LookAtApache : public QObject, test::AttachDriver {
+class TestConnectToApache : public QObject, test::AttachDriver {
     Q_OBJECT
 private slots:
     void init() {
@@ -25,11 +25,11 @@ private slots:
             loadTls({true, folder + u"/ca.pem"_s, folder + u"/client.pem"_s, folder + u"/client.key"_s}, {});
         QCOMPARE(loaded.error, QString());
         open(Connection{qEnvironmentVariable("QS_SERVERS")}, loaded.tls);
-        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"many"_s), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"many"_s), WaitTimeoutMs);
     }
     void cleanup() { delete m_window; }
 
-    void eachServerTellsItsRoleAndFigures() {
+    void showsRoleAndMetricsOfEachServer() {
         QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTable::Role).count(u"follower"_s), 2, WaitTimeoutMs);
         QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachServers", ServerTable::Role).count(u"leader"_s), 1, WaitTimeoutMs);
         for (const QString& znodes : columnOf("attachServers", ServerTable::Znodes))
@@ -38,7 +38,7 @@ private slots:
             QVERIFY(!columnOf("attachServers", column).contains(QString()));
     }
 
-    void theChartsGrow() {
+    void chartsReceiveSamples() {
         part<QTabWidget>("attachPages")->setCurrentIndex(1);
         const auto curves = [this] {
             int out = 0;
@@ -52,34 +52,34 @@ private slots:
     }
 
     /// Their names are more than 1 MB, which the Java client refuses.
-    void aHundredThousandChildrenAreListed() {
+    void listsHundredThousandChildren() {
         type(u"/many/service-099999"_s);
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/many/service-099999"), WaitTimeoutMs);
-        QCOMPARE(below("/many").size(), Many);
+        QCOMPARE(childNamesOf("/many").size(), Many);
         QCOMPARE(text()->toPlainText(), u"99999"_s);
     }
 
     /// The script answers a value of /config with the same one in /echo, and with a znode of that name.
     void savesOnlyWhenAllowedAndFollowsWatches() {
-        choose("/config");
+        selectZnode("/config");
         QTest::keyClicks(text(), u"early"_s);
         QVERIFY(!editor().canSave());
-        allow();
+        allowChanges();
         QTest::keyClicks(text(), u"blue"_s);
         editor().save();
-        choose("/echo");
+        selectZnode("/echo");
         QTRY_COMPARE_WITH_TIMEOUT(text()->toPlainText(), u"blue"_s, WaitTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"blue"_s), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"blue"_s), WaitTimeoutMs);
         QVERIFY(editor().exactUnsavedPaths().empty());
     }
 
-    void anAclOpensToItsUserWhoChangesIt() {
+    void authenticatedUserCanReadAndChangeAcl() {
         m_tree->setCurrentIndex(rowOf("/secret"));
         QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("attachUnread")->text().startsWith(u"/secret"_s), WaitTimeoutMs);
         signIn(u"bob"_s, u"secret"_s);
         QTRY_COMPARE_WITH_TIMEOUT(text()->toPlainText(), u"hidden"_s, WaitTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(part<QLabel>("attachAcl")->text().startsWith(u"digest:bob:"_s), WaitTimeoutMs);
-        allow();
+        allowChanges();
         part<QAction>("attachChangeAcl")->trigger();
         for (QPushButton* preset : m_window->findChild<AclDialog*>()->findChildren<QPushButton*>())
             if (preset->toolTip() == u"world:anyone:r"_s) preset->click();
@@ -87,7 +87,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("attachAcl")->text(), u"world:anyone:r"_s, WaitTimeoutMs);
     }
 
-    void sessionsShowWhatTheyOwnAndASilentServerItsLine() {
+    void showsEphemeralCountsAndWhitelistHint() {
         showSessions();
         QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTable::Ephemerals).contains(u"1"_s), WaitTimeoutMs);
         const QString hint = part<QLabel>("sessionSilent")->text();
@@ -99,9 +99,9 @@ private:
     static constexpr int Many = 100'000;
     QPlainTextEdit* text() const { return part<QPlainTextEdit>("znodeData"); }
 
-    test::OwnSettings m_settings;
+    test::TemporarySettings m_settings;
 };
 
-QTEST_MAIN(LookAtApache)
+QTEST_MAIN(TestConnectToApache)
 
 #include "look_at_apache.moc"

@@ -9,7 +9,7 @@
 #include "app/shell/live_window.h"
 #include "app/shell/main_window.h"
 #include "app/ui/frame/window_frame.h"
-#include "tests/support/own_settings.h"
+#include "tests/support/temporary_settings.h"
 
 using namespace qs;
 using namespace qs::app;
@@ -25,7 +25,7 @@ MainWindow& mainWindow() {
     qFatal("no window is open");
 }
 
-QAbstractButton* offered(const QString& label) {
+QAbstractButton* findEnabledButton(const QString& label) {
     for (auto* each : mainWindow().findChild<QWidget*>(u"debugPage"_s)->findChildren<QAbstractButton*>())
         if (each->isEnabled() && each->text() == label) return each;
     return nullptr;
@@ -33,16 +33,16 @@ QAbstractButton* offered(const QString& label) {
 
 void press(const QString& label) {
     mainWindow().frame().open(u"debug"_s);
-    if (!QTest::qWaitFor([&] { return offered(label) != nullptr; }, TimeoutMs))
+    if (!QTest::qWaitFor([&] { return findEnabledButton(label) != nullptr; }, TimeoutMs))
         qFatal("no enabled button is labeled: %s", qPrintable(label));
-    QTest::mouseClick(offered(label), Qt::LeftButton);
+    QTest::mouseClick(findEnabledButton(label), Qt::LeftButton);
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
     const QApplication application(argc, argv);
-    const test::OwnSettings settings;
+    const test::TemporarySettings settings;
     QFile input;
     if (!input.open(0, QIODevice::ReadOnly | QIODevice::Unbuffered)) return 2;
     QSocketNotifier typed(0, QSocketNotifier::Read);

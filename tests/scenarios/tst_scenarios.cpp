@@ -41,11 +41,11 @@ class TestScenarios : public QObject {
     Q_OBJECT
     static void rows() {
         QTest::addColumn<QString>("file");
-        for (const QString& folder : {Source + "/resources/scenarios", Source + "/tests/scenarios"}) {
-            const auto names = QDir(folder).entryList({"*.scenario"}, QDir::Files, QDir::Name);
-            QVERIFY2(!names.isEmpty(), qPrintable(folder));
+        for (const QString& directory : {Source + "/resources/scenarios", Source + "/tests/scenarios"}) {
+            const auto names = QDir(directory).entryList({"*.scenario"}, QDir::Files, QDir::Name);
+            QVERIFY2(!names.isEmpty(), qPrintable(directory));
             for (const QString& name : names) {
-                QTest::newRow(qPrintable(QFileInfo(name).completeBaseName())) << folder + "/" + name;
+                QTest::newRow(qPrintable(QFileInfo(name).completeBaseName())) << directory + "/" + name;
             }
         }
     }
@@ -56,14 +56,14 @@ class TestScenarios : public QObject {
     }
 
 private slots:
-    void runs_data() { rows(); }
-    void runs() {
+    void matchesGoldenTranscript_data() { rows(); }
+    void matchesGoldenTranscript() {
         QFETCH(QString, file);
         const scenario::Scenario s = read(file);
         QByteArray got;
-        for (const scenario::Scenario& future : scenario::expandBranches(s)) {
-            if (!s.branches.empty()) got += "=== " + QByteArray::fromStdString(future.name.text) + "\n";
-            scenario::Runner runner(future);
+        for (const scenario::Scenario& branch : scenario::expandBranches(s)) {
+            if (!s.branches.empty()) got += "=== " + QByteArray::fromStdString(branch.name.text) + "\n";
+            scenario::Runner runner(branch);
             runner.run();
             QVERIFY2(!runner.failure(), runner.failure() ? runner.failure()->message().c_str() : "");
             QCOMPARE(runner.report().exitCode(), 0);
@@ -94,8 +94,8 @@ private slots:
         QVERIFY2(difference.isEmpty(), (golden.toUtf8() + " differs, " + difference).constData());
     }
 
-    void isFormattedWithoutLoss_data() { rows(); }
-    void isFormattedWithoutLoss() {
+    void formatRoundTrips_data() { rows(); }
+    void formatRoundTrips() {
         QFETCH(QString, file);
         const scenario::Scenario s = read(file);
         const auto again = scenario::parse(scenario::format(s), "formatted");
@@ -130,10 +130,10 @@ private slots:
                 } else {
                     for (const std::string& text : position.task) {
                         const auto command = command::parse(text);
-                        const command::Command meant = scenario::resolveSelectors(*command, runner.simulator());
+                        const command::Command resolved = scenario::resolveSelectors(*command, runner.simulator());
                         QVERIFY(runner.simulator().execute(*command, trace::CommandSource::User).ok());
                         runner.collect();
-                        runner.onUserCommand(meant);
+                        runner.onUserCommand(resolved);
                     }
                     QVERIFY2(runner.lessonPosition().stage == Stage::Playing, "task completion was not detected");
                 }
@@ -166,28 +166,28 @@ private slots:
         }
     }
 
-    void shippedScenariosHaveAnOrder() {
-        const QString folder = Source + "/resources/scenarios";
+    void builtInScenariosAreListedInOrderFile() {
+        const QString directory = Source + "/resources/scenarios";
         QStringList listed;
-        for (const QByteArray& line : readAll(folder + "/order.txt").split('\n'))
+        for (const QByteArray& line : readAll(directory + "/order.txt").split('\n'))
             if (!line.isEmpty() && !line.startsWith('#')) listed << line + ".scenario";
         listed.sort();
-        QCOMPARE(listed, QDir(folder).entryList({"*.scenario"}, QDir::Files, QDir::Name));
+        QCOMPARE(listed, QDir(directory).entryList({"*.scenario"}, QDir::Files, QDir::Name));
     }
 
-    void shippedScenariosExplainThemselves_data() { rows(); }
-    void shippedScenariosExplainThemselves() {
+    void builtInScenariosAreFullyNarrated_data() { rows(); }
+    void builtInScenariosAreFullyNarrated() {
         QFETCH(QString, file);
         if (!file.contains("/resources/")) return;
         const scenario::Scenario s = read(file);
         std::vector<BilingualText> texts{s.name, s.question};
         texts.insert(texts.end(), s.branches.begin(), s.branches.end());
-        std::size_t said = 0;
+        std::size_t textCount = 0;
         for (const scenario::Step& step : s.steps) {
             const auto* say = std::get_if<scenario::Say>(&step.action);
             if (!say) continue;
             texts.push_back(say->text);
-            ++said;
+            ++textCount;
         }
         for (const LessonPage& page : scenario::lessonPages(s)) {
             texts.insert(texts.end(), {page.question, page.explanation});
@@ -196,9 +196,9 @@ private slots:
                 texts.push_back(each.label);
                 if (!each.isCorrect()) texts.push_back(each.feedback);
             }
-            said += 2;  // question and explanation
+            textCount += 2;  // question and explanation
         }
-        QVERIFY2(said >= 3, "fewer than three texts");
+        QVERIFY2(textCount >= 3, "fewer than three texts");
         for (const BilingualText& each : texts) {
             QVERIFY2(!each.text.empty(), "no name or no question");
             static const QRegularExpression chinese("[\\x{4e00}-\\x{9fff}]");

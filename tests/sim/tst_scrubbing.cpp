@@ -25,31 +25,31 @@ class TstScrubbing : public QObject {
     }
 
 private slots:
-    void thePastIsWhatWasSeenLive() {
+    void historyMatchesLiveView() {
         const auto first = static_cast<std::uint64_t>(std::max(qEnvironmentVariableIntValue("QS_RUN_SEED"), 1));
         const int runs = qEnvironmentVariableIsSet("QS_RUNS") ? qEnvironmentVariableIntValue("QS_RUNS") : 100;
         for (std::uint64_t seed = first; seed < first + static_cast<std::uint64_t>(runs); ++seed) {
             test::RandomRun random(seed);
             TraceIndex index(random.run.simulator().setting());
             std::map<VirtualTime, QString> live;
-            while (const auto batch = random.goOn()) {
+            while (const auto batch = random.advance()) {
                 // The past shows a moment as it ended, so one at which more happens was not seen yet.
                 if (!batch->records.empty()) live.erase(batch->records.front().at);
                 index.append(*batch);
                 live[index.now()] = seen(index);
             }
-            std::vector<VirtualTime> moments;
-            for (const auto& [at, was] : live)
-                moments.push_back(at);
+            std::vector<VirtualTime> times;
+            for (const auto& [at, expected] : live)
+                times.push_back(at);
             Rng rng(seed);
-            for (std::size_t i = 0; i < moments.size(); ++i) {
-                std::swap(moments[i], moments[i + rng.below(moments.size() - i)]);
-                index.seekToTime(moments[i]);
+            for (std::size_t i = 0; i < times.size(); ++i) {
+                std::swap(times[i], times[i + rng.below(times.size() - i)]);
+                index.seekToTime(times[i]);
                 const QString shown = seen(index);
-                const QString& was = live.at(moments[i]);
-                QVERIFY2(shown == was, qPrintable(u"QS_RUN_SEED=%1 QS_RUNS=1 at %2 us:\n%3\nlive:\n%4"_s.arg(seed)
-                                                      .arg(moments[i].us)
-                                                      .arg(shown, was)));
+                const QString& expected = live.at(times[i]);
+                QVERIFY2(shown == expected, qPrintable(u"QS_RUN_SEED=%1 QS_RUNS=1 at %2 us:\n%3\nlive:\n%4"_s.arg(seed)
+                                                           .arg(times[i].us)
+                                                           .arg(shown, expected)));
             }
         }
     }

@@ -37,7 +37,7 @@ protected:
     Part* part(const char* name) const {
         return m_window->findChild<Part*>(QLatin1String(name));
     }
-    void allow() { part<QAction>("attachAllow")->trigger(); }
+    void allowChanges() { part<QAction>("attachAllow")->trigger(); }
     void type(const QString& path) {
         part<QLineEdit>("attachPath")->setText(path);
         QTest::keyClick(part<QLineEdit>("attachPath"), Qt::Key_Return);
@@ -48,7 +48,7 @@ protected:
         part<QLineEdit>("signInPassword")->setText(password);
         QTest::keyClick(part<QLineEdit>("signInPassword"), Qt::Key_Return);
     }
-    void choose(const std::string& path) {
+    void selectZnode(const std::string& path) {
         if (!rowOf(path).isValid()) return;
         m_tree->setCurrentIndex(rowOf(path));
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), path, WaitTimeoutMs);
@@ -58,12 +58,12 @@ protected:
     QModelIndex rowOf(const std::string& path) const {
         return static_cast<const app::ZnodeTreeModel*>(m_tree->model())->indexOf(path);
     }
-    QStringList below(const std::string& path) const { return textsOf(*m_tree->model(), rowOf(path)); }
+    QStringList childNamesOf(const std::string& path) const { return textsOf(*m_tree->model(), rowOf(path)); }
     QStringList columnOf(const char* table, int column) const {
         return textsOf(*part<QTableView>(table)->model(), {}, column);
     }
     app::ZnodeEditor& editor() const { return *m_window->findChild<app::ZnodeEditor*>(); }
-    QString said() const { return part<QLabel>("attachSaid")->text(); }
+    QString statusMessage() const { return part<QLabel>("attachSaid")->text(); }
 
     app::AttachWindow* m_window = nullptr;
     QTreeView* m_tree = nullptr;

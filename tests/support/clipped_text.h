@@ -19,7 +19,7 @@ namespace clipped {
 
 using namespace Qt::StringLiterals;
 
-inline QString without(const QString& name, const QString& text, int has, int needs) {
+inline QString describeClipping(const QString& name, const QString& text, int has, int needs) {
     return u"%1 \"%2\": has %3, needs %4"_s.arg(name, text).arg(has).arg(needs);
 }
 
@@ -27,56 +27,56 @@ inline int widthOf(const QWidget& widget, const QString& text) {
     return widget.fontMetrics().size(Qt::TextShowMnemonic, text).width();
 }
 
-inline void look(const QLabel& label, QStringList& found) {
+inline void inspect(const QLabel& label, QStringList& found) {
     if (label.text().isEmpty() || dynamic_cast<const app::ElidedLabel*>(&label)) return;
     const int width = label.wordWrap() ? label.minimumSizeHint().width() : label.sizeHint().width();
-    if (label.width() < width) found << without(u"label"_s, label.text(), label.width(), width);
+    if (label.width() < width) found << describeClipping(u"label"_s, label.text(), label.width(), width);
     if (const auto* own = dynamic_cast<const app::Label*>(&label); own && own->isElided())
         found << u"label \"%1\" is elided"_s.arg(label.text());
     const int height = label.wordWrap() ? label.heightForWidth(label.width()) : label.sizeHint().height();
-    if (label.height() < height) found << without(u"height of label"_s, label.text(), label.height(), height);
+    if (label.height() < height) found << describeClipping(u"height of label"_s, label.text(), label.height(), height);
 }
 
-inline void look(const QAbstractButton& button, QStringList& found) {
+inline void inspect(const QAbstractButton& button, QStringList& found) {
     if (button.text().isEmpty()) return;
     const int width = button.sizeHint().width();
-    if (button.width() < width) found << without(u"button"_s, button.text(), button.width(), width);
+    if (button.width() < width) found << describeClipping(u"button"_s, button.text(), button.width(), width);
 }
 
-inline void look(const QTabBar& bar, QStringList& found) {
+inline void inspect(const QTabBar& bar, QStringList& found) {
     constexpr int Margins = 8;
     for (int i = 0; i < bar.count(); ++i) {
         const int width = widthOf(bar, bar.tabText(i)) + Margins;
         const int has = bar.tabRect(i).intersected(bar.rect()).width();
-        if (bar.isTabVisible(i) && has < width) found << without(u"tab"_s, bar.tabText(i), has, width);
+        if (bar.isTabVisible(i) && has < width) found << describeClipping(u"tab"_s, bar.tabText(i), has, width);
     }
 }
 
-inline void look(const QHeaderView& header, QStringList& found) {
+inline void inspect(const QHeaderView& header, QStringList& found) {
     for (int i = 0; header.model() && i < header.count(); ++i) {
         if (header.isSectionHidden(i)) continue;
         const int width = header.sectionSizeHint(i);
         const QString text = header.model()->headerData(i, header.orientation()).toString();
-        if (header.sectionSize(i) < width) found << without(u"header"_s, text, header.sectionSize(i), width);
+        if (header.sectionSize(i) < width) found << describeClipping(u"header"_s, text, header.sectionSize(i), width);
     }
 }
 
-inline void look(const QComboBox& box, QStringList& found) {
+inline void inspect(const QComboBox& box, QStringList& found) {
     QStyleOptionComboBox option;
     option.initFrom(&box);
     option.subControls = QStyle::SC_All;
     const QRect field = box.style()->subControlRect(QStyle::CC_ComboBox, &option, QStyle::SC_ComboBoxEditField, &box);
     const int width = widthOf(box, box.currentText());
-    if (field.width() < width) found << without(u"box"_s, box.currentText(), field.width(), width);
+    if (field.width() < width) found << describeClipping(u"box"_s, box.currentText(), field.width(), width);
 }
 
 /// A line to be typed in scrolls with the cursor. Its hint and the text of a read-only line do not.
-inline void look(const QLineEdit& line, QStringList& found) {
+inline void inspect(const QLineEdit& line, QStringList& found) {
     constexpr int Margins = 4;
     const QString text = line.isReadOnly() && !line.text().isEmpty() ? line.text() : line.placeholderText();
     const int has = line.contentsRect().width();
     const int width = widthOf(line, text) + (text.isEmpty() ? 0 : Margins);
-    if (has < width) found << without(u"line"_s, text, has, width);
+    if (has < width) found << describeClipping(u"line"_s, text, has, width);
 }
 
 }  // namespace clipped
@@ -86,12 +86,12 @@ inline QStringList clippedTexts(const QWidget& window) {
     QStringList found;
     for (const QWidget* widget : window.findChildren<QWidget*>()) {
         if (!widget->isVisible()) continue;
-        if (const auto* label = qobject_cast<const QLabel*>(widget)) clipped::look(*label, found);
-        if (const auto* button = qobject_cast<const QAbstractButton*>(widget)) clipped::look(*button, found);
-        if (const auto* bar = qobject_cast<const QTabBar*>(widget)) clipped::look(*bar, found);
-        if (const auto* header = qobject_cast<const QHeaderView*>(widget)) clipped::look(*header, found);
-        if (const auto* box = qobject_cast<const QComboBox*>(widget)) clipped::look(*box, found);
-        if (const auto* line = qobject_cast<const QLineEdit*>(widget)) clipped::look(*line, found);
+        if (const auto* label = qobject_cast<const QLabel*>(widget)) clipped::inspect(*label, found);
+        if (const auto* button = qobject_cast<const QAbstractButton*>(widget)) clipped::inspect(*button, found);
+        if (const auto* bar = qobject_cast<const QTabBar*>(widget)) clipped::inspect(*bar, found);
+        if (const auto* header = qobject_cast<const QHeaderView*>(widget)) clipped::inspect(*header, found);
+        if (const auto* box = qobject_cast<const QComboBox*>(widget)) clipped::inspect(*box, found);
+        if (const auto* line = qobject_cast<const QLineEdit*>(widget)) clipped::inspect(*line, found);
     }
     return found;
 }

@@ -29,7 +29,7 @@ inline bool scrolls(const QWidget& widget) {
 }
 
 /// Whether the widget arranges its parts by itself, as those of Qt do.
-inline bool isOfQt(const QWidget& widget) {
+inline bool isQtComposite(const QWidget& widget) {
     for (const char* name : {"QComboBox", "QLineEdit", "QAbstractSpinBox", "QAbstractScrollArea", "QTabWidget"})
         if (widget.inherits(name)) return true;
     return false;
@@ -46,7 +46,7 @@ inline QStringList misplacedWidgets(const QWidget& window) {
     for (const QWidget* each : window.findChildren<QWidget*>())
         all << each;
     for (const QWidget* parent : all) {
-        if (!parent->isVisible() || scrolls(*parent) || isOfQt(*parent)) continue;
+        if (!parent->isVisible() || scrolls(*parent) || isQtComposite(*parent)) continue;
         QList<const QWidget*> inside;
         for (const QWidget* child : parent->findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
             if (!child->isVisible() || child->isWindow() || dynamic_cast<const app::Grip*>(child)) continue;

@@ -13,12 +13,12 @@
 namespace qs::test {
 
 /// Number of bytes of the file that are in the page cache.
-inline std::size_t inMemory(const QString& path) {
+inline std::size_t bytesInPageCache(const QString& path) {
     const int fd = ::open(qPrintable(path), O_RDONLY);
-    struct stat is {};
-    if (fd < 0 || ::fstat(fd, &is) != 0) qFatal("cannot open %s", qPrintable(path));
+    struct stat info {};
+    if (fd < 0 || ::fstat(fd, &info) != 0) qFatal("cannot open %s", qPrintable(path));
     const auto page = static_cast<std::size_t>(::sysconf(_SC_PAGESIZE));
-    const auto size = static_cast<std::size_t>(is.st_size);
+    const auto size = static_cast<std::size_t>(info.st_size);
     void* const mapping = ::mmap(nullptr, size, PROT_READ, MAP_SHARED, fd, 0);
     std::vector<unsigned char> pages((size + page - 1) / page);
     if (mapping == MAP_FAILED || ::mincore(mapping, size, pages.data()) != 0)

@@ -10,44 +10,46 @@
 
 namespace qs::test {
 
-inline std::string big(std::uint64_t value, int bytes) {
+inline std::string bigEndian(std::uint64_t value, int bytes) {
     std::string out;
     for (int shift = 8 * (bytes - 1); shift >= 0; shift -= 8)
         out.push_back(shift < 64 ? static_cast<char>(value >> shift) : '\0');
     return out;
 }
 inline std::string frame(const std::string& payload) {
-    return big(payload.size(), 4) + payload;
+    return bigEndian(payload.size(), 4) + payload;
 }
 inline std::string text(const std::string& value) {
-    return big(value.size(), 4) + value;
+    return bigEndian(value.size(), 4) + value;
 }
 inline std::string handshake() {
-    return frame(big(0, 12) + big(4000, 4) + big(0, 8) + text(std::string(16, '\0')) + big(0, 1));
+    return frame(bigEndian(0, 12) + bigEndian(4000, 4) + bigEndian(0, 8) + text(std::string(16, '\0')) +
+                 bigEndian(0, 1));
 }
 inline std::string createOf(std::uint64_t xid, const std::string& path, std::uint64_t flags) {
-    const std::string acl = big(1, 4) + big(31, 4) + text("world") + text("anyone");
-    return frame(big(xid, 4) + big(1, 4) + text(path) + text("data") + acl + big(flags, 4));
+    const std::string acl = bigEndian(1, 4) + bigEndian(31, 4) + text("world") + text("anyone");
+    return frame(bigEndian(xid, 4) + bigEndian(1, 4) + text(path) + text("data") + acl + bigEndian(flags, 4));
 }
 
 /// A run of random commands, steps by hand, sentences, and bytes of outside clients. What the Lab refuses is no part of
 /// it.
 class RandomRun {
 public:
-    explicit RandomRun(std::uint64_t seed) : m_rng(seed), m_left(10 + m_rng.below(60)), run(beginning(seed)) {}
+    explicit RandomRun(std::uint64_t seed) : m_rng(seed), m_left(10 + m_rng.below(60)), run(createRun(seed)) {}
 
     /// Does the next thing, and returns its part of the trace; nullopt: the run has ended.
-    std::optional<trace::Batch> goOn() {
+    std::optional<trace::Batch> advance() {
         if (m_left-- == 0) return std::nullopt;
         act();
         trace::Batch out = run.takeBatch();
         if (!out.records.empty()) m_lastSeq = out.records.back().seq;
-        if (!m_said.empty()) out.narrations.push_back({run.simulator().now(), m_lastSeq, {std::exchange(m_said, {})}});
+        if (!m_narration.empty())
+            out.narrations.push_back({run.simulator().now(), m_lastSeq, {std::exchange(m_narration, {})}});
         return out;
     }
 
 private:
-    static app::SimulatorRun beginning(std::uint64_t seed) {
+    static app::SimulatorRun createRun(std::uint64_t seed) {
         Rng rng(seed * 31);
         sim::SimulatorConfig config;
         config.seed = seed;
@@ -153,8 +155,8 @@ private:
         } else if (kind < 8) {
             run.settle();
         } else if (m_rng.chance(1, 8)) {
-            m_said = "Who \"leads\"? \xe8\xb0\x81";
-            run.logCaption(m_said);
+            m_narration = "Who \"leads\"? \xe8\xb0\x81";
+            run.logCaption(m_narration);
         } else {
             actAsExternalClient();
         }
@@ -177,7 +179,7 @@ private:
                 execute(command::ConnectionSend{connection, createOf(++m_xid, "/o", m_rng.below(4))});
                 break;
             case 4:
-                execute(command::ConnectionSend{connection, frame(big(m_rng.next(), 8))}, true);
+                execute(command::ConnectionSend{connection, frame(bigEndian(m_rng.next(), 8))}, true);
                 break;
             default:
                 execute(command::NameClient{connection, "outside"});
@@ -189,7 +191,7 @@ private:
     std::uint64_t m_left;  ///< number of things that are still to be done
     std::uint64_t m_xid = 0;
     std::uint64_t m_lastSeq = 0;
-    std::string m_said;
+    std::string m_narration;
 
 public:
     app::SimulatorRun run;

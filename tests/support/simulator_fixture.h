@@ -21,7 +21,7 @@ public:
     void submit(const command::Command& command) override {
         lines.append(QString::fromStdString(command::format(command)));
         const auto response = simulator.execute(command, trace::CommandSource::User);
-        if (!response) refusals.append(QString::fromStdString(response.error().message()));
+        if (!response) rejections.append(QString::fromStdString(response.error().message()));
         observe();
     }
     void executeCommand(const char* text) {
@@ -29,7 +29,7 @@ public:
         lines.clear();
     }
     /// Gives the order as a scenario does.
-    void stage(const char* text) {
+    void executeAsScenario(const char* text) {
         if (!simulator.execute(command::parse(text).value(), trace::CommandSource::Scenario)) qFatal("%s", text);
         observe();
     }
@@ -42,8 +42,8 @@ public:
     sim::Simulator simulator;
     TraceIndex index;
     ViewState view;
-    QStringList lines;     ///< texts of the commands submitted since the last executeCommand()
-    QStringList refusals;  ///< error messages of the commands that the Lab refused
+    QStringList lines;       ///< texts of the commands submitted since the last executeCommand()
+    QStringList rejections;  ///< error messages of the commands that the Lab refused
 
 private:
     static sim::SimulatorConfig configOf(int voters, int observers) {

@@ -29,9 +29,9 @@ struct SlowMotionPlayer {
                 if (until == now) break;
                 simulator.runUntil(std::max(now, std::min(until, simulator.nextEventAt().value_or(until))));
                 clock.spend(simulator.now() - now);
-                const trace::Batch news = simulator.takeBatch();
-                clock.observe(news.records);
-                take(news);
+                const trace::Batch batch = simulator.takeBatch();
+                clock.observe(batch.records);
+                take(batch);
             }
         }
         return static_cast<double>(wallUs - begin) / 1e6;

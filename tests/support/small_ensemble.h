@@ -37,7 +37,7 @@ public:
         const std::string text = command::format(c);
         commands.append(QString::fromStdString(text));
         record({}, trace::CommandIssued{trace::CommandSource::User, m_tables.intern(text)});
-        if (const auto* request = std::get_if<command::ClientRequest>(&c)) arrive(*request);
+        if (const auto* request = std::get_if<command::ClientRequest>(&c)) receiveRequest(*request);
     }
     void run(const std::string& text) {
         const auto command = command::parse(text);
@@ -63,7 +63,7 @@ public:
     }
     void create(const std::string& path, const std::string& data = {},
                 tree::ZnodeKind kind = tree::ZnodeKind::Persistent, SessionId session = {}) {
-        apply(tree::CreateTxn{path, tree::Data(data), tree::openAcl(), kind, childrenEver(path),
+        apply(tree::CreateTxn{path, tree::Data(data), tree::openAcl(), kind, nextCversion(path),
                               kind == tree::ZnodeKind::Ttl ? 1000 : 0},
               session);
     }
@@ -78,7 +78,7 @@ public:
         return m_seq;
     }
     trace::TextRef text(const std::string& t) { return m_tables.intern(t); }
-    trace::TextRef said(const Text& t) { return m_tables.intern(t); }
+    trace::TextRef phraseText(const Text& t) { return m_tables.intern(t); }
     void pass(std::int64_t ms) { m_now.us += ms * 1000; }
 
     /// Collects the new records in one batch, appends the batch to `index`, and passes the batch to `observer`.
@@ -115,7 +115,7 @@ private:
         std::int32_t xid = 0;
     };
 
-    std::int32_t childrenEver(const std::string& path) const {
+    std::int32_t nextCversion(const std::string& path) const {
         const tree::Znode* parent = m_tree.find(tree::parentPath(path));
         return parent ? parent->cversion + 1 : 1;
     }
@@ -131,12 +131,12 @@ private:
         return client;
     }
 
-    void arrive(const command::ClientRequest& r) {
+    void receiveRequest(const command::ClientRequest& r) {
         Client& client = connect(r.client);
         const std::int32_t xid = ++client.xid;
         record(Leader, trace::ClientCall{client.connection, client.session, xid, opcode(r.verb), text(r.path)});
         if (!responds) return;
-        const tree::ErrorCode error = carryOut(r, client, xid);
+        const tree::ErrorCode error = executeRequest(r, client, xid);
         const bool multi = r.verb == command::ClientVerb::Multi;
         record(Leader, trace::ClientReturn{client.connection, client.session, xid, opcode(r.verb),
                                            multi ? tree::ErrorCode::Ok : error, Zxid::of(Epoch{1}, m_counter), 0});
@@ -150,7 +150,7 @@ private:
         return codes.at(verb);
     }
 
-    tree::ErrorCode carryOut(const command::ClientRequest& r, const Client& client, std::int32_t xid) {
+    tree::ErrorCode executeRequest(const command::ClientRequest& r, const Client& client, std::int32_t xid) {
         using enum command::ClientVerb;
         const tree::Znode* znode = m_tree.find(r.path);
         const bool other =
@@ -162,7 +162,7 @@ private:
                                   : r.container ? tree::ZnodeKind::Container
                                   : r.ttlMs > 0 ? tree::ZnodeKind::Ttl
                                                 : tree::ZnodeKind::Persistent;
-                apply(tree::CreateTxn{r.path, tree::Data(r.data), tree::openAcl(), kind, childrenEver(r.path), r.ttlMs},
+                apply(tree::CreateTxn{r.path, tree::Data(r.data), tree::openAcl(), kind, nextCversion(r.path), r.ttlMs},
                       client.session, xid);
                 return tree::ErrorCode::Ok;
             }
@@ -183,7 +183,7 @@ private:
                 return tree::ErrorCode::Ok;
             }
             case Multi:
-                return carryOutMulti(r, client, xid);
+                return executeMulti(r, client, xid);
             case Get:
             case AddWatch:
                 if (r.watch || r.verb == AddWatch) {
@@ -199,7 +199,7 @@ private:
         }
     }
 
-    tree::ErrorCode carryOutMulti(const command::ClientRequest& r, const Client& client, std::int32_t xid) {
+    tree::ErrorCode executeMulti(const command::ClientRequest& r, const Client& client, std::int32_t xid) {
         tree::MultiTxn multi;
         tree::Tree after = m_tree;
         bool failed = false;
@@ -220,7 +220,7 @@ private:
             tree::TxnPart part = tree::DeleteTxn{p.path};
             if (creates) {
                 part = tree::CreateTxn{p.path, tree::Data(p.data), tree::openAcl(), tree::ZnodeKind::Persistent,
-                                       childrenEver(p.path)};
+                                       nextCversion(p.path)};
             } else if (p.verb == command::ClientVerb::Set) {
                 part = tree::SetDataTxn{p.path, tree::Data(p.data), znode->version + 1};
             }

@@ -17,18 +17,18 @@ inline void makeSmall(app::SnapshotWindow& scene) {
 
 /// Calls `look` once for each panel while it is open, and once for each page of each tab widget in it.
 template <class Look>
-void eachPage(app::SnapshotWindow& scene, Look look) {
+void eachPage(app::SnapshotWindow& scene, Look visit) {
     app::PanelColumn& panels = scene.window().frame().panels();
     for (const app::Panel& panel : panels.panels()) {
         panels.open(panel.name);
         scene.settle();
-        look();
+        visit();
         for (QTabWidget* tabs : panels.findChildren<QTabWidget*>()) {
             if (!tabs->isVisible()) continue;
             for (int i = 0; i < tabs->count(); ++i) {
                 tabs->setCurrentIndex(i);
                 scene.settle();
-                look();
+                visit();
             }
         }
     }

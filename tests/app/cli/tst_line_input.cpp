@@ -14,29 +14,29 @@ using namespace qs::app;
 class LineInputTest : public QObject {
     Q_OBJECT
 
-    int m_ends[2] = {-1, -1};
+    int m_pipe[2] = {-1, -1};
 
     void write(const QByteArray& bytes) {
-        QCOMPARE(::write(m_ends[1], bytes.constData(), static_cast<size_t>(bytes.size())), ssize_t{bytes.size()});
+        QCOMPARE(::write(m_pipe[1], bytes.constData(), static_cast<size_t>(bytes.size())), ssize_t{bytes.size()});
     }
     bool isDrained() const {
         int unread = 0;
-        return ::ioctl(m_ends[0], FIONREAD, &unread) == 0 && unread == 0;
+        return ::ioctl(m_pipe[0], FIONREAD, &unread) == 0 && unread == 0;
     }
     void closeWriter() {
-        ::close(m_ends[1]);
-        m_ends[1] = -1;
+        ::close(m_pipe[1]);
+        m_pipe[1] = -1;
     }
 
 private slots:
-    void init() { QCOMPARE(::pipe(m_ends), 0); }
+    void init() { QCOMPARE(::pipe(m_pipe), 0); }
     void cleanup() {
-        ::close(m_ends[0]);
-        if (m_ends[1] >= 0) ::close(m_ends[1]);
+        ::close(m_pipe[0]);
+        if (m_pipe[1] >= 0) ::close(m_pipe[1]);
     }
 
-    void linesInOnePiece() {
-        LineInput input(m_ends[0]);
+    void splitsInputIntoLines() {
+        LineInput input(m_pipe[0]);
         QSignalSpy lines(&input, &LineInput::lineRead);
         write("kill 1\r\n\nstatus\n");
         QTRY_COMPARE(lines.size(), 3);
@@ -45,8 +45,8 @@ private slots:
         QCOMPARE(lines[2][0].toByteArray(), QByteArray("status"));
     }
 
-    void oneLineInPieces() {
-        LineInput input(m_ends[0]);
+    void reassemblesFragmentedLine() {
+        LineInput input(m_pipe[0]);
         QSignalSpy lines(&input, &LineInput::lineRead);
         write("sta");
         QTRY_VERIFY(isDrained());
@@ -56,8 +56,8 @@ private slots:
         QCOMPARE(lines[0][0].toByteArray(), QByteArray("status"));
     }
 
-    void lastLineWithoutAnEndCounts() {
-        LineInput input(m_ends[0]);
+    void emitsUnterminatedLastLine() {
+        LineInput input(m_pipe[0]);
         QSignalSpy lines(&input, &LineInput::lineRead);
         QSignalSpy ended(&input, &LineInput::ended);
         write("quit");
@@ -70,8 +70,8 @@ private slots:
         QCOMPARE(ended.size(), 1);
     }
 
-    void overlongLineIsSkippedAndNamed() {
-        LineInput input(m_ends[0]);
+    void skipsAndReportsOverlongLine() {
+        LineInput input(m_pipe[0]);
         QSignalSpy lines(&input, &LineInput::lineRead);
         QSignalSpy overlong(&input, &LineInput::lineTooLong);
         const QByteArray piece(LineInput::MaxLine / 2, 'x');
@@ -86,7 +86,7 @@ private slots:
     }
 
     void disabledInputWaits() {
-        LineInput input(m_ends[0]);
+        LineInput input(m_pipe[0]);
         QSignalSpy lines(&input, &LineInput::lineRead);
         input.setEnabled(false);
         write("status\n");

@@ -21,7 +21,7 @@ class TstOptions : public QObject {
     Q_OBJECT
 
 private slots:
-    void nothing_given_is_three_replicas_seed_one() {
+    void defaultsToThreeReplicasAndSeedOne() {
         const auto result = parsed({});
         const auto* options = std::get_if<Options>(&result);
         QVERIFY(options);
@@ -32,7 +32,7 @@ private slots:
         QVERIFY(!options->headless && !options->speed && options->scenario.isEmpty());
     }
 
-    void headless_ensemble_is_read() {
+    void parsesHeadlessEnsemble() {
         const auto result = parsed(
             u"--headless --backend sim --replicas 5 --observers 2 --client-port 3000 --seed 42 "
             u"--speed 0.5 --trace t"_s);
@@ -47,7 +47,7 @@ private slots:
         QCOMPARE(options->traceFile, u"t"_s);
     }
 
-    void servers_are_read() {
+    void parsesLocalCluster() {
         const auto result = parsed(u"--headless --backend local --data-dir /d --observers 1"_s);
         const auto* options = std::get_if<Options>(&result);
         QVERIFY(options);
@@ -55,7 +55,7 @@ private slots:
         QCOMPARE(options->observers, 1);
     }
 
-    void screenshot_is_read() {
+    void parsesScreenshot() {
         const auto result =
             parsed(u"--scenario a.scenario --at 2500ms --screenshot o.png --theme dark --size 1280x800"_s);
         const auto* options = std::get_if<Options>(&result);
@@ -67,7 +67,7 @@ private slots:
         QCOMPARE(options->size, QSize(1280, 800));
     }
 
-    void report_is_read() {
+    void parsesReport() {
         const auto result = parsed(u"--headless compare a.comparison --report o.pdf --language zh_CN"_s);
         const auto* options = std::get_if<Options>(&result);
         QVERIFY(options);
@@ -75,7 +75,7 @@ private slots:
         QCOMPARE(options->report, u"o.pdf"_s);
     }
 
-    void worksheet_is_read() {
+    void parsesWorksheet() {
         const auto result = parsed(u"a.scenario --worksheet o.pdf --language zh_CN"_s);
         const auto* options = std::get_if<Options>(&result);
         QVERIFY(options);
@@ -84,14 +84,14 @@ private slots:
     }
 
     /// Other computers can connect only if the user says so.
-    void clients_connect_at_127_0_0_1_unless_said() {
+    void listensOnLoopbackByDefault() {
         const auto usual = parsed({});
         QCOMPARE(std::get<Options>(usual).listen, QHostAddress(QHostAddress::LocalHost));
         const auto open = parsed(u"--listen 0.0.0.0"_s);
         QCOMPARE(std::get<Options>(open).listen, QHostAddress(QHostAddress::AnyIPv4));
     }
 
-    void help_and_version_win() {
+    void helpAndVersionTakePrecedence() {
         QVERIFY(std::holds_alternative<HelpRequested>(parsed(u"--help --replicas x"_s)));
         QVERIFY(std::holds_alternative<VersionRequested>(parsed(u"--version"_s)));
     }
@@ -108,7 +108,7 @@ private slots:
         QCOMPARE(std::get<Options>(result).extraConfig, (QStringList{u"a=1"_s, u"[b,c]"_s}));
     }
 
-    void refused_data() {
+    void rejectsInvalidArguments_data() {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QString>("expectedError");
         QTest::newRow("unknown option") << u"--frobnicate"_s << u"frobnicate"_s;
@@ -165,17 +165,17 @@ private slots:
         QTest::newRow("report without headless") << u"compare a --report o.html"_s << u"--headless"_s;
         QTest::newRow("report without a comparison") << u"--headless --report o.html"_s << u"compare FILE"_s;
     }
-    void refused() {
+    void rejectsInvalidArguments() {
         QFETCH(QString, line);
-        QFETCH(QString, names);
+        QFETCH(QString, expectedError);
         const auto result = parsed(line);
         const auto* bad = std::get_if<BadArguments>(&result);
         QVERIFY2(bad, qPrintable(line));
-        QVERIFY2(bad->line.contains(names), qPrintable(bad->line));
+        QVERIFY2(bad->line.contains(expectedError), qPrintable(bad->line));
         QVERIFY2(!bad->line.contains(u'\n'), qPrintable(bad->line));
     }
 
-    void durations_data() {
+    void parsesDuration_data() {
         QTest::addColumn<QString>("text");
         QTest::addColumn<qint64>("us");
         QTest::newRow("seconds") << u"3s"_s << qint64(3'000'000);
@@ -186,7 +186,7 @@ private slots:
         QTest::newRow("minutes") << u"3m"_s << qint64(-1);
         QTest::newRow("empty") << QString() << qint64(-1);
     }
-    void durations() {
+    void parsesDuration() {
         QFETCH(QString, text);
         QFETCH(qint64, us);
         QCOMPARE(parseDuration(text).value_or(VirtualTime{-1}).us, us);

@@ -10,7 +10,7 @@ using namespace qs::app;
 class TestCanvasClock : public QObject {
     Q_OBJECT
 private slots:
-    void messagesGlideBetweenTwoBatches() {
+    void interpolatesTimeBetweenBatches() {
         CanvasClock clock;
         clock.setSpeed(0.01, 0);
         clock.batchArrived(VirtualTime::ofMs(100), 1000);

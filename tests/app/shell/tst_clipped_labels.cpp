@@ -24,8 +24,8 @@
 #include "tests/support/batches.h"
 #include "tests/support/clipped_text.h"
 #include "tests/support/misplaced.h"
-#include "tests/support/said_text.h"
 #include "tests/support/sliced_work.h"
+#include "tests/support/widget_text.h"
 #include "tests/support/window_pages.h"
 
 namespace tst_clipped_labels {
@@ -36,7 +36,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-std::unique_ptr<SnapshotWindow> at4s(const QString& language, const QString& scenario, QSize size = {}) {
+std::unique_ptr<SnapshotWindow> openAtFourSeconds(const QString& language, const QString& scenario, QSize size = {}) {
     const QString file = QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/%1.scenario").arg(scenario);
     auto opened = SnapshotWindow::open({file, VirtualTime::ofMs(4000), {}, language, size});
     if (!opened) qFatal("%s", opened.error().message().c_str());
@@ -67,24 +67,24 @@ private slots:
         QFETCH(QString, language);
         QFETCH(QString, scenario);
         QFETCH(QSize, size);
-        const auto scene = at4s(language, scenario, size);
+        const auto scene = openAtFourSeconds(language, scenario, size);
         if (!size.isValid()) test::makeSmall(*scene);
-        QStringList wrong;
-        const auto look = [&] {
-            wrong << test::clippedTexts(scene->window());
+        QStringList problems;
+        const auto inspect = [&] {
+            problems << test::clippedTexts(scene->window());
             // In a narrow window the panels lie over the picture.
-            if (size.isValid()) wrong << test::misplacedWidgets(scene->window());
+            if (size.isValid()) problems << test::misplacedWidgets(scene->window());
         };
-        test::eachPage(*scene, look);
+        test::eachPage(*scene, inspect);
         if (size.isValid()) {  // the screen of this test is smaller than the least window, and the start page with it
             for (const QString& workspace : {u"start"_s, u"recipes"_s, u"compare"_s, u"debug"_s}) {
                 scene->window().frame().open(workspace);
                 scene->settle();
-                look();
+                inspect();
             }
         }
-        wrong.removeDuplicates();
-        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
+        problems.removeDuplicates();
+        QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
     }
 
     /// Each page of each lesson, once the answer is explained to somebody who guessed wrong: the longest state.
@@ -103,9 +103,9 @@ private slots:
                 const LessonPosition place{static_cast<std::size_t>(page), LessonPosition::Stage::Explanation};
                 auto opened = SnapshotWindow::open({file, {}, {}, language, {1280, 720}, {}, place});
                 QVERIFY(opened.ok());
-                const QStringList wrong =
+                const QStringList problems =
                     test::clippedTexts((*opened)->window()) + test::misplacedWidgets((*opened)->window());
-                QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
+                QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
             }
         }
     }
@@ -121,34 +121,34 @@ private slots:
     void comparisonsFit() {
         QFETCH(QString, language);
         QFETCH(QSize, size);
-        const auto scene = at4s(language, u"first_light"_s, size);
+        const auto scene = openAtFourSeconds(language, u"first_light"_s, size);
         scene->window().frame().open(u"compare"_s);
         auto* page = static_cast<ComparePage*>(scene->window().frame().currentView());
         page->comparison().setSpeed(20);
-        QStringList wrong;
-        const auto look = [&](const char* button, VirtualTime span) {
+        QStringList problems;
+        const auto inspect = [&](const char* button, VirtualTime span) {
             if (button) page->findChild<QAbstractButton*>(QLatin1String(button))->click();
             const VirtualTime until = page->displayedState() ? page->displayedState()->now + span : VirtualTime();
             QVERIFY(QTest::qWaitFor([&] { return page->displayedState() && page->displayedState()->now >= until; },
                                     60'000));
             scene->settle();
-            wrong << test::clippedTexts(*page) << test::misplacedWidgets(*page);
+            problems << test::clippedTexts(*page) << test::misplacedWidgets(*page);
             for (const MetricTable* metrics : page->findChildren<MetricTable*>())
-                wrong << metrics->elidedTexts();
-            if (language != u"en"_s) wrong << test::englishIn(*page);
+                problems << metrics->elidedTexts();
+            if (language != u"en"_s) problems << test::englishIn(*page);
         };
-        look(nullptr, {});
-        look("compareStart", VirtualTime::ofMs(4000));
-        look("compareCut", VirtualTime::ofMs(8000));
-        look("compareHeal", VirtualTime::ofMs(4000));
-        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
+        inspect(nullptr, {});
+        inspect("compareStart", VirtualTime::ofMs(4000));
+        inspect("compareCut", VirtualTime::ofMs(8000));
+        inspect("compareHeal", VirtualTime::ofMs(4000));
+        QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
     }
 
     /// On a projector of 1280x720, and led by the keys of the presenter alone.
-    void comparisonsFitOnStage_data() { timesOfEventsFit_data(); }
-    void comparisonsFitOnStage() {
+    void comparisonsFitInPresenterMode_data() { eventTimesFit_data(); }
+    void comparisonsFitInPresenterMode() {
         QFETCH(QString, language);
-        const auto scene = at4s(language, u"first_light"_s, {1280, 720});
+        const auto scene = openAtFourSeconds(language, u"first_light"_s, {1280, 720});
         MainWindow& window = scene->window();
         window.presenter().setOn(true);
         window.setWindowState(Qt::WindowNoState);
@@ -166,19 +166,19 @@ private slots:
             const VirtualTime until = page->displayedState()->now + VirtualTime::ofMs(6000);
             QVERIFY(QTest::qWaitFor([&] { return page->displayedState()->now >= until; }, 60'000));
             scene->settle();
-            QStringList wrong = test::clippedTexts(*page) + test::misplacedWidgets(*page);
+            QStringList problems = test::clippedTexts(*page) + test::misplacedWidgets(*page);
             for (const MetricTable* metrics : page->findChildren<MetricTable*>())
-                wrong << metrics->elidedTexts();
+                problems << metrics->elidedTexts();
             for (const QLabel* label : page->findChildren<QLabel*>())
                 if (const auto* line = dynamic_cast<const ElidedLabel*>(label); line && line->isElided())
-                    wrong << line->text();
-            constexpr int TitleRoom = 108;  // beside the sign of one of three sides
+                    problems << line->text();
+            constexpr int MaxTitleWidth = 108;  // beside the sign of one of three sides
             for (const SystemState& system : page->displayedState()->systems)
                 for (const SideItem& side : system.scene.sides)
                     if (sides == 3 &&
-                        QFontMetrics(uiFont(FontSize::Body, true)).size(0, side.narrowTitle).width() > TitleRoom)
-                        wrong << side.narrowTitle;
-            QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
+                        QFontMetrics(uiFont(FontSize::Body, true)).size(0, side.narrowTitle).width() > MaxTitleWidth)
+                        problems << side.narrowTitle;
+            QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
             for (const CompareTopologyView* view : page->findChildren<CompareTopologyView*>())
                 QVERIFY2(view->nodeLayout().nodeRadius >= 28,
                          qPrintable(QString::number(view->nodeLayout().nodeRadius)));
@@ -186,14 +186,14 @@ private slots:
         window.presenter().setOn(false);
     }
 
-    void timesOfEventsFit_data() {
+    void eventTimesFit_data() {
         QTest::addColumn<QString>("language");
         QTest::newRow("en") << u"en"_s;
         QTest::newRow("zh_CN") << u"zh_CN"_s;
     }
-    void timesOfEventsFit() {
+    void eventTimesFit() {
         QFETCH(QString, language);
-        const auto scene = at4s(language, u"five_nodes_split"_s);
+        const auto scene = openAtFourSeconds(language, u"five_nodes_split"_s);
         scene->window().frame().panels().open(u"events"_s);
         test::finishSlicedWork();
         scene->settle();
@@ -207,8 +207,8 @@ private slots:
     }
 
     /// Each row of the event list in view shows all of its text, however long it is.
-    void rowsOfEventsAreWhole() {
-        const auto scene = at4s(u"en"_s, u"first_light"_s, {1280, 720});
+    void eventRowsShowFullText() {
+        const auto scene = openAtFourSeconds(u"en"_s, u"first_light"_s, {1280, 720});
         scene->window().frame().panels().open(u"events"_s);
         test::finishSlicedWork();
         auto* table = scene->window().findChild<QTableView*>(u"eventTable"_s);
@@ -222,8 +222,8 @@ private slots:
                 for (int row = table->rowAt(0); row >= 0 && row <= table->rowAt(table->viewport()->height() - 1);
                      ++row) {
                     const QString text = table->model()->index(row, EventLogModel::Description).data().toString();
-                    const QRect room(0, 0, table->columnWidth(EventLogModel::Description) - 12, 1000);
-                    const int textHeight = table->fontMetrics().boundingRect(room, Qt::TextWordWrap, text).height();
+                    const QRect bounds(0, 0, table->columnWidth(EventLogModel::Description) - 12, 1000);
+                    const int textHeight = table->fontMetrics().boundingRect(bounds, Qt::TextWordWrap, text).height();
                     QVERIFY2(table->rowHeight(row) >= textHeight, qPrintable(text));
                     wrapped += table->rowHeight(row) > table->verticalHeader()->defaultSectionSize();
                 }
@@ -232,8 +232,8 @@ private slots:
         QVERIFY(wrapped > 0);
     }
 
-    void theTreeOfZnodesHasRoom() {
-        const auto scene = at4s(u"en"_s, u"first_light"_s, {1280, 720});
+    void znodeTreeShowsAtLeastSixRows() {
+        const auto scene = openAtFourSeconds(u"en"_s, u"first_light"_s, {1280, 720});
         scene->window().frame().panels().open(u"znodes"_s);
         scene->settle();
         const auto* tree = scene->window().findChild<QTreeView*>(u"znodeTree"_s);
@@ -267,14 +267,14 @@ private slots:
         QVERIFY(table->rowHeight(0) > oneLine);
     }
 
-    void chineseIsChinese_data() {
+    void chineseUiContainsNoEnglish_data() {
         QTest::addColumn<QString>("scenario");
         QTest::newRow("invariants hold") << u"sessions_and_ephemerals"_s;
         QTest::newRow("an invariant is violated") << u"wiped_disk_loses_a_write"_s;
     }
-    void chineseIsChinese() {
+    void chineseUiContainsNoEnglish() {
         QFETCH(QString, scenario);
-        const auto scene = at4s(u"zh_CN"_s, scenario);
+        const auto scene = openAtFourSeconds(u"zh_CN"_s, scenario);
         QCOMPARE(scene->run().index.violations().empty(), scenario == u"sessions_and_ephemerals"_s);
         scene->run().log.setShowAll(true);
         test::finishSlicedWork();
@@ -288,15 +288,15 @@ private slots:
         QVERIFY2(english.isEmpty(), qPrintable(english.join(u'\n')));
     }
 
-    void aScenarioSpeaksTheLanguageOfTheWindow() {
-        const auto scene = at4s(u"zh_CN"_s, u"sessions_and_ephemerals"_s);
+    void scenarioTextFollowsUiLanguage() {
+        const auto scene = openAtFourSeconds(u"zh_CN"_s, u"sessions_and_ephemerals"_s);
         QCOMPARE(scene->window().windowTitle(), u"会话与临时节点 - Quorumscope"_s);
-        const QString said = scene->window().findChild<CaptionBar*>()->caption().what;
-        QVERIFY2(said.contains(u"“节点 2 也崩溃。"_s), qPrintable(said));
+        const QString caption = scene->window().findChild<CaptionBar*>()->caption().what;
+        QVERIFY2(caption.contains(u"“节点 2 也崩溃。"_s), qPrintable(caption));
     }
 
     /// Tests clippedTexts() itself: it finds every kind of text that does not fit.
-    void whatIsTooNarrowIsFound() {
+    void detectsClippedText() {
         QWidget window;
         auto* row = new QHBoxLayout(&window);
         const auto add = [row](QWidget* widget) {
@@ -336,7 +336,7 @@ private slots:
     }
 
     /// Tests misplacedWidgets() itself.
-    void whatStandsWrongIsFound() {
+    void detectsMisplacedWidgets() {
         QWidget window;
         window.resize(300, 200);
         QWidget left(&window);

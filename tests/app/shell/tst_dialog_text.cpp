@@ -28,8 +28,8 @@
 #include "app/workspaces/start/local_cluster_dialog.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
 #include "tests/support/clipped_text.h"
-#include "tests/support/own_settings.h"
-#include "tests/support/said_text.h"
+#include "tests/support/temporary_settings.h"
+#include "tests/support/widget_text.h"
 
 namespace tst_dialog_text {
 
@@ -43,9 +43,9 @@ private:
     using Make = std::function<QDialog*()>;
 
     /// Waits until the dialog has read the chosen folder, and so shows the ensemble that it would start.
-    static QDialog* looked(LocalClusterDialog* dialog) {
-        const auto* look = dialog->findChild<FolderScanner*>();
-        if (!QTest::qWaitFor([look] { return !look->isScanning(); })) qFatal("the folder scan timed out");
+    static QDialog* waitForScan(LocalClusterDialog* dialog) {
+        const auto* scanner = dialog->findChild<FolderScanner*>();
+        if (!QTest::qWaitFor([scanner] { return !scanner->isScanning(); })) qFatal("the folder scan timed out");
         return dialog;
     }
 
@@ -54,11 +54,11 @@ private:
             {"new ensemble", [] { return new NewEnsembleDialog({}); }},
             {"local cluster",
              [] {
-                 return looked(new LocalClusterDialog({3, 0, 2181, u"/nowhere/e"_s, {}}, false));
+                 return waitForScan(new LocalClusterDialog({3, 0, 2181, u"/nowhere/e"_s, {}}, false));
              }},
             {"local cluster with ports out of range",
              [] {
-                 return looked(new LocalClusterDialog({3, 0, 65535, u"/nowhere/e"_s, u"dataDir=/d"_s}, false));
+                 return waitForScan(new LocalClusterDialog({3, 0, 65535, u"/nowhere/e"_s, u"dataDir=/d"_s}, false));
              }},
             {"new ensemble with an unsaved run",
              [] {
@@ -66,8 +66,8 @@ private:
                  dialog->setUnsaved(true);
                  return dialog;
              }},
-            {"new ensemble with invalid input", [] { return refused(u"newTick"_s, u"never"_s); }},
-            {"new ensemble without a quorum", [] { return refused(u"newWeights"_s, u"1:0,2:0,3:0"_s); }},
+            {"new ensemble with invalid input", [] { return dialogWithInvalidInput(u"newTick"_s, u"never"_s); }},
+            {"new ensemble without a quorum", [] { return dialogWithInvalidInput(u"newWeights"_s, u"1:0,2:0,3:0"_s); }},
             {"settings", [this] { return new SettingsDialog(m_preferences, m_theme, *m_language); }},
             {"run until", [] { return new RunUntilDialog(NodeSet(0b1110), VirtualTime::ofMs(1500)); }},
             {"keyboard shortcuts",
@@ -100,7 +100,7 @@ private:
         return out;
     }
 
-    static QDialog* refused(const QString& field, const QString& text) {
+    static QDialog* dialogWithInvalidInput(const QString& field, const QString& text) {
         auto* dialog = new NewEnsembleDialog({});
         auto* widget = dialog->findChild<QWidget*>(field);
         auto* line = qobject_cast<QLineEdit*>(widget);
@@ -114,19 +114,19 @@ private:
             QCoreApplication::processEvents();
     }
 
-    template <class Look>
-    static void eachPage(QDialog& dialog, Look look) {
-        look();
+    template <class Inspect>
+    static void eachPage(QDialog& dialog, Inspect inspect) {
+        inspect();
         for (QTabWidget* tabs : dialog.findChildren<QTabWidget*>()) {
             for (int i = 0; i < tabs->count(); ++i) {
                 tabs->setCurrentIndex(i);
                 settle();
-                look();
+                inspect();
             }
         }
     }
 
-    test::OwnSettings m_settings;
+    test::TemporarySettings m_settings;
     Preferences m_preferences;
     ThemeManager m_theme;
     std::unique_ptr<LanguageManager> m_language;
@@ -151,17 +151,17 @@ private slots:
         shown->show();
         QVERIFY(QTest::qWaitForWindowExposed(shown.get()));
         settle();
-        QStringList wrong;
-        eachPage(*shown, [&] { wrong << test::clippedTexts(*shown); });
-        if (language == u"zh_CN") wrong << test::englishIn(*shown);
-        if (language == u"zh_CN" && test::isEnglish(shown->windowTitle())) wrong << shown->windowTitle();
-        wrong.removeDuplicates();
-        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
+        QStringList problems;
+        eachPage(*shown, [&] { problems << test::clippedTexts(*shown); });
+        if (language == u"zh_CN") problems << test::englishIn(*shown);
+        if (language == u"zh_CN" && test::isEnglish(shown->windowTitle())) problems << shown->windowTitle();
+        problems.removeDuplicates();
+        QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
         QVERIFY(!shown->windowTitle().isEmpty());
     }
 
     /// Pages of text are as high as many lines, but never higher than the screen.
-    void pagesOfTextFitTheScreen() {
+    void textDialogsFitTheScreen() {
         m_language = std::make_unique<LanguageManager>(u"en"_s);
         const QFont usual = QApplication::font();
         QFont large = usual;
@@ -174,12 +174,12 @@ private slots:
             QVERIFY(dialog->height() < dialog->screen()->availableSize().height());
     }
 
-    void whatBeginsARunFitsASmallScreen_data() {
+    void newEnsembleDialogFitsSmallScreen_data() {
         QTest::addColumn<QString>("language");
         QTest::newRow("en") << u"en"_s;
         QTest::newRow("zh_CN") << u"zh_CN"_s;
     }
-    void whatBeginsARunFitsASmallScreen() {
+    void newEnsembleDialogFitsSmallScreen() {
         QFETCH(QString, language);
         m_language = std::make_unique<LanguageManager>(language);
         NewEnsembleDialog dialog({});

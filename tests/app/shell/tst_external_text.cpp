@@ -19,8 +19,8 @@
 #include "app/workspaces/start/profiles.h"
 #include "engine/trace/command/tokens.h"
 #include "tests/support/attach_driver.h"
-#include "tests/support/folder_server.h"
-#include "tests/support/own_settings.h"
+#include "tests/support/fake_zookeeper_server.h"
+#include "tests/support/temporary_settings.h"
 #include "tests/support/window_pages.h"
 
 namespace tst_external_text {
@@ -287,17 +287,17 @@ wait 1s
 
     /// The sources are the connection's name, a user name, and all responses of a remote server.
     void connectWindow() {
-        test::FolderServer server(m_text);
+        test::FakeZooKeeperServer server(m_text);
         server.setNames({m_text});
         open(Connection{server.address(), QString::fromStdString(m_name)});
         m_window->resize(WindowSize);
         QTRY_VERIFY_WITH_TIMEOUT(rowOf("/folder").isValid(), WaitTimeoutMs);
         const int treeWidth = m_tree->width();
         m_tree->expand(rowOf("/folder"));
-        QTRY_COMPARE_WITH_TIMEOUT(below("/folder").size(), 1, WaitTimeoutMs);
-        allow();
+        QTRY_COMPARE_WITH_TIMEOUT(childNamesOf("/folder").size(), 1, WaitTimeoutMs);
+        allowChanges();
         signIn(QString::fromStdString(m_name), u"password"_s);
-        choose("/folder/" + m_text);
+        selectZnode("/folder/" + m_text);
         QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), WaitTimeoutMs);
         showSessions();
         QTRY_COMPARE_WITH_TIMEOUT(columnOf("attachSessions", 0).size(), 1, WaitTimeoutMs);
@@ -367,7 +367,7 @@ private:
     std::string m_text;
     std::string m_name;
     QTemporaryDir m_directory;
-    std::optional<test::OwnSettings> m_settings;
+    std::optional<test::TemporarySettings> m_settings;
     std::optional<Inspector> m_inspector;
 };
 

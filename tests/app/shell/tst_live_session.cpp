@@ -16,7 +16,7 @@
 #include "app/shell/presenter_mode.h"
 #include "app/shell/theme_manager.h"
 #include "app/ui/frame/window_frame.h"
-#include "tests/support/own_settings.h"
+#include "tests/support/temporary_settings.h"
 
 namespace tst_live_session {
 
@@ -27,14 +27,14 @@ using namespace Qt::StringLiterals;
 class TestLiveSession : public QObject {
     Q_OBJECT
 private slots:
-    void anotherLanguageKeepsTheSizeAndTheZnode() {
+    void languageChangePreservesSizeAndSelection() {
         LanguageManager language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
         options.speed = app::Speed{false, false, 1};  // at the calm pace the election takes ten seconds
-        LiveSession session(options, m_screen, m_theme, language, {});
+        LiveSession session(options, m_host, m_theme, language, {});
         QTRY_VERIFY(session.run().index.live().leader());
-        m_screen.resize(m_screen.width(), Height);
+        m_host.resize(m_host.width(), Height);
         QTRY_COMPARE(session.window().height(), Height);
         session.window().frame().panels().open(u"znodes"_s);
         const auto tree = [&] { return session.window().findChild<QTreeView*>(u"znodeTree"_s); };
@@ -58,23 +58,23 @@ private slots:
     }
 
     /// One key shows the highlighted lesson to a class: the window that plays it goes on in presenter mode.
-    void aLessonBeginsOnStage() {
+    void lessonStartsInPresenterMode() {
         LanguageManager language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
         std::optional<OpenRequest> requested;
         std::optional<LiveSession> session;
-        session.emplace(options, m_screen, m_theme, language,
+        session.emplace(options, m_host, m_theme, language,
                         [&requested](const OpenRequest& what) { requested = what; });
         session->window().frame().open(u"learn"_s);
-        QVERIFY(QTest::qWaitForWindowActive(&m_screen));
+        QVERIFY(QTest::qWaitForWindowActive(&m_host));
         QTest::keyClick(&session->window(), Qt::Key_F5);
         QTRY_VERIFY(requested);
         QVERIFY(session->window().presenter().isOn());
         options.scenario = std::get<ScenarioFile>(*requested).scenario;
         options.page = 1;
         session->saveLayout();
-        session.emplace(options, m_screen, m_theme, language, LiveSession::Reopen());
+        session.emplace(options, m_host, m_theme, language, LiveSession::Reopen());
         QTRY_VERIFY(session->window().presenter().isOn());
         QCOMPARE(session->window().frame().workspaces().at(session->window().frame().current()).name, u"learn"_s);
         QTest::keyClick(&session->window(), Qt::Key_F5);
@@ -89,25 +89,27 @@ private slots:
             options.clientPort = 0;
             options.scenario = readScenario(each.file).value();
             options.page = 1;
-            LiveSession session(options, m_screen, m_theme, language, {});
-            const auto asks = [&session] { return session.window().findChild<QAbstractButton*>(u"lessonChoice1"_s); };
-            QTRY_VERIFY2(asks() && session.run().index.records().size() > 0, qPrintable(each.file));
+            LiveSession session(options, m_host, m_theme, language, {});
+            const auto choiceButton = [&session] {
+                return session.window().findChild<QAbstractButton*>(u"lessonChoice1"_s);
+            };
+            QTRY_VERIFY2(choiceButton() && session.run().index.records().size() > 0, qPrintable(each.file));
             QVERIFY(!session.window().grab().isNull());
         }
     }
 
-    void nothingRunsBeforeItIsNeeded_data() {
+    void ensembleStartsLazily_data() {
         QTest::addColumn<QString>("workspace");
         for (const char* workspace : {"explore", "recipes", "debug"})
             QTest::newRow(workspace) << QString(QLatin1String(workspace));
     }
-    void nothingRunsBeforeItIsNeeded() {
+    void ensembleStartsLazily() {
         QFETCH(QString, workspace);
         LanguageManager language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
         options.speed = app::Speed{false, false, 1};
-        LiveSession session(options, m_screen, m_theme, language, {}, LiveSession::StartMode::OnDemand);
+        LiveSession session(options, m_host, m_theme, language, {}, LiveSession::StartMode::OnDemand);
         QTest::qWait(3 * SettleMs);
         QCOMPARE(session.run().index.records().size(), std::size_t{0});
         session.window().frame().open(workspace);
@@ -115,11 +117,11 @@ private slots:
     }
 
     /// Debug shows the panel of znodes itself.
-    void thePresenterLeavesDebugItsZnodes() {
+    void leavingPresenterModeKeepsZnodesInDebugTab() {
         LanguageManager language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
-        LiveSession session(options, m_screen, m_theme, language, {});
+        LiveSession session(options, m_host, m_theme, language, {});
         MainWindow& window = session.window();
         window.frame().open(u"explore"_s);
         window.frame().panels().open(u"znodes"_s);
@@ -134,7 +136,7 @@ private slots:
     }
 
     /// A try goes on before its last move, as often as wanted, and messages still wait for the user.
-    void aMoveIsTakenBack() {
+    void undoesChallengeMoves() {
         LanguageManager language(u"en"_s);
         SimulatorBackendOptions game;
         game.simulator.protocol = Protocol::Paxos;
@@ -145,7 +147,7 @@ private slots:
         std::optional<OpenRequest> requested;
         const auto reopen = [&requested](const OpenRequest& what) { requested = what; };
         std::optional<LiveSession> session;
-        session.emplace(game, m_screen, m_theme, language, reopen);
+        session.emplace(game, m_host, m_theme, language, reopen);
         const auto press = [&session](const QString& name) {
             auto* button = session->window().findChild<QAbstractButton*>(name);
             QTRY_VERIFY(button->isEnabled());
@@ -160,13 +162,13 @@ private slots:
         };
         press(u"largePropose"_s);
         QTRY_COMPARE(flights(), std::size_t{3});
-        const auto begun = kinds();
+        const auto afterPropose = kinds();
         press(u"largeDeliver"_s);
-        QTRY_VERIFY(kinds() != begun && flights() == 3);
+        QTRY_VERIFY(kinds() != afterPropose && flights() == 3);
         const auto afterDeliver = kinds();
         press(u"largeDeliver"_s);
         QTRY_VERIFY(kinds() != afterDeliver && flights() == 3);
-        for (const auto& before : {afterDeliver, begun}) {
+        for (const auto& before : {afterDeliver, afterPropose}) {
             auto* back = session->window().findChild<QAction*>(u"undoFault"_s);
             QTRY_VERIFY(back->isEnabled());
             back->trigger();
@@ -174,26 +176,26 @@ private slots:
             game.scenario = std::get<ReplayedTry>(*requested).scenario;
             game.replay = true;
             requested.reset();
-            session.emplace(game, m_screen, m_theme, language, reopen);
+            session.emplace(game, m_host, m_theme, language, reopen);
             QTRY_VERIFY(kinds() == before);
         }
         press(u"largeDeliver"_s);
         QTRY_VERIFY(kinds() == afterDeliver);
         QVERIFY(session->run().index.live().now() == VirtualTime{});
         // A new try does not destroy the one before.
-        const auto goOn = [&] {
+        const auto openRequested = [&] {
             QTRY_VERIFY(requested);
             SimulatorBackendOptions last;
             const BackendKind next = backendOptionsFor(*std::exchange(requested, {}), last);
-            session.emplace(next, m_screen, m_theme, language, reopen);
+            session.emplace(next, m_host, m_theme, language, reopen);
         };
         press(u"challengeAgain"_s);
-        goOn();
+        openRequested();
         press(u"largePropose"_s);
-        QTRY_VERIFY(kinds() == begun);
+        QTRY_VERIFY(kinds() == afterPropose);
         for (const auto& before : {std::multiset<MessageKind>{}, afterDeliver}) {
             press(u"challengeBack"_s);
-            goOn();
+            openRequested();
             QTRY_VERIFY(kinds() == before);
         }
     }
@@ -202,9 +204,9 @@ private:
     static constexpr int Height = 690;    ///< of a window on a screen of 1280x720 pixels
     static constexpr int SettleMs = 100;  ///< time for the layouts of a new window
 
-    test::OwnSettings m_settings;
+    test::TemporarySettings m_settings;
     ThemeManager m_theme;
-    HostWindow m_screen;
+    HostWindow m_host;
 };
 
 QTEST_MAIN(TestLiveSession)

@@ -37,8 +37,8 @@
 #include "app/views/history/timeline/timeline_view.h"
 #include "app/views/playback/playback_controller.h"
 #include "engine/simulation/simulator/simulator.h"
-#include "tests/support/own_settings.h"
 #include "tests/support/sliced_work.h"
+#include "tests/support/temporary_settings.h"
 
 namespace tst_main_window {
 
@@ -50,8 +50,8 @@ namespace {
 
 class Recorder : public CommandSink {
 public:
-    void submit(const command::Command& command) override { taken.push_back(command::format(command)); }
-    std::vector<std::string> taken;
+    void submit(const command::Command& command) override { commands.push_back(command::format(command)); }
+    std::vector<std::string> commands;
 };
 
 /// All entries of the menus and of their submenus.
@@ -92,7 +92,7 @@ private slots:
     }
 
     /// With a store in place of ZooKeeper's protocol no tab vanishes: that of the recipes says why it has none.
-    void aStoreLeavesTheTabs() {
+    void apStoreKeepsAllTabs() {
         QStringList tabs;
         for (const Workspace& each : m_window->frame().workspaces())
             tabs << each.title;
@@ -101,10 +101,10 @@ private slots:
         setting.protocol = Protocol::Eventual;
         m_run = std::make_unique<Run>(setting);
         build();
-        QStringList tabsOfStore;
+        QStringList storeTabs;
         for (const Workspace& each : m_window->frame().workspaces())
-            tabsOfStore << each.title;
-        QCOMPARE(tabsOfStore, tabs);
+            storeTabs << each.title;
+        QCOMPARE(storeTabs, tabs);
         m_window->frame().open(u"recipes"_s);
         const QSignalSpy begins(&m_window->files(), &RunFiles::openRequested);
         m_window->findChild<QAbstractButton*>(u"recipesBegin"_s)->click();
@@ -113,22 +113,22 @@ private slots:
 
     /// The keyboard reaches every menu entry: by its shortcut, or by the underlined letters of the menu and the entry.
     void everyActionIsReachableFromTheKeyboard() {
-        QStringList mute;
+        QStringList unreachable;
         for (const QAction* menu : m_window->menuBar()->actions()) {
             QVERIFY2(menu->text().contains(u'&'), qPrintable(menu->text()));
             for (const QAction* entry : entriesOf(menu->menu()->actions())) {
                 QVERIFY(!entry->text().isEmpty());
-                if (!entry->text().contains(u'&') && entry->shortcut().isEmpty()) mute << entry->text();
+                if (!entry->text().contains(u'&') && entry->shortcut().isEmpty()) unreachable << entry->text();
             }
         }
-        QVERIFY2(mute.isEmpty(), qPrintable(mute.join(u", "_s)));
+        QVERIFY2(unreachable.isEmpty(), qPrintable(unreachable.join(u", "_s)));
     }
 
     /// Space pauses and resumes, whichever button or box has the keyboard focus, and does nothing else. Enter presses
     /// the focused button. A field in which text is typed gets the space.
-    void spacePausesAndPressesNothing() {
-        const test::OwnSettings settings;
-        int turns = 0;
+    void spacePausesWithoutActivatingButtons() {
+        const test::TemporarySettings settings;
+        int toggles = 0;
         openPanel(u"faults"_s);
         for (QWidget* each : m_window->findChildren<QWidget*>()) {
             const bool isButton = qobject_cast<QAbstractButton*>(each) || qobject_cast<QComboBox*>(each);
@@ -139,10 +139,10 @@ private slots:
             const bool paused = m_window->playback().pace().paused;
             QTest::keyClick(each, Qt::Key_Space);
             QVERIFY2(m_window->playback().pace().paused != paused, qPrintable(each->objectName()));
-            QVERIFY2(m_sink.taken.empty(), qPrintable(each->objectName()));
-            ++turns;
+            QVERIFY2(m_sink.commands.empty(), qPrintable(each->objectName()));
+            ++toggles;
         }
-        QVERIFY(turns > 8);
+        QVERIFY(toggles > 8);
         openPanel(u"events"_s);
         auto* line = m_window->findChild<QLineEdit*>(u"console"_s);
         line->setFocus();
@@ -155,11 +155,11 @@ private slots:
         auto* apply = m_window->findChild<QPushButton*>(u"faultApply"_s);
         apply->setFocus();
         QTest::keyClick(apply, Qt::Key_Return);
-        QCOMPARE(m_sink.taken.size(), std::size_t{1});
+        QCOMPARE(m_sink.commands.size(), std::size_t{1});
     }
 
     /// A click on a button that breaks something leaves the keyboard where it was.
-    void faultButtonsLeaveTheFocusAlone() {
+    void faultButtonsDoNotTakeFocus() {
         openPanel(u"faults"_s);
         auto* before = m_window->focusWidget();
         QVERIFY(before);
@@ -168,21 +168,21 @@ private slots:
             QTest::mouseClick(button, Qt::LeftButton);
             QCOMPARE(m_window->focusWidget(), before);
         }
-        QVERIFY(!m_sink.taken.empty());
+        QVERIFY(!m_sink.commands.empty());
     }
 
-    void theMenusSubmitWhatTheySay() {
+    void menuItemsSubmitCommands() {
         trigger(u"Ctrl+Shift+L"_s);
         trigger(u"Ctrl+Shift+H"_s);
-        QCOMPARE(m_sink.taken, (std::vector<std::string>{"kill leader", "heal all"}));
+        QCOMPARE(m_sink.commands, (std::vector<std::string>{"kill leader", "heal all"}));
     }
 
-    void theLargeButtonsDoWhatTheySay() {
+    void mainButtonsSubmitCommands() {
         const auto click = [this](const QString& name) {
-            m_sink.taken.clear();
+            m_sink.commands.clear();
             emit m_live->refreshRequested();
             QTest::mouseClick(m_window->findChild<LargeButton*>(name), Qt::LeftButton, {}, {20, 20});
-            return m_sink.taken;
+            return m_sink.commands;
         };
         QCOMPARE(click(u"largeWrite"_s),
                  (std::vector<std::string>{"client you at all", "client you: create /hello \"a\""}));
@@ -218,25 +218,25 @@ private slots:
         };
         QApplication::processEvents();
         const auto before = geometries();
-        const CaptionContent said = m_window->findChild<CaptionBar*>()->caption();
+        const CaptionContent caption = m_window->findChild<CaptionBar*>()->caption();
         emit m_live->noticePosted(u"port 2181 is in use, so clients connect from port 2191 on"_s);
         QApplication::processEvents();
         auto* bar = m_window->findChild<NoticeBar*>();
         QVERIFY(bar->notice().startsWith(u"Port 2181"_s));
-        QVERIFY(m_window->findChild<CaptionBar*>()->caption() == said);
+        QVERIFY(m_window->findChild<CaptionBar*>()->caption() == caption);
         QCOMPARE(geometries(), before);
         QTest::mouseClick(bar->findChild<QToolButton*>(u"noticeClose"_s), Qt::LeftButton);
         QVERIFY(bar->notice().isEmpty());
     }
 
-    void aNoticeStaysInItsWorkspace() {
+    void switchingWorkspaceClearsNotice() {
         emit m_live->noticePosted(u"there is no leader"_s);
         QTest::qWait(600);  // opening a workspace is now a deed of its own, not that which the notice is about
         m_window->frame().open(u"learn"_s);
         QCOMPARE(m_window->findChild<NoticeBar*>()->notice(), QString());
     }
 
-    void theStageIsLeftByMouse() {
+    void presenterModeCanBeExitedWithMouse() {
         auto* leave = m_window->findChild<QPushButton*>(u"leaveStage"_s);
         QVERIFY(!leave->isVisible());
         m_window->presenter().setOn(true);
@@ -247,7 +247,7 @@ private slots:
         QVERIFY(!m_window->presenter().isOn() && !leave->isVisible());
     }
 
-    void aSavedRunIsCalledAfterItsFile() {
+    void savedRunIsNamedAfterItsFile() {
         SimulatorBackendOptions lab;
         lab.scenario.emplace();
         lab.scenario->name = {"A run of seed 1"};
@@ -257,7 +257,7 @@ private slots:
         QCOMPARE(windowInfoFor(lab).title.text, std::string("Friday workshop"));
     }
 
-    void filesAreChosenForScenariosAndForRuns() {
+    void opensScenariosAndSavedRuns() {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"some.scenario"_s);
         QVERIFY(!writeScenario(file, u"kill 1\n"_s));
@@ -274,24 +274,24 @@ private slots:
 
     /// Each dialog for a file begins in the folder of the last file, of whatever kind that was. The supplied scenarios
     /// do not count: one does not save there.
-    void everyFileDialogBeginsWhereTheLastOneEnded() {
+    void fileDialogsShareLastFolder() {
         const QTemporaryDir folder;
         rememberFolderOf(folder.filePath(u"some.csv"_s));
         rememberFolderOf(builtInScenarioDirectory() + u"/first_light.scenario"_s);
         m_window->files().setInitialOptions(EnsembleOptions{});
-        const auto beginsAt = [](const std::function<void()>& openDialog) {
-            QString begun;
-            QTimer look;
-            connect(&look, &QTimer::timeout, &look, [&] {
+        const auto initialFolder = [](const std::function<void()>& openDialog) {
+            QString initial;
+            QTimer poll;
+            connect(&poll, &QTimer::timeout, &poll, [&] {
                 auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
                 if (!dialog) return;
-                begun = dialog->directory().path();
+                initial = dialog->directory().path();
                 dialog->reject();
             });
-            look.start(0);
+            poll.start(0);
             openDialog();
-            (void)QTest::qWaitFor([&] { return !begun.isEmpty(); });
-            return begun;
+            (void)QTest::qWaitFor([&] { return !initial.isEmpty(); });
+            return initial;
         };
         m_window->frame().panels().panel(u"charts"_s);
         openPanel(u"znodes"_s);
@@ -306,13 +306,13 @@ private slots:
             if (!saves) continue;
             triggered << each->text();
             QVERIFY2(each->isEnabled(), qPrintable(each->text()));
-            QCOMPARE(QDir(beginsAt([each] { each->trigger(); })), QDir(folder.path()));
+            QCOMPARE(QDir(initialFolder([each] { each->trigger(); })), QDir(folder.path()));
         }
         QCOMPARE(triggered.size(), 8);
-        QCOMPARE(QDir(beginsAt([this] { m_window->files().save(u"kill 1\n"_s); })), QDir(folder.path()));
+        QCOMPARE(QDir(initialFolder([this] { m_window->files().save(u"kill 1\n"_s); })), QDir(folder.path()));
     }
 
-    void aRunIsSavedWhereThePersonWantsIt() {
+    void savesRunToSelectedFile() {
         QSignalSpy asked(&m_window->files(), &RunFiles::scenarioTextRequested);
         trigger(u"Ctrl+Shift+S"_s);
         QCOMPARE(asked.count(), 1);
@@ -327,13 +327,13 @@ private slots:
     /// Closing the window quits the program. If the user's commands are not saved, the window asks first, unless the
     /// ensemble has failed.
     void quitConfirmsUnsavedCommands() {
-        QSignalSpy left(m_window.get(), &MainWindow::closed);
+        QSignalSpy closedSpy(m_window.get(), &MainWindow::closed);
         QCloseEvent whileQuitting;
         whileQuitting.ignore();
         connect(m_window.get(), &MainWindow::closed, this,
                 [&] { QCoreApplication::sendEvent(m_window.get(), &whileQuitting); });
         QVERIFY(!m_window->close());  // only emits closed(); the application then quits and closes the window
-        QCOMPARE(left.count(), 1);
+        QCOMPARE(closedSpy.count(), 1);
         QVERIFY(whileQuitting.isAccepted());
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"kill.scenario"_s);
@@ -342,21 +342,21 @@ private slots:
         m_run = std::make_unique<Run>(played->setting);
         build();
         m_window->appendBatch(played->batch);
-        QSignalSpy leftAgain(m_window.get(), &MainWindow::closed);
+        QSignalSpy secondClosedSpy(m_window.get(), &MainWindow::closed);
         entryNamed(u"&Quit"_s)->trigger();
         auto* question = QApplication::activeModalWidget();
         QVERIFY(question);
-        QCOMPARE(leftAgain.count(), 0);
+        QCOMPARE(secondClosedSpy.count(), 0);
         QTest::keyClick(question, Qt::Key_Escape);
-        QCOMPARE(leftAgain.count(), 0);
+        QCOMPARE(secondClosedSpy.count(), 0);
         QVERIFY(m_window->isVisible());
         m_live->setFailure(u"backend failure"_s);
         entryNamed(u"&Quit"_s)->trigger();
-        QCOMPARE(leftAgain.count(), 1);
+        QCOMPARE(secondClosedSpy.count(), 1);
     }
 
     /// The menu and the settings dialog show the same choices: a change in one appears in the other.
-    void settingsAndMenuGoTogether() {
+    void settingsDialogAndMenuStayInSync() {
         trigger(u"Ctrl+,"_s);
         auto* themeBox = m_window->findChild<QComboBox*>(u"settingsTheme"_s);
         QVERIFY(themeBox && m_window->settingsShown());
@@ -387,12 +387,12 @@ private slots:
 
     /// The window fits a screen of 1280x720 pixels. The picture has 456 of them there, or what the lanes of three
     /// replicas leave. At its least size the window is 1024x640 pixels large.
-    void aSmallScreenIsLargeEnough_data() {
+    void fitsSmallScreen_data() {
         QTest::addColumn<QString>("language");
         QTest::newRow("en") << u"en"_s;
         QTest::newRow("zh_CN") << u"zh_CN"_s;
     }
-    void aSmallScreenIsLargeEnough() {
+    void fitsSmallScreen() {
         QFETCH(QString, language);
         m_language->setLanguage(language);
         build();
@@ -417,17 +417,17 @@ private slots:
         QTRY_VERIFY(topology->height() >= 450);
     }
 
-    void theFirstWindowIsNotLargerThanItsScreen() {
+    void initialSizeFitsScreen() {
         const QSize screen = m_window->screen()->availableSize();
         QVERIFY(m_window->width() <= screen.width() && m_window->height() <= screen.height());
     }
 
     /// Nothing that an ensemble or its clients do changes the place or size of anything in the window.
-    void nothingMovesByItself() {
+    void layoutIsStableDuringActivity() {
         sim::Simulator lab{sim::SimulatorConfig{}};
         m_run = std::make_unique<Run>(lab.setting());
         build();
-        const auto pass = [&](const std::string& text) {
+        const auto runCommand = [&](const std::string& text) {
             if (!text.empty()) {
                 const auto command = command::parse(text);
                 QVERIFY2(command.ok(), command ? "" : command.error().message().c_str());
@@ -439,15 +439,15 @@ private slots:
             for (int i = 0; i < 5; ++i)
                 QApplication::processEvents();
         };
-        pass({});
-        pass("client ada at all");
-        pass("client ada: create /a \"x\"");
+        runCommand({});
+        runCommand("client ada at all");
+        runCommand("client ada: create /a \"x\"");
         const auto geometries = [this] {
             QHash<QWidget*, QRect> out;
             for (QWidget* each : m_window->findChildren<QWidget*>()) {
                 bool scrolls = false;
-                for (QWidget* above = each->parentWidget(); above; above = above->parentWidget())
-                    scrolls = scrolls || qobject_cast<QAbstractScrollArea*>(above);
+                for (QWidget* ancestor = each->parentWidget(); ancestor; ancestor = ancestor->parentWidget())
+                    scrolls = scrolls || qobject_cast<QAbstractScrollArea*>(ancestor);
                 if (each->isVisible() && !scrolls) out.insert(each, each->geometry());
             }
             out.insert(m_window.get(), m_window->geometry());
@@ -462,10 +462,10 @@ private slots:
             openPanel(panel.name);
             const auto before = geometries();
             const std::string path = "/" + std::to_string(++number) + longName.substr(2);
-            pass("client ada: create " + path + " \"" + std::string(900'000, 'v') + "\"");
-            if (number == 1) pass(multi);
+            runCommand("client ada: create " + path + " \"" + std::string(900'000, 'v') + "\"");
+            if (number == 1) runCommand(multi);
             m_run->state.selectZnode(QString::fromStdString(path));
-            pass("client ada: set /a \"" + std::string(3000, 'w') + "\"");
+            runCommand("client ada: set /a \"" + std::string(3000, 'w') + "\"");
             const auto after = geometries();
             for (auto it = before.begin(); it != before.end(); ++it) {
                 if (!after.contains(it.key())) continue;
@@ -483,7 +483,7 @@ private slots:
 
     /// A click on the rail opens a panel, and again closes it. Shift puts a second one below it. Esc goes back to the
     /// picture.
-    void theRailShowsOnePanelAtATime() {
+    void railShowsOnePanelAtATime() {
         PanelColumn& panels = m_window->frame().panels();
         const auto click = [this](const QString& name, Qt::KeyboardModifiers keys = {}) {
             auto* button = m_window->findChild<QAbstractButton*>(u"rail_"_s + name);
@@ -513,7 +513,7 @@ private slots:
     }
 
     /// Debug borrows the panel for its picture.
-    void aPanelIsBackAfterAWorkspaceWithoutRail() {
+    void restoresPanelAfterWorkspaceWithoutRail() {
         WindowFrame& frame = m_window->frame();
         openPanel(u"znodes"_s);
         for (const QString& other : {u"start"_s, u"debug"_s}) {
@@ -527,7 +527,7 @@ private slots:
     }
 
     /// A panel that goes gives the keyboard to the one that comes, or to the picture.
-    void theKeyboardFollowsThePanels() {
+    void focusFollowsPanels() {
         PanelColumn& panels = m_window->frame().panels();
         const auto click = [this](const QString& name) {
             QTest::mouseClick(m_window->findChild<QAbstractButton*>(u"rail_"_s + name), Qt::LeftButton);
@@ -552,8 +552,8 @@ private slots:
     /// Room for a panel in a window of 720 pixels: 456 pixels without the title of the panel. A panel that needs more
     /// gets a scroll bar around those of its lists.
     void everyPanelFitsASmallWindow() {
-        constexpr int Room = 456 - 40;
-        QStringList high;
+        constexpr int MaxHeight = 456 - 40;
+        QStringList tooTall;
         for (const Panel& panel : m_window->frame().panels().panels()) {
             openPanel(panel.name);
             QWidget* content = m_window->frame().panels().panel(panel.name);
@@ -561,9 +561,9 @@ private slots:
                 for (int i = 0; i < tabs->count(); ++i)
                     tabs->setCurrentIndex(i);
             const int height = content->minimumSizeHint().height();
-            if (height > Room) high << u"%1: %2"_s.arg(panel.name).arg(height);
+            if (height > MaxHeight) tooTall << u"%1: %2"_s.arg(panel.name).arg(height);
         }
-        QVERIFY2(high.isEmpty(), qPrintable(high.join(u", "_s)));
+        QVERIFY2(tooTall.isEmpty(), qPrintable(tooTall.join(u", "_s)));
     }
 
     /// Two panels share the height by what they need: all three replicas have their row below any other panel.
@@ -577,7 +577,7 @@ private slots:
     }
 
     /// The picture changes its size only while it is shown, and not while text is typed.
-    void onlyWhatHasTheKeyboardIsZoomed() {
+    void zoomAppliesOnlyToFocusedView() {
         const auto screenshot = [this] { return m_window->frame().view(u"explore"_s)->grab().toImage(); };
         m_live->setAppearance({m_theme->theme(), true});
         m_window->activateWindow();
@@ -586,8 +586,8 @@ private slots:
         m_window->findChild<QWidget*>(u"eventFilter"_s)->setFocus();
         m_run->state.setCursor(Cursor{VirtualTime::ofMs(300), 0});  // a moment of the past stands still
         QImage before;
-        const auto stands = [&] { return screenshot() == std::exchange(before, screenshot()); };
-        QTRY_VERIFY(stands());
+        const auto isStable = [&] { return screenshot() == std::exchange(before, screenshot()); };
+        QTRY_VERIFY(isStable());
         trigger(u"Ctrl++"_s);
         QVERIFY(screenshot() == before);
         m_window->frame().open(u"start"_s);
@@ -622,7 +622,7 @@ private slots:
     }
 
     /// A return to the present leaves the event that was chosen in the past.
-    void theReturnChoosesNothing() {
+    void goToLiveClearsSelectedEvent() {
         openPanel(u"events"_s);
         auto* events = m_window->findChild<QTableView*>(u"eventTable"_s);
         events->selectRow(2);
@@ -635,29 +635,29 @@ private slots:
     }
 
     /// A panel in a window of its own leaves the column; a click on the rail brings it back.
-    void aPanelCanHaveAWindowOfItsOwn() {
+    void panelCanBeDetached() {
         PanelColumn& panels = m_window->frame().panels();
         openPanel(u"logs"_s);
         QTest::mouseClick(m_window->findChild<QWidget*>(u"panel_logs"_s)->findChild<QAbstractButton*>(u"panelWindow"_s),
                           Qt::LeftButton);
         QVERIFY(panels.openPanels().isEmpty());
-        const QPointer<QWidget> own = panels.panel(u"logs"_s)->window();
-        QVERIFY(own != m_window.get() && own->isVisible());
-        own->activateWindow();
-        QVERIFY(QTest::qWaitForWindowActive(own));
-        QTest::keyClick(own, Qt::Key_Space);
+        const QPointer<QWidget> detached = panels.panel(u"logs"_s)->window();
+        QVERIFY(detached != m_window.get() && detached->isVisible());
+        detached->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(detached));
+        QTest::keyClick(detached, Qt::Key_Space);
         QVERIFY(m_window->playback().pace().paused);
-        QVERIFY(own->screen()->availableGeometry().contains(own->frameGeometry()));
-        QTest::keyClick(own, Qt::Key_Escape);  // leads back to the picture
+        QVERIFY(detached->screen()->availableGeometry().contains(detached->frameGeometry()));
+        QTest::keyClick(detached, Qt::Key_Escape);  // leads back to the picture
         QVERIFY(panels.panel(u"logs"_s)->isVisible());
-        own->close();
+        detached->close();
         QVERIFY(!panels.panel(u"logs"_s)->isVisible());
         panels.toggle(u"logs"_s, false);
         QCOMPARE(panels.panel(u"logs"_s)->window(), m_window.get());
         QVERIFY(panels.panel(u"logs"_s)->isVisible());
     }
 
-    void recordingBeginsAndEndsFromTheKeyboard() {
+    void shortcutTogglesRecording() {
         QSignalSpy asked(&m_window->playback(), &PlaybackController::recordingRequested);
         trigger(u"F9"_s);
         trigger(u"F9"_s);
@@ -669,7 +669,7 @@ private slots:
         QVERIFY(m_window->playback().recordAction()->isChecked());
     }
 
-    void whatTheUserBrokeIsUndoneAndRedone() {
+    void undoRevertsInjectedFault() {
         QAction* undo = entryOf(u"Ctrl+Z"_s);
         QVERIFY(undo && !undo->isEnabled());
         const QTemporaryDir folder;
@@ -685,12 +685,12 @@ private slots:
         QVERIFY(undo->isEnabled());
         QVERIFY2(undo->text().contains(u"kill leader"_s), qPrintable(undo->text()));
         undo->trigger();
-        QCOMPARE(m_sink.taken.size(), std::size_t{1});
-        QVERIFY(m_sink.taken.front().starts_with("restart "));
+        QCOMPARE(m_sink.commands.size(), std::size_t{1});
+        QVERIFY(m_sink.commands.front().starts_with("restart "));
         QVERIFY(!undo->isEnabled());
     }
 
-    void anUndoThatKillsAServerProcessAsksFirst() {
+    void undoConfirmsBeforeKillingServer() {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"heal.scenario"_s);
         QVERIFY(!writeScenario(file, u"by user\nat 2s kill 1\nat 2100ms restart 1\nwait 1ms\n"_s));
@@ -704,41 +704,41 @@ private slots:
         build(servers);
         m_window->appendBatch(played->batch);
         entryOf(u"Ctrl+Z"_s)->trigger();
-        QVERIFY(m_sink.taken.empty());
+        QVERIFY(m_sink.commands.empty());
         const auto* question = m_window->findChild<QMessageBox*>(u"crashAgain"_s);
         for (QAbstractButton* button : question->buttons())
             if (question->buttonRole(button) == QMessageBox::DestructiveRole) button->click();
-        QCOMPARE(m_sink.taken, std::vector<std::string>{"kill 1"});
+        QCOMPARE(m_sink.commands, std::vector<std::string>{"kill 1"});
         entryOf(u"Ctrl+Z"_s)->trigger();  // a restart needs no question
-        QCOMPARE(m_sink.taken.back(), std::string("restart 1"));
+        QCOMPARE(m_sink.commands.back(), std::string("restart 1"));
     }
 
-    void thePastIsShownAndLeft() {
-        auto* present = m_window->findChild<QAbstractButton*>(u"sentencePresent"_s);
-        QVERIFY(!present->isVisible());
+    void viewsHistoryAndReturnsToLive() {
+        auto* goToLive = m_window->findChild<QAbstractButton*>(u"sentencePresent"_s);
+        QVERIFY(!goToLive->isVisible());
         m_run->state.setCursor(Cursor{VirtualTime::ofMs(300), 0});
-        QVERIFY(present->isVisible());
+        QVERIFY(goToLive->isVisible());
         QCOMPARE(m_run->index.now().ms(), 300);
         QCOMPARE(m_window->findChild<QLabel*>(u"timeShown"_s)->text(), u"0.300 s"_s);
         trigger(u"Ctrl+Shift+L"_s);
-        QVERIFY(m_sink.taken.empty());  // the window sends no commands while it shows the past
+        QVERIFY(m_sink.commands.empty());  // the window sends no commands while it shows the past
         QVERIFY(!m_window->findChild<LargeButton*>(u"largeWrite"_s)->isEnabled());
-        QTest::mouseClick(present, Qt::LeftButton);
+        QTest::mouseClick(goToLive, Qt::LeftButton);
         QVERIFY(m_run->index.isLive());
-        QVERIFY(!present->isVisible());
+        QVERIFY(!goToLive->isVisible());
         QVERIFY(m_window->findChild<LargeButton*>(u"largeWrite"_s)->isEnabled());
     }
 
-    void presenterKeysActOnStageOnly() {
+    void presenterKeysWorkOnlyInPresenterMode() {
         QTest::keyClick(m_window.get(), Qt::Key_K);
-        QVERIFY(m_sink.taken.empty());
+        QVERIFY(m_sink.commands.empty());
         m_window->presenter().setOn(true);
         QVERIFY(!m_window->menuBar()->isVisible());
         QTest::keyClick(m_window.get(), Qt::Key_K);
         QTest::keyClick(m_window.get(), Qt::Key_H);
-        QCOMPARE(m_sink.taken, (std::vector<std::string>{"kill leader", "heal all"}));
+        QCOMPARE(m_sink.commands, (std::vector<std::string>{"kill leader", "heal all"}));
         QTest::keyClick(m_window.get(), Qt::Key_W);
-        QCOMPARE(m_sink.taken.back(), std::string("client you: create /hello \"a\""));
+        QCOMPARE(m_sink.commands.back(), std::string("client you: create /hello \"a\""));
         QSignalSpy stepped(&m_window->playback(), &PlaybackController::stepMessageRequested);
         QTest::keyClick(m_window.get(), Qt::Key_Right);
         QVERIFY(m_window->playback().pace().paused);
@@ -756,7 +756,7 @@ private slots:
         QVERIFY(m_window->menuBar()->isVisible());
     }
 
-    void theKeysOfTheMenusWorkOnStage() {
+    void menuShortcutsWorkInPresenterMode() {
         m_window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         for (const bool on : {true, false}) {
@@ -767,7 +767,7 @@ private slots:
 
     /// Presenter mode has large type, and everything below the picture. When it ends, every widget has its size, its
     /// place and its type again.
-    void everythingIsAsItWasAfterTheStage() {
+    void leavingPresenterModeRestoresLayout() {
         openPanel(u"logs"_s);
         const auto state = [this] {
             for (int i = 0; i < 5; ++i)
@@ -790,9 +790,9 @@ private slots:
         QCOMPARE(after.size(), before.size());
         QStringList changed;
         for (auto each = before.begin(); each != before.end(); ++each) {
-            const auto& [was, type] = each.value();
-            const auto [is, typeNow] = after.value(each.key());
-            if (is == was && typeNow == type) continue;
+            const auto& [was, fontSize] = each.value();
+            const auto [is, fontSizeNow] = after.value(each.key());
+            if (is == was && fontSizeNow == fontSize) continue;
             changed << u"%1 '%2': %3,%4 %5x%6 was %7,%8 %9x%10"_s
                            .arg(QString::fromLatin1(each.key()->metaObject()->className()), each.key()->objectName())
                            .arg(is.x())
@@ -808,8 +808,8 @@ private slots:
     }
 
     /// saveLayout() leaves presenter mode first, so that the saved layout is that of the desk.
-    void layoutIsSavedAsItIsOffTheStage() {
-        const test::OwnSettings settings;
+    void savedLayoutIgnoresPresenterMode() {
+        const test::TemporarySettings settings;
         openPanel(u"promises"_s);
         m_window->presenter().setOn(true);
         m_window->saveLayout();
@@ -820,7 +820,7 @@ private slots:
         QVERIFY(m_window->menuBar()->isVisible());
     }
 
-    void aWindowBuiltOverThePastShowsIt() {
+    void rebuiltWindowKeepsViewingHistory() {
         m_run->state.setCursor(Cursor{VirtualTime::ofMs(300), 0});
         build();
         QVERIFY(m_window->findChild<QWidget*>(u"sentencePresent"_s)->isVisible());
@@ -831,7 +831,7 @@ private slots:
     }
 
     /// Over server processes, everything that needs virtual time is grey, in its place.
-    void overServerProcesses() {
+    void localClusterDisablesVirtualTimeActions() {
         m_window.reset();
         m_live = std::make_unique<LiveStatus>();
         m_window = std::make_unique<MainWindow>(WindowInfo{{},
@@ -866,7 +866,7 @@ private slots:
     }
 
     /// A window that is rebuilt in another language shows the same run from its beginning.
-    void anotherLanguageBuildsTheWindowAnew() {
+    void rebuildsWindowInAnotherLanguage() {
         const QString english = m_window->menuBar()->actions().first()->text();
         const auto records = m_run->index.records().size();
         QVERIFY(records > 100);
@@ -874,17 +874,17 @@ private slots:
         build();
         QCOMPARE(m_run->index.records().size(), records);
         QVERIFY(m_window->menuBar()->actions().first()->text() != english);
-        QStringList left;  // texts that are still English
+        QStringList untranslated;  // texts that are still English
         for (const QAction* entry : entriesOf(m_window->menuBar()->actions())) {
             QString text = entry->text();
             text.remove(QRegularExpression(u"\\(&.\\)"_s)).remove(u'…').remove(QRegularExpression(u"^&\\d  "_s));
             // A speed, like "1/20x", is no word.
             static const QRegularExpression englishText(u"^(?=.*[A-Za-z]{2})[\\x20-\\x7e]{3,}$"_s);
-            if (englishText.match(text).hasMatch()) left << text;
+            if (englishText.match(text).hasMatch()) untranslated << text;
         }
         for (const QString& named : {u"&English"_s, u"ACL"_s, u"znode"_s})
-            left.removeAll(named);
-        QVERIFY2(left.isEmpty(), qPrintable(left.join(u", "_s)));
+            untranslated.removeAll(named);
+        QVERIFY2(untranslated.isEmpty(), qPrintable(untranslated.join(u", "_s)));
         QVERIFY(m_window->windowTitle().contains(u"Quorumscope"_s));
     }
 
@@ -928,7 +928,7 @@ private:
         });
     }
 
-    test::OwnSettings m_settings;
+    test::TemporarySettings m_settings;
     Recorder m_sink;
     std::unique_ptr<Run> m_run;
     std::unique_ptr<LiveStatus> m_live;

@@ -31,7 +31,7 @@
 #include "engine/invariants/checker.h"
 #include "engine/simulation/simulator/simulator.h"
 #include "tests/support/cpu_clock.h"
-#include "tests/support/own_settings.h"
+#include "tests/support/temporary_settings.h"
 
 namespace tst_random_events {
 
@@ -58,13 +58,13 @@ public:
     trace::EnsembleSettings setting() const { return m_simulator.setting(); }
     void submit(const command::Command& command) override {
         const auto result = m_simulator.execute(command, trace::CommandSource::User);
-        if (!result) ++refused;  // for example a second kill of the same node
+        if (!result) ++rejected;  // for example a second kill of the same node
     }
-    int refused = 0;
+    int rejected = 0;
 
     /// Gives the ensemble work. Every 400 events, restarts the dead nodes and heals all links, because a dead ensemble
     /// has little to show.
-    void live(std::uint64_t number) {
+    void generateLoad(std::uint64_t number) {
         if (number % 400 == 0) {
             execute("restart all");
             execute("heal all");
@@ -111,7 +111,7 @@ public:
 
     /// Returns to the workspace if the last event has opened another one, and now and then from the stage.
     void stayIn(const QString& workspace, std::uint64_t number) {
-        if (number % EventsOnStage == 0) m_window.presenter().setOn(false);
+        if (number % MaxPresenterModeEvents == 0) m_window.presenter().setOn(false);
         m_window.frame().open(workspace);
     }
 
@@ -122,9 +122,9 @@ public:
         m_rng = Rng(m_seed * 1'000'003 + number);
         m_popupKeys = 0;
         if (m_rng.chance(1, 12)) return triggerEntry();
-        QWidget* widget = drawWidget();
+        QWidget* widget = pickWidget();
         if (!widget) return;
-        const QPoint at = drawPoint(*widget);
+        const QPoint at = pickPoint(*widget);
         const auto what = m_rng.below(10);
         m_played = QStringLiteral("mouse or key %1 at %2,%3 of a %4 '%5'")
                        .arg(what)
@@ -136,7 +136,7 @@ public:
             case 1:
             case 2:
             case 3:
-                return QTest::mouseClick(widget, Qt::LeftButton, drawModifiers(), at);
+                return QTest::mouseClick(widget, Qt::LeftButton, pickModifiers(), at);
             case 4:
                 return QTest::mouseDClick(widget, Qt::LeftButton, {}, at);
             case 5:
@@ -151,31 +151,31 @@ public:
     }
 
 private:
-    static constexpr std::uint64_t EventsOnStage = 250;
+    static constexpr std::uint64_t MaxPresenterModeEvents = 250;
 
     /// Sends the next key to an open menu or dialog, or closes it after five keys. m_closer calls this function again
     /// and again, while play() waits in the event loop of the menu or dialog.
     void playInPopup() {
-        QWidget* over = QApplication::activePopupWidget();
-        if (!over) over = QApplication::activeModalWidget();
-        if (!over) return;
+        QWidget* popup = QApplication::activePopupWidget();
+        if (!popup) popup = QApplication::activeModalWidget();
+        if (!popup) return;
         constexpr Qt::Key Keys[] = {Qt::Key_Down, Qt::Key_Up, Qt::Key_Right, Qt::Key_Return, Qt::Key_Tab, Qt::Key_A};
         if (++m_popupKeys < 6) {
-            QWidget* focus = over->focusWidget() ? over->focusWidget() : over;
+            QWidget* focus = popup->focusWidget() ? popup->focusWidget() : popup;
             const Qt::Key key = Keys[m_rng.below(std::size(Keys))];
             // Tab would lead to the other folders of the machine, where Qt's look into a pipe never ends.
-            if (key != Qt::Key_Tab || !qobject_cast<QFileDialog*>(over)) QTest::keyClick(focus, key);
-        } else if (auto* box = qobject_cast<QMessageBox*>(over); box && box->button(QMessageBox::Discard)) {
+            if (key != Qt::Key_Tab || !qobject_cast<QFileDialog*>(popup)) QTest::keyClick(focus, key);
+        } else if (auto* box = qobject_cast<QMessageBox*>(popup); box && box->button(QMessageBox::Discard)) {
             box->button(QMessageBox::Discard)->click();  // closed, it would lead back to the dialog
         } else {
-            over->close();
+            popup->close();
         }
     }
 
     void triggerEntry() {
         QList<QAction*> entries;
         for (QMenu* menu : m_window.menuBar()->findChildren<QMenu*>()) {
-            if (!opens(*menu)) continue;
+            if (!canOpen(*menu)) continue;
             for (QAction* action : menu->actions()) {
                 const bool quits = action->shortcut() == QKeySequence(QKeySequence::Quit);
                 if (!action->menu() && !action->isSeparator() && action->isEnabled() && !quits) entries.append(action);
@@ -187,12 +187,12 @@ private:
     }
 
     /// Whether the menu and those around it can be opened.
-    static bool opens(const QMenu& menu) {
-        const auto* around = qobject_cast<QMenu*>(menu.parentWidget());
-        return menu.menuAction()->isEnabled() && (!around || opens(*around));
+    static bool canOpen(const QMenu& menu) {
+        const auto* parentMenu = qobject_cast<QMenu*>(menu.parentWidget());
+        return menu.menuAction()->isEnabled() && (!parentMenu || canOpen(*parentMenu));
     }
 
-    QWidget* drawWidget() {
+    QWidget* pickWidget() {
         QList<QWidget*> all;
         for (QWidget* each : m_window.findChildren<QWidget*>()) {
             if (each->isVisible() && each->width() > 2 && each->height() > 2 && !each->isWindow()) all.append(each);
@@ -201,18 +201,18 @@ private:
         return all.at(static_cast<qsizetype>(m_rng.below(static_cast<std::uint64_t>(all.size()))));
     }
 
-    QPoint drawPoint(const QWidget& widget) {
+    QPoint pickPoint(const QWidget& widget) {
         const auto x = static_cast<int>(m_rng.below(static_cast<std::uint64_t>(widget.width())));
         const auto y = static_cast<int>(m_rng.below(static_cast<std::uint64_t>(widget.height())));
         return {x, y};
     }
 
-    Qt::KeyboardModifiers drawModifiers() {
+    Qt::KeyboardModifiers pickModifiers() {
         return m_rng.chance(1, 6) ? Qt::ControlModifier : m_rng.chance(1, 6) ? Qt::ShiftModifier : Qt::NoModifier;
     }
 
     void drag(QWidget& widget, QPoint from) {
-        const QPoint to = drawPoint(widget);
+        const QPoint to = pickPoint(widget);
         QTest::mousePress(&widget, Qt::LeftButton, {}, from);
         QTest::mouseMove(&widget, (from + to) / 2);
         QTest::mouseMove(&widget, to);
@@ -226,7 +226,7 @@ private:
 
     void turnWheel(QWidget& widget, QPoint at) {
         const int turn = m_rng.chance(1, 2) ? 120 : -120;
-        QWheelEvent event(at, widget.mapToGlobal(at), {}, {0, turn}, Qt::NoButton, drawModifiers(), Qt::NoScrollPhase,
+        QWheelEvent event(at, widget.mapToGlobal(at), {}, {0, turn}, Qt::NoButton, pickModifiers(), Qt::NoScrollPhase,
                           false);
         QApplication::sendEvent(&widget, &event);
     }
@@ -238,7 +238,7 @@ private:
                                     Qt::Key_Plus,  Qt::Key_Minus, Qt::Key_S,      Qt::Key_Z,    Qt::Key_F10,
                                     Qt::Key_F6,    Qt::Key_F7,    Qt::Key_F9,     Qt::Key_F11,  Qt::Key_PageUp};
         const Qt::Key key = Keys[m_rng.below(std::size(Keys))];
-        QTest::keyClick(&widget, key, drawModifiers());
+        QTest::keyClick(&widget, key, pickModifiers());
     }
 
     MainWindow& m_window;
@@ -250,13 +250,13 @@ private:
 };
 
 /// The event that is being played, for the message about an uncaught exception.
-std::string playedNow;
+std::string currentEvent;
 
-[[noreturn]] void sayWhatWasPlayed() {
+[[noreturn]] void reportEventAndAbort() {
     try {
         if (std::current_exception()) std::rethrow_exception(std::current_exception());
     } catch (const std::exception& e) {
-        std::fprintf(stderr, "uncaught exception \"%s\" at %s\n", e.what(), playedNow.c_str());
+        std::fprintf(stderr, "uncaught exception \"%s\" at %s\n", e.what(), currentEvent.c_str());
     }
     std::abort();
 }
@@ -264,15 +264,15 @@ std::string playedNow;
 /// Suppresses the hundreds of warnings of the offscreen platform about functions that it does not support.
 class QuietPlatform {
 public:
-    QuietPlatform() { s_others = qInstallMessageHandler(&say); }
-    ~QuietPlatform() { qInstallMessageHandler(s_others); }
+    QuietPlatform() { s_previous = qInstallMessageHandler(&handleMessage); }
+    ~QuietPlatform() { qInstallMessageHandler(s_previous); }
     Q_DISABLE_COPY_MOVE(QuietPlatform)
 
 private:
-    static void say(QtMsgType type, const QMessageLogContext& context, const QString& text) {
-        if (!text.startsWith(u"This plugin does not support")) s_others(type, context, text);
+    static void handleMessage(QtMsgType type, const QMessageLogContext& context, const QString& text) {
+        if (!text.startsWith(u"This plugin does not support")) s_previous(type, context, text);
     }
-    static inline QtMessageHandler s_others = nullptr;
+    static inline QtMessageHandler s_previous = nullptr;
 };
 
 std::vector<std::uint64_t> eventsToPlay() {
@@ -296,13 +296,13 @@ class TestRandomEvents : public QObject {
     Q_OBJECT
 private:
     /// A lesson whose steps follow each other as soon as the pupil asks for that.
-    static std::shared_ptr<LessonState> lessonThatGoesOn() {
+    static std::shared_ptr<LessonState> selfAdvancingLesson() {
         using Stage = LessonPosition::Stage;
         const auto file = QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/minority_partition.scenario");
         const auto scenario = readScenario(file);
         auto lesson = std::make_shared<LessonState>(Lesson{file, scenario->name, scenario::lessonPages(*scenario)});
         LessonState* state = lesson.get();
-        const auto goOn = [state] {
+        const auto advance = [state] {
             const LessonPosition& position = state->position();
             const bool isLast = position.page == state->lesson().pages.size();
             switch (position.stage) {
@@ -315,13 +315,13 @@ private:
                                                      : LessonPosition{position.page + 1, Stage::Question});
             }
         };
-        connect(state, &LessonState::continueRequested, state, goOn);
-        connect(state, &LessonState::taskRequested, state, goOn);
+        connect(state, &LessonState::continueRequested, state, advance);
+        connect(state, &LessonState::taskRequested, state, advance);
         lesson->setPosition({1, Stage::Question});
         return lesson;
     }
     /// The test controls the time: a step button handles one event of the Lab, and every goal counts as met at once.
-    static void connectTransport(MainWindow& window, SteppedSimulator& simulator) {
+    static void connectPlayback(MainWindow& window, SteppedSimulator& simulator) {
         PlaybackController& bar = window.playback();
         QObject::connect(&bar, &PlaybackController::stepEventRequested, [&simulator] { simulator.handleOne(); });
         QObject::connect(&bar, &PlaybackController::stepMessageRequested, [&simulator] { simulator.handleOne(); });
@@ -330,14 +330,14 @@ private:
     }
 
 private slots:
-    void noneOfThemCrashesOrHangsTheWindow_data() {
+    void survivesRandomEvents_data() {
         QTest::addColumn<QString>("workspace");
         for (const char* name : {"start", "learn", "explore", "compare", "recipes", "debug"})
             QTest::newRow(name) << QString::fromLatin1(name);
     }
-    void noneOfThemCrashesOrHangsTheWindow() {
+    void survivesRandomEvents() {
         QFETCH(QString, workspace);
-        const test::OwnSettings settings;
+        const test::TemporarySettings settings;
         QTemporaryDir home;  // for files that the random input saves
         QVERIFY(QDir::setCurrent(home.path()));
         rememberFolderOf(home.filePath(QStringLiteral("file")));
@@ -350,36 +350,36 @@ private slots:
         theme.setTheme(QStringLiteral("light"));
         LiveStatus live;
         WindowInfo info;
-        if (workspace == QStringLiteral("learn")) info.lesson = lessonThatGoesOn();
+        if (workspace == QStringLiteral("learn")) info.lesson = selfAdvancingLesson();
         MainWindow window(info, Context{run, simulator, live}, theme, language);
         window.show();
         QVERIFY(QTest::qWaitForWindowExposed(&window));
         simulator.begin();
         window.appendBatch(simulator.step(VirtualTime::ofMs(1500)));
-        connectTransport(window, simulator);
+        connectPlayback(window, simulator);
         const QuietPlatform quiet;
-        std::set_terminate(&sayWhatWasPlayed);
+        std::set_terminate(&reportEventAndAbort);
         Monkey monkey(window, seed);
         double longest = 0;
         for (const std::uint64_t number : eventsToPlay()) {
             // After a crash, the last line of output names the event that caused it.
             if (qEnvironmentVariableIsSet("QS_UI_KEEP")) qInfo("event %llu", static_cast<unsigned long long>(number));
-            playedNow = "event " + std::to_string(number) + " of seed " + std::to_string(seed);
+            currentEvent = "event " + std::to_string(number) + " of seed " + std::to_string(seed);
             monkey.stayIn(workspace, number);
-            const double begun = test::cpuMs();
+            const double startMs = test::cpuMs();
             monkey.play(number);
             QApplication::processEvents();
-            simulator.live(number);
+            simulator.generateLoad(number);
             window.appendBatch(simulator.step(VirtualTime::ofMs(20)));
             live.setDisplayTime(run.index.live().now());
             if (!window.isVisible()) window.show();
-            const double took = test::cpuMs() - begun;
-            longest = std::max(longest, took);
-            QVERIFY2(took < MaxEventCpuMs, qPrintable(QStringLiteral("seed %1: event %2, %3, took %4 ms of CPU")
-                                                          .arg(seed)
-                                                          .arg(number)
-                                                          .arg(monkey.played())
-                                                          .arg(took)));
+            const double elapsedMs = test::cpuMs() - startMs;
+            longest = std::max(longest, elapsedMs);
+            QVERIFY2(elapsedMs < MaxEventCpuMs, qPrintable(QStringLiteral("seed %1: event %2, %3, took %4 ms of CPU")
+                                                               .arg(seed)
+                                                               .arg(number)
+                                                               .arg(monkey.played())
+                                                               .arg(elapsedMs)));
         }
         qInfo("seed %llu: the longest event took %.0f ms of CPU; %llu records at the end",
               static_cast<unsigned long long>(seed), longest,

@@ -25,7 +25,7 @@
 #include "app/shell/run_files.h"
 #include "app/ui/widgets/page_button.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
-#include "tests/support/own_settings.h"
+#include "tests/support/temporary_settings.h"
 
 namespace tst_run_files {
 
@@ -68,7 +68,7 @@ private slots:
     }
 
     /// Another future begins anew, and is not shown unless somebody asks for it.
-    void aScenarioWithBranchesAsksWhichFutureIsPlayed() {
+    void scenarioWithBranchesAsksWhichToPlay() {
         const QString file = m_folder->filePath(u"two.scenario"_s);
         QVERIFY(
             !writeScenario(file, u"scenario \"End\"\nbranch \"killed\"\n  kill 1\nbranch \"frozen\"\n  freeze 1\n"_s));
@@ -87,7 +87,7 @@ private slots:
     }
 
     /// What was chosen last counts, but for the protocol: that is the one on the screen.
-    void aNewEnsembleIsOfferedForTheOpenProtocol() {
+    void newEnsembleDialogPreselectsCurrentProtocol() {
         for (const Protocol protocol : {Protocol::Paxos, Protocol::Eventual, Protocol::Zab}) {
             EnsembleOptions open;
             open.simulator.protocol = protocol;
@@ -99,7 +99,7 @@ private slots:
     }
 
     /// The dialog for a new ensemble and the settings share one client port.
-    void thePortIsTheOneOfTheSettings() {
+    void dialogSharesClientPortWithSettings() {
         m_preferences->setClientPort(4100);
         auto* dialog = newEnsemble();
         QCOMPARE(dialog->options().clientPort, quint16(4100));
@@ -111,7 +111,7 @@ private slots:
     }
 
     /// The port from the command line is offered, and becomes the usual one only if the user changes it.
-    void thePortOfTheCommandLineIsOffered() {
+    void prefillsCommandLinePort() {
         m_preferences->setClientPort(4100);
         m_files->setPort(4200);
         auto* dialog = newEnsemble();
@@ -127,7 +127,7 @@ private slots:
     }
 
     /// Server processes are offered ports that are free, or will be once the present run has ended.
-    void serverProcessesAreOfferedFreePorts() {
+    void suggestsFreePortsForLocalCluster() {
         // A port that the system chose would lie among those of other tests' clients, which may hold the next ones.
         const quint16 busy = findFreeBlock(20000 + static_cast<int>(QCoreApplication::applicationPid() % 10000), 9);
         QTcpServer other;
@@ -146,7 +146,7 @@ private slots:
         QVERIFY(offeredPort() != busy);
     }
 
-    void onlyServersThatServedAreOfferedAgain() {
+    void remembersClusterOnlyAfterItHasServed() {
         entry(u"Ctrl+Alt+N"_s)->trigger();
         auto* dialog = m_window->findChild<LocalClusterDialog*>();
         dialog->findChild<QLineEdit*>(u"localFolder"_s)->setText(path(u"servers"_s));
@@ -159,7 +159,7 @@ private slots:
         QCOMPARE(QSettings().value(u"local/folder"_s).toString(), path(u"servers"_s));
     }
 
-    void aProfileWhosePortsAreInUseLeavesTheRunAlone() {
+    void profileWithBusyPortsKeepsCurrentRun() {
         QTcpServer other;
         QVERIFY(other.listen(QHostAddress::LocalHost));
         ManagedServers own;
@@ -167,26 +167,26 @@ private slots:
         own.directory = path(u"servers"_s);
         m_files->setInitialOptions(LocalBackendOptions{own});
         saveProfile(u"busy"_s);
-        QString said;
+        QString message;
         whenModal([&](QWidget* box) {
-            said = qobject_cast<QMessageBox*>(box)->text();
+            message = qobject_cast<QMessageBox*>(box)->text();
             QTest::keyClick(box, Qt::Key_Return);
         });
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         profile(u"busy"_s)->trigger();
-        QTRY_VERIFY(said.startsWith(u"Port %1 is in use"_s.arg(other.serverPort())));
+        QTRY_VERIFY(message.startsWith(u"Port %1 is in use"_s.arg(other.serverPort())));
         QCOMPARE(opened.count(), 0);
     }
 
     /// Before the first file of one's own, scenarios are looked for among those that come with the program. These never
     /// count as the last folder, because one does not save there.
-    void fileDialogsOpenWhereOneOpenedOrSavedLast() {
-        const QString supplied = folderOf(u"Ctrl+O"_s);
-        QVERIFY(QFile::exists(supplied + u"/first_light.scenario"_s));
+    void fileDialogsOpenInLastUsedFolder() {
+        const QString builtIn = folderOf(u"Ctrl+O"_s);
+        QVERIFY(QFile::exists(builtIn + u"/first_light.scenario"_s));
         for (const bool repeat : {false, true}) {
             QVERIFY(QDir(m_folder->path()).mkpath(QString::number(repeat)));
             m_files->addRecent(path(u"%1/a.scenario"_s.arg(repeat)), repeat);
-            m_files->addRecent(supplied + u"/first_light.scenario"_s, false);
+            m_files->addRecent(builtIn + u"/first_light.scenario"_s, false);
             for (const QString& keys : {u"Ctrl+O"_s, u"Ctrl+Shift+O"_s})
                 QCOMPARE(QDir(folderOf(keys)), QDir(path(QString::number(repeat))));
         }
@@ -201,8 +201,8 @@ private slots:
         QCOMPARE(RecentFiles().files(), (QList<RecentFile>{{path(u"a.scenario"_s), true, 90}}));
     }
 
-    void theDialogOffersToSaveWhatWasDone() {
-        doSomething();
+    void dialogOffersToSaveUnsavedRun() {
+        startUnsavedRun();
         auto* dialog = newEnsemble();
         const auto* warning = dialog->findChild<QWidget*>(u"newWarning"_s);
         QVERIFY(warning->isVisible());
@@ -215,24 +215,24 @@ private slots:
         QVERIFY(!m_run->hasUnsavedChanges());
     }
 
-    void whatCannotBePlayedIsRefusedBeforeAnythingEnds() {
-        doSomething();
+    void rejectsInvalidScenarioBeforeEndingRun() {
+        startUnsavedRun();
         const QString bad = write(u"bad.scenario"_s, "ensemble zab replicas=99\n");
         m_files->addRecent(bad, false);
-        QString said;
+        QString message;
         whenModal([&](QWidget* box) {
-            said = qobject_cast<QMessageBox*>(box)->text();
+            message = qobject_cast<QMessageBox*>(box)->text();
             QTest::keyClick(box, Qt::Key_Return);
         });
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         recent().first()->trigger();
-        QTRY_VERIFY(said.contains(u"bad.scenario:1:14: replicas must be a number from 1 to 9"_s));
+        QTRY_VERIFY(message.contains(u"bad.scenario:1:14: replicas must be a number from 1 to 9"_s));
         QCOMPARE(opened.count(), 0);
         QVERIFY(m_run->hasUnsavedChanges());
     }
 
     /// A run of server processes cannot be saved, but programs may need the servers.
-    void serversWithProgramsEndOnlyAfterAQuestion() {
+    void confirmsBeforeStoppingClusterWithClients() {
         const auto connect = [this](std::uint32_t connection) {
             trace::Batch batch;
             const auto add = [&](const trace::Event& event) {
@@ -270,7 +270,7 @@ private slots:
     }
 
     void confirmsOnceAndRunsLatestRequest() {
-        doSomething();
+        startUnsavedRun();
         QStringList done;
         m_files->confirmEnd([&] { done << u"first"_s; });
         m_files->confirmEnd([&] { done << u"second"_s; });
@@ -284,8 +284,8 @@ private slots:
     }
 
     /// Who looks at the tab Compare does not see the run that would be lost.
-    void theQuestionNamesTheRun() {
-        doSomething();
+    void confirmationIdentifiesTheRun() {
+        startUnsavedRun();
         m_files->continueRun({});
         QVERIFY(question() && question()->text().startsWith(u"The run on the Explore tab will be lost"_s));
         QTest::mouseClick(buttonOf(u"Cancel"_s), Qt::LeftButton);
@@ -293,8 +293,8 @@ private slots:
 
     /// A save from the menu does not answer the open question whether the run may end: the user can still click any
     /// answer.
-    void savingBesideTheQuestionChangesNothingOfIt() {
-        doSomething();
+    void savingDoesNotDismissConfirmation() {
+        startUnsavedRun();
         bool done = false;
         m_files->confirmEnd([&] { done = true; });
         entry(u"Ctrl+Shift+S"_s)->trigger();
@@ -302,7 +302,7 @@ private slots:
         QVERIFY(done);
     }
 
-    void recentFilesAreNewestFirstAndOnceEach() {
+    void recentFilesAreUniqueAndNewestFirst() {
         for (int i = 0; i < 12; ++i)
             m_files->addRecent(path(u"%1.scenario"_s.arg(i)), false);
         m_files->addRecent(path(u"5.scenario"_s), true);
@@ -315,7 +315,7 @@ private slots:
         QCOMPARE(recent().at(0)->text(), u"&1  5.scenario (run)"_s);
     }
 
-    void oneOfThemIsOpenedAsItWas() {
+    void recentFileReopensInSameMode() {
         const QString file = write(u"some.scenario"_s, "scenario \"Some\"\nkill 1\n");
         for (const bool repeat : {false, true}) {
             m_files->addRecent(file, repeat);
@@ -330,7 +330,7 @@ private slots:
     }
 
     /// A long file is read while the window goes on. One that cannot be played, or is cancelled, leaves the run alone.
-    void aLongFileIsReadBesideTheWindow() {
+    void loadsLargeFileInBackground() {
         const QByteArray comments = (QByteArray("# ") + QByteArray(98, 'x') + '\n').repeated(40'000);
         const QString file = write(u"long.scenario"_s, "scenario \"Long\"\nkill 1\n" + comments);
         QSignalSpy opened(m_files, &RunFiles::openRequested);
@@ -355,7 +355,7 @@ private slots:
         QCOMPARE(opened.count(), 0);
     }
 
-    void aFileThatIsGoneIsSaidAndForgotten() {
+    void reportsAndRemovesMissingRecentFile() {
         m_files->addRecent(path(u"kept.scenario"_s), false);
         m_files->addRecent(path(u"gone.scenario"_s), false);
         recent().first()->trigger();
@@ -367,7 +367,7 @@ private slots:
         QCOMPARE(RecentFiles().files().first().path, path(u"kept.scenario"_s));
     }
 
-    void theListIsCleared() {
+    void clearsRecentFiles() {
         auto* menu = m_menu->findChild<QMenu*>(u"recentFiles"_s);
         QVERIFY(!menu->isEnabled());
         m_files->addRecent(path(u"a.scenario"_s), false);
@@ -377,7 +377,7 @@ private slots:
         QVERIFY(RecentFiles().files().isEmpty());
     }
 
-    void equalNamesAreToldApartByTheirFolders() {
+    void disambiguatesEqualNamesByFolder() {
         QCOMPARE(uniqueDisplayNames({u"/a/x/run.scenario"_s, u"/b/x/run.scenario"_s, u"/b/other.scenario"_s}),
                  QStringList({u"a/x/run.scenario"_s, u"b/x/run.scenario"_s, u"other.scenario"_s}));
         QCOMPARE(uniqueDisplayNames({u"/run.scenario"_s, u"/x/run.scenario"_s}),
@@ -385,14 +385,14 @@ private slots:
         QCOMPARE(uniqueDisplayNames({}), QStringList());
     }
 
-    void aRunInWhichNothingWasDoneEndsUnasked() {
+    void unmodifiedRunEndsWithoutConfirmation() {
         bool ended = false;
         m_files->confirmEnd([&] { ended = true; });
         QVERIFY(ended);
     }
 
     void modifiedRunRequiresConfirmation() {
-        doSomething();
+        startUnsavedRun();
         int ended = 0;
         const auto end = [&] { m_files->confirmEnd([&] { ++ended; }); };
         end();
@@ -406,14 +406,14 @@ private slots:
         QCOMPARE(ended, 0);
         QVERIFY(!m_run->hasUnsavedChanges());
 
-        doSomething();
+        startUnsavedRun();
         end();
         QTest::mouseClick(buttonOf(u"End without saving"_s), Qt::LeftButton);
         QCOMPARE(ended, 1);
     }
 
-    void theRunIsSavedFirst() {
-        doSomething();
+    void savesRunBeforeEnding() {
+        startUnsavedRun();
         bool ended = false;
         QSignalSpy asked(m_files, &RunFiles::scenarioTextRequested);
         m_files->confirmEnd([&] { ended = true; });
@@ -447,8 +447,8 @@ private slots:
     }
 
     /// Opening a profile asks first if the present run has unsaved commands.
-    void aProfileEndsTheRunLikeAnyOther() {
-        doSomething();
+    void openingProfileConfirmsUnsavedRun() {
+        startUnsavedRun();
         m_files->setInitialOptions(EnsembleOptions{});
         saveProfile(u"a"_s);
         QSignalSpy opened(m_files, &RunFiles::openRequested);
@@ -475,7 +475,7 @@ private slots:
         QVERIFY(savesRun());
     }
 
-    void theEnsembleAsZooCfgFiles() {
+    void exportsEnsembleAsZooCfgFiles() {
         auto* exports = m_menu->findChild<QAction*>(u"exportConfigs"_s);
         QVERIFY(!exports->isEnabled());
         const QString folder = path(u"out"_s);
@@ -486,10 +486,10 @@ private slots:
         QVERIFY(!exports->isEnabled());
         m_files->setInitialOptions(EnsembleOptions{});
         QVERIFY(exports->isEnabled());
-        QSignalSpy said(m_files, &RunFiles::noticePosted);
+        QSignalSpy notices(m_files, &RunFiles::noticePosted);
         answerFileDialog(folder);
         exports->trigger();
-        QCOMPARE(said.count(), 1);
+        QCOMPARE(notices.count(), 1);
         const auto set = findServerSet(folder);
         QVERIFY(set.ok() && set->has_value());
         QCOMPARE((*set)->servers.size(), std::size_t{3});
@@ -498,7 +498,7 @@ private slots:
     }
 
     void confirmationCanBeDisabled() {
-        doSomething();
+        startUnsavedRun();
         int ended = 0;
         m_files->confirmEnd([&] { ++ended; });
         QTest::mouseClick(question()->checkBox(), Qt::LeftButton, {}, QPoint(8, question()->checkBox()->height() / 2));
@@ -512,7 +512,7 @@ private slots:
     }
 
     void finishedRunEndsWithoutConfirmation() {
-        doSomething();
+        startUnsavedRun();
         m_files->setSavingDisabled(true);
         bool ended = false;
         m_files->confirmEnd([&] { ended = true; });
@@ -604,7 +604,7 @@ private:
     }
 
     /// Begins another run, in which the user has killed a replica. This command is not saved yet.
-    void doSomething() {
+    void startUnsavedRun() {
         sim::Simulator lab{sim::SimulatorConfig{}};
         m_run = std::make_unique<Run>(lab.setting());
         build();
@@ -613,11 +613,11 @@ private:
         QVERIFY(m_run->hasUnsavedChanges());
     }
 
-    template <class Act>
-    static void whenModal(Act act) {
-        QTimer::singleShot(0, [act] {
-            if (!QApplication::activeModalWidget()) return whenModal(act);
-            act(QApplication::activeModalWidget());
+    template <class Action>
+    static void whenModal(Action action) {
+        QTimer::singleShot(0, [action] {
+            if (!QApplication::activeModalWidget()) return whenModal(action);
+            action(QApplication::activeModalWidget());
         });
     }
     static void answerFileDialog(const QString& file) {
@@ -629,7 +629,7 @@ private:
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;
-    std::optional<test::OwnSettings> m_settings;
+    std::optional<test::TemporarySettings> m_settings;
     std::unique_ptr<Run> m_run;
     std::unique_ptr<Preferences> m_preferences;
     std::unique_ptr<QWidget> m_window;

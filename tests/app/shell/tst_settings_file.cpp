@@ -33,7 +33,7 @@ private slots:
         QCOMPARE(QSettings().value("window/theme").toString(), u"dark"_s);
     }
 
-    void readsWhatItWrote() {
+    void roundTripsValues() {
         const QByteArray bytes("\0\xff", 2);
         const QStringList list{u"a, b"_s, u"节点"_s};
         QSettings settings;

@@ -15,8 +15,8 @@
 #include "app/workspaces/learn/lesson_progress.h"
 #include "app/workspaces/start/start_page.h"
 #include "tests/support/clipped_text.h"
-#include "tests/support/own_settings.h"
-#include "tests/support/said_text.h"
+#include "tests/support/temporary_settings.h"
+#include "tests/support/widget_text.h"
 
 namespace tst_start_controller {
 
@@ -52,7 +52,7 @@ private slots:
     void allTextFits() {
         QFETCH(QString, language);
         QFETCH(QSize, size);
-        const LanguageManager choice(language);
+        const LanguageManager languageManager(language);
         m_files->addRecent(u"/runs/lock.scenario"_s, true, 90);
         make();
         m_page->resize(size);
@@ -64,7 +64,7 @@ private slots:
         if (language == u"zh_CN") QCOMPARE(test::englishIn(*m_page), QStringList());
     }
 
-    void aQuestionIsPlayedFromItsBegin() {
+    void playsQuestionFromStart() {
         make();
         const auto* list = m_page->findChild<QAbstractItemView*>(u"startQuestions"_s);
         QVERIFY(list->model()->rowCount() > 20);
@@ -76,7 +76,7 @@ private slots:
         QVERIFY(!file.replay);
     }
 
-    void aLessonGoesOnWhereItWasLeft() {
+    void resumesLessonAtSavedStep() {
         const LanguageManager language(u"en"_s);
         savePagesDone(builtInScenarioDirectory() + u"/two_of_three.scenario"_s, 1);
         make();
@@ -99,7 +99,7 @@ private slots:
         }
     }
 
-    void anEnsembleHasTheSizeOfItsButton() {
+    void ensembleButtonSetsVoterCount() {
         make();
         QSignalSpy opened(m_files, &RunFiles::openRequested);
         button(u"startEnsemble5"_s)->click();
@@ -108,7 +108,7 @@ private slots:
     }
 
     /// Servers start at once, unless the folder holds an ensemble of another size: then the dialog shows what is there.
-    void serversStartWithoutADialog() {
+    void localClusterStartsWithoutDialog() {
         const QTemporaryDir folder;
         QSettings().setValue(u"local/folder"_s, folder.path());
         make();
@@ -128,22 +128,22 @@ private slots:
         QCOMPARE(opened.count(), 1);
     }
 
-    void recentFilesSayWhatTheyAre() {
+    void recentFilesShowTypeAndDuration() {
         m_files->addRecent(u"/runs/long.scenario"_s, true, 100);
         m_files->addRecent(u"/runs/short.scenario"_s, true, 40);
         m_files->addRecent(u"/runs/mine.scenario"_s, false);
         m_files->addRecent(builtInScenarioDirectory() + u"/first_light.scenario"_s, false);
         make();
-        QStringList said;
+        QStringList labels;
         for (int i = 1; i <= 3; ++i) {
             const auto* file = button(u"startFile%1"_s.arg(i));
-            said << file->plainText() + u": "_s + file->note();
+            labels << file->plainText() + u": "_s + file->note();
         }
-        QCOMPARE(said, QStringList({u"mine: scenario"_s, u"short: run, 40 s"_s, u"long: run, 2 min"_s}));
+        QCOMPARE(labels, QStringList({u"mine: scenario"_s, u"short: run, 40 s"_s, u"long: run, 2 min"_s}));
     }
 
     /// A file that is opened or saved while the page is there stands on it at once.
-    void theRecentFilesAreAlwaysTheLatest() {
+    void recentFilesUpdateImmediately() {
         make();
         QVERIFY(!button(u"startFile1"_s));
         m_files->addRecent(u"/runs/mine.scenario"_s, false);
@@ -154,7 +154,7 @@ private:
     void make() { m_page.reset(makeStartPage(*m_files, nullptr)); }
     PageButton* button(const QString& name) const { return m_page->findChild<PageButton*>(name); }
 
-    std::optional<test::OwnSettings> m_settings;
+    std::optional<test::TemporarySettings> m_settings;
     std::optional<Run> m_run;
     std::optional<Preferences> m_preferences;
     std::unique_ptr<QWidget> m_window;

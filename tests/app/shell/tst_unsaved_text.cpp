@@ -18,7 +18,7 @@
 #include "app/workspaces/remote/attach_window.h"
 #include "app/workspaces/start/new_ensemble_dialog.h"
 #include "engine/simulation/simulator/simulator.h"
-#include "tests/support/own_settings.h"
+#include "tests/support/temporary_settings.h"
 
 namespace tst_unsaved_text {
 
@@ -65,7 +65,7 @@ private slots:
         QCOMPARE(closed.count(), 1);
     }
 
-    void theTextIsZoomedWhileItHasTheKeyboard() {
+    void zoomsFocusedEditor() {
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         const int before = text()->fontInfo().pixelSize();
         QTest::keyClick(text(), Qt::Key_Plus, Qt::ControlModifier);
@@ -74,7 +74,7 @@ private slots:
         QCOMPARE(text()->fontInfo().pixelSize(), before);
     }
 
-    void textOfAnotherZnodeCounts() {
+    void confirmsEditsOfUnselectedZnode() {
         choose(u"/b"_s);
         QCOMPARE(text()->toPlainText(), u"x"_s);
         QSignalSpy closed(m_window.get(), &MainWindow::closed);
@@ -91,7 +91,7 @@ private slots:
         QCOMPARE(closed.count(), 1);
     }
 
-    void aWindowIntoAnotherEnsembleThatStaysOpenCallsTheEndOff() {
+    void attachWindowCanCancelQuit() {
         for (int i = 0; i < 6; ++i)
             QTest::keyClick(text(), Qt::Key_Backspace);
         const QPointer other = new AttachWindow(connectionTo(u"127.0.0.1:1"_s));
@@ -156,7 +156,7 @@ private slots:
         QTRY_VERIFY(closed.count() == 1 || (discard(), closed.count() == 1));
     }
 
-    void anotherEnsembleAsksFirst() {
+    void replacingEnsembleAsksFirst() {
         QSignalSpy opened(&m_window->files(), &RunFiles::openRequested);
         m_window->files().startSimulator(3);
         QCOMPARE(opened.count(), 0);
@@ -192,7 +192,7 @@ private:
         QTest::mouseClick(discardButton(), Qt::LeftButton);
     }
 
-    test::OwnSettings m_settings;
+    test::TemporarySettings m_settings;
     Sink m_sink;
     LiveStatus m_live;
     ThemeManager m_theme;

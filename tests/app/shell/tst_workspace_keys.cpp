@@ -8,7 +8,7 @@
 
 #include "app/shell/snapshot_window.h"
 #include "app/ui/frame/window_frame.h"
-#include "tests/support/own_settings.h"
+#include "tests/support/temporary_settings.h"
 
 namespace tst_workspace_keys {
 
@@ -19,10 +19,10 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Whether Qt triggers the action by its shortcut: it is in a visible widget, or in a menu that can be opened.
-bool isWithinReach(const QAction& action) {
+bool isReachable(const QAction& action) {
     if (!action.isEnabled() || !action.isVisible()) return false;
     return std::ranges::any_of(action.associatedObjects(), [](QObject* owner) {
-        if (const auto* menu = qobject_cast<QMenu*>(owner)) return isWithinReach(*menu->menuAction());
+        if (const auto* menu = qobject_cast<QMenu*>(owner)) return isReachable(*menu->menuAction());
         const auto* widget = qobject_cast<QWidget*>(owner);
         return widget && widget->isVisible();
     });
@@ -31,7 +31,7 @@ bool isWithinReach(const QAction& action) {
 QStringList keysOf(const QWidget& window) {
     QStringList out;
     for (const QAction* action : window.findChildren<QAction*>()) {
-        if (action->shortcutContext() != Qt::WindowShortcut || !isWithinReach(*action)) continue;
+        if (action->shortcutContext() != Qt::WindowShortcut || !isReachable(*action)) continue;
         for (const QKeySequence& keys : action->shortcuts())
             out << keys.toString();
     }
@@ -95,19 +95,20 @@ private slots:
             QStringList keys = keysOf((*scene)->window());
             QVERIFY(keys.size() > 10);
             keys.sort();
-            const auto twice = std::ranges::adjacent_find(keys);
-            QCOMPARE(twice == keys.end() ? QString() : frame.workspaces().at(i).name + u": "_s + *twice, QString());
+            const auto duplicate = std::ranges::adjacent_find(keys);
+            QCOMPARE(duplicate == keys.end() ? QString() : frame.workspaces().at(i).name + u": "_s + *duplicate,
+                     QString());
         }
     }
 
     /// In Explore each of the keys changes the run or the view of it. Where the run is not shown, none does.
-    void keysActOnWhatIsShown_data() {
+    void shortcutsAffectOnlyVisibleRun_data() {
         QTest::addColumn<QString>("keys");
         for (const char* keys : {"Space", "F6", "F9", "F10", "F11", "Ctrl+T", "Ctrl+Up", "Ctrl+Shift+W", "Ctrl+Shift+L",
                                  "Ctrl+Shift+R", "Ctrl+Shift+H", "Alt+Left"})
             QTest::newRow(keys) << QString::fromLatin1(keys);
     }
-    void keysActOnWhatIsShown() {
+    void shortcutsAffectOnlyVisibleRun() {
         QFETCH(QString, keys);
         const auto played = playScenario(pathOf(u"first_light"_s), VirtualTime::ofMs(1500));
         QVERIFY(played.ok());
@@ -121,7 +122,7 @@ private slots:
         }
     }
 
-    void theTabKeyGoesFromTheLessonToTheTime() {
+    void tabOrderVisitsLessonBeforePlayback() {
         const auto scene = openAt(u"minority_partition"_s, {2, LessonPosition::Stage::Question});
         QVERIFY(scene.ok());
         MainWindow& window = (*scene)->window();
@@ -139,7 +140,7 @@ private slots:
     }
 
 private:
-    test::OwnSettings m_settings;
+    test::TemporarySettings m_settings;
 };
 
 QTEST_MAIN(TestWorkspaceKeys)

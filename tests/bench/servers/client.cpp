@@ -117,7 +117,7 @@ std::optional<tree::ErrorCode> Client::receiveReply() {
     return std::nullopt;
 }
 
-bool Client::notified() {
+bool Client::waitForNotification() {
     while (const auto payload = frame()) {
         const auto header = codec::decodeReplyHeader(*payload);
         if (!header) break;

@@ -39,7 +39,7 @@ public:
     std::optional<tree::ErrorCode> receiveReply();
     /// Waits for the next watch notification; skips replies. Returns false in the cases in which receiveReply() returns
     /// nullopt.
-    bool notified();
+    bool waitForNotification();
     /// Sends the request and returns the error code of the reply; nullopt as for receiveReply().
     std::optional<tree::ErrorCode> call(const codec::Request& request);
 

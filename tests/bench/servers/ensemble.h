@@ -12,7 +12,7 @@
 
 namespace qs::bench {
 
-enum class Make : std::uint8_t { Ours, Apache };
+enum class Implementation : std::uint8_t { Ours, Apache };
 
 /// A command line without its last argument, the path of a zoo.cfg.
 using Program = std::vector<std::string>;

@@ -13,7 +13,7 @@ namespace {
 constexpr std::chrono::seconds Timeout{120};
 constexpr std::size_t ZnodeBytes = 100;
 
-[[noreturn]] void giveUp(const std::string& why) {
+[[noreturn]] void fail(const std::string& why) {
     throw std::runtime_error(why);
 }
 
@@ -24,7 +24,7 @@ double millis(Clock::duration d) {
 /// Milliseconds from `since` until a write succeeds.
 double untilWrite(const Ensemble& ensemble, Clock::time_point since) {
     const auto first = firstWrite(ensemble.ports(), "/", Timeout);
-    if (!first) giveUp("no server accepted a write");
+    if (!first) fail("no server accepted a write");
     return millis(first->at - since);
 }
 
@@ -40,23 +40,24 @@ void waitForAll(const Ensemble& ensemble) {
     for (const std::uint16_t port : ensemble.ports()) {
         Client client;
         while (!client.connect(port, std::chrono::seconds(1))) {
-            if (Clock::now() > deadline) giveUp("a server is not serving");
+            if (Clock::now() > deadline) fail("a server is not serving");
             std::this_thread::sleep_for(std::chrono::milliseconds(20));
         }
         client.call(codec::Request(tree::CloseSessionRequest{}));
     }
 }
 
-LoadFigures run(const Ensemble& ensemble, const Effort& effort, int connections, int window, int reads, int writes) {
+LoadFigures run(const Ensemble& ensemble, const Durations& durations, int connections, int window, int reads,
+                int writes) {
     Load load;
     load.connections = connections;
     load.window = window;
     load.reads = reads;
     load.writes = writes;
-    load.seconds = effort.seconds;
-    load.warmSeconds = effort.warmSeconds;
+    load.seconds = durations.seconds;
+    load.warmSeconds = durations.warmSeconds;
     LoadFigures out = runLoad(ensemble.ports(), load, [&ensemble] { return ensemble.cpuSeconds(); });
-    if (!out.problem.empty()) giveUp(out.problem);
+    if (!out.problem.empty()) fail(out.problem);
     return out;
 }
 
@@ -67,11 +68,11 @@ double watchers(const Ensemble& ensemble, int count) {
     const std::vector<std::uint16_t> ports = ensemble.ports();
     const std::string path = "/watched";
     Client writer;
-    if (!writer.connect(ports[0], Timeout)) giveUp("a server refused a session");
+    if (!writer.connect(ports[0], Timeout)) fail("a server refused a session");
     writer.call(createRequest(path, ZnodeBytes));
     std::vector<Client> all(static_cast<std::size_t>(count));
     for (std::size_t i = 0; i < all.size(); ++i) {
-        if (!all[i].connect(ports[i % ports.size()], Timeout)) giveUp("a server refused a watcher");
+        if (!all[i].connect(ports[i % ports.size()], Timeout)) fail("a server refused a watcher");
         all[i].call(codec::Request(codec::SyncRequest{path}));
     }
     const double cpu = ensemble.cpuSeconds();
@@ -79,10 +80,10 @@ double watchers(const Ensemble& ensemble, int count) {
         for (Client& each : all)
             each.send(getRequest(path, true));
         for (Client& each : all)
-            if (each.receiveReply() != tree::ErrorCode::Ok) giveUp("a watch was refused");
-        if (writer.call(setRequest(path, ZnodeBytes)) != tree::ErrorCode::Ok) giveUp("a write was refused");
+            if (each.receiveReply() != tree::ErrorCode::Ok) fail("a watch was refused");
+        if (writer.call(setRequest(path, ZnodeBytes)) != tree::ErrorCode::Ok) fail("a write was refused");
         for (Client& each : all)
-            if (!each.notified()) giveUp("a notification did not arrive");
+            if (!each.waitForNotification()) fail("a notification did not arrive");
     }
     return (ensemble.cpuSeconds() - cpu) * 1e6 / (Rounds * count);
 }
@@ -90,7 +91,7 @@ double watchers(const Ensemble& ensemble, int count) {
 /// Kills the leader and returns the time in milliseconds until a write succeeds.
 double failover(Ensemble& ensemble) {
     const int leader = ensemble.leader();
-    if (leader < 0) giveUp("no server reports being the leader");
+    if (leader < 0) fail("no server reports being the leader");
     const auto begun = Clock::now();
     ensemble.kill(leader);
     return untilWrite(ensemble, begun);
@@ -104,7 +105,7 @@ double earlyFailover(const EnsembleOptions& options) {
     return failover(ensemble);
 }
 
-Measured measureServing(const EnsembleOptions& options, const Effort& effort) {
+Measured measureServing(const EnsembleOptions& options, const Durations& durations) {
     Measured out;
     out["failover.early"] = earlyFailover(options);
     Ensemble ensemble(options);
@@ -112,21 +113,21 @@ Measured measureServing(const EnsembleOptions& options, const Effort& effort) {
     waitForAll(ensemble);
     out["rss"] = ensemble.residentMiB();
     const double cpu = ensemble.cpuSeconds();
-    std::this_thread::sleep_for(std::chrono::duration<double>(effort.idleSeconds));
-    out["idle"] = (ensemble.cpuSeconds() - cpu) / effort.idleSeconds / ensemble.size() * 100;
+    std::this_thread::sleep_for(std::chrono::duration<double>(durations.idleSeconds));
+    out["idle"] = (ensemble.cpuSeconds() - cpu) / durations.idleSeconds / ensemble.size() * 100;
 
-    const LoadFigures one = run(ensemble, effort, 1, 1, 0, 1);
+    const LoadFigures one = run(ensemble, durations, 1, 1, 0, 1);
     out["one"] = one.medianMs;
-    const LoadFigures set = run(ensemble, effort, 8, 64, 0, 1);
+    const LoadFigures set = run(ensemble, durations, 8, 64, 0, 1);
     out["set.cpu"] = set.cpuMicros();
     out["set"] = set.perSecond();
-    const LoadFigures get = run(ensemble, effort, 24, 64, 1, 0);
+    const LoadFigures get = run(ensemble, durations, 24, 64, 1, 0);
     out["get.cpu"] = get.cpuMicros();
     out["get"] = get.perSecond();
-    const LoadFigures mix = run(ensemble, effort, 24, 32, 3, 1);
+    const LoadFigures mix = run(ensemble, durations, 24, 32, 3, 1);
     out["mix.cpu"] = mix.cpuMicros();
     out["mix"] = mix.perSecond();
-    const LoadFigures waiting = run(ensemble, effort, 50, 1, 3, 1);
+    const LoadFigures waiting = run(ensemble, durations, 50, 1, 3, 1);
     out["waiting.cpu"] = waiting.cpuMicros();
     out["waiting"] = waiting.perSecond();
     out["watchers.cpu"] = watchers(ensemble, 1000);
@@ -134,13 +135,13 @@ Measured measureServing(const EnsembleOptions& options, const Effort& effort) {
     return out;
 }
 
-Measured measureWithoutSync(const EnsembleOptions& options, const Effort& effort) {
+Measured measureWithoutSync(const EnsembleOptions& options, const Durations& durations) {
     EnsembleOptions lazy = options;
     lazy.forceSync = false;
     Ensemble ensemble(lazy);
     start(ensemble);
     waitForAll(ensemble);
-    return {{"one.nosync", run(ensemble, effort, 1, 1, 0, 1).medianMs}};
+    return {{"one.nosync", run(ensemble, durations, 1, 1, 0, 1).medianMs}};
 }
 
 Measured measureFilled(const EnsembleOptions& options, int servers, int count, const std::string& suffix) {
@@ -150,7 +151,7 @@ Measured measureFilled(const EnsembleOptions& options, int servers, int count, c
     start(ensemble);
     waitForAll(ensemble);
     const std::string problem = fill(ensemble.ports().front(), count, ZnodeBytes);
-    if (!problem.empty()) giveUp(problem);
+    if (!problem.empty()) fail(problem);
     Measured out;
     out["rss." + suffix] = ensemble.residentMiB();
     ensemble.killAll();
@@ -191,9 +192,9 @@ const std::vector<Group>& allGroups() {
         {"serving", "three servers: start, loads, watchers, idle, failover", measureServing},
         {"nosync", "three servers without fsync", measureWithoutSync},
         {"many", "three servers with 100,000 znodes",
-         [](const EnsembleOptions& o, const Effort&) { return measureFilled(o, 3, 100'000, "many"); }},
+         [](const EnsembleOptions& o, const Durations&) { return measureFilled(o, 3, 100'000, "many"); }},
         {"million", "one server with 1,000,000 znodes",
-         [](const EnsembleOptions& o, const Effort&) { return measureFilled(o, 1, 1'000'000, "million"); }},
+         [](const EnsembleOptions& o, const Durations&) { return measureFilled(o, 1, 1'000'000, "million"); }},
     };
     return groups;
 }

@@ -15,9 +15,9 @@ struct Figure {
     const char* key;
     const char* description;
     const char* unit;
-    bool moreIsBetter;
-    double bar;        ///< required advantage over Apache ZooKeeper, as a factor; 0: `most` applies instead
-    double limit = 0;  ///< upper limit for quorumscope-replica alone, in `unit`; 0: none
+    bool higherIsBetter;
+    double targetRatio;  ///< required advantage over Apache ZooKeeper, as a factor; 0: `most` applies instead
+    double limit = 0;    ///< upper limit for quorumscope-replica alone, in `unit`; 0: none
 };
 /// All figures, in the order of the table.
 const std::vector<Figure>& allFigures();
@@ -25,7 +25,7 @@ const std::vector<Figure>& allFigures();
 /// Measured values by Figure::key, in the unit of the figure.
 using Measured = std::map<std::string, double>;
 
-struct Effort {
+struct Durations {
     double seconds = 4;       ///< duration of each measured load
     double warmSeconds = 3;   ///< duration of the load before the measurement starts
     double idleSeconds = 10;  ///< duration of the measurement without any load
@@ -35,7 +35,7 @@ struct Effort {
 struct Group {
     const char* name;
     const char* description;
-    std::function<Measured(const EnsembleOptions&, const Effort&)> measure;
+    std::function<Measured(const EnsembleOptions&, const Durations&)> measure;
 };
 const std::vector<Group>& allGroups();
 

@@ -39,7 +39,7 @@ public:
           m_load(load),
           m_read(codec::encodeRequest(1, getRequest(path))),
           m_write(codec::encodeRequest(1, setRequest(path, load.bytes))),
-          m_turn(at) {}
+          m_cyclePosition(at) {}
 
     int socket() const { return m_client.socket(); }
     /// Sends the first requests. Returns what went wrong; empty for success.
@@ -50,7 +50,7 @@ public:
     }
     /// Reads the available replies and sends a new request for each. Appends latencies in ms. Returns what went wrong;
     /// empty for success.
-    std::string go(std::vector<float>& latencies) {
+    std::string process(std::vector<float>& latencies) {
         m_in.resize(m_buffered + ReadBytes);
         const ssize_t n = ::recv(socket(), m_in.data() + m_buffered, ReadBytes, MSG_DONTWAIT);
         if (n < 0 && errno == EAGAIN) return flush();
@@ -72,11 +72,11 @@ public:
         std::copy_n(m_in.data() + at, m_buffered, m_in.data());
         return flush();
     }
-    bool waitsToWrite() const { return !m_out.empty(); }
+    bool hasPendingOutput() const { return !m_out.empty(); }
 
 private:
     void next(Clock::time_point now) {
-        const bool read = m_turn++ % (m_load.reads + m_load.writes) < m_load.reads;
+        const bool read = m_cyclePosition++ % (m_load.reads + m_load.writes) < m_load.reads;
         m_out += read ? m_read : m_write;
         m_sent.push_back(now);
     }
@@ -92,7 +92,7 @@ private:
     const Load& m_load;
     std::string m_read;
     std::string m_write;
-    int m_turn;  ///< position in the cycle of reads and writes; connections start at different positions
+    int m_cyclePosition;  ///< position in the cycle of reads and writes; connections start at different positions
     std::deque<Clock::time_point> m_sent;
     std::string m_out;
     std::vector<char> m_in;
@@ -111,7 +111,7 @@ public:
     Poller& operator=(const Poller&) = delete;
     void watch(Worker& worker, bool isNew) {
         epoll_event event{};
-        event.events = worker.waitsToWrite() ? EPOLLIN | EPOLLOUT : EPOLLIN;
+        event.events = worker.hasPendingOutput() ? EPOLLIN | EPOLLOUT : EPOLLIN;
         event.data.ptr = &worker;
         ::epoll_ctl(m_fd, isNew ? EPOLL_CTL_ADD : EPOLL_CTL_MOD, worker.socket(), &event);
     }
@@ -165,9 +165,9 @@ LoadFigures runLoad(const std::vector<std::uint16_t>& ports, const Load& load,
         if (count <= 0) out.problem = "no response received";
         for (int i = 0; i < count && out.problem.empty(); ++i) {
             auto& worker = *static_cast<Worker*>(events[static_cast<std::size_t>(i)].data.ptr);
-            const bool waited = worker.waitsToWrite();
-            out.problem = worker.go(latencies);
-            if (worker.waitsToWrite() != waited) poller.watch(worker, false);
+            const bool waited = worker.hasPendingOutput();
+            out.problem = worker.process(latencies);
+            if (worker.hasPendingOutput() != waited) poller.watch(worker, false);
         }
         if (!out.problem.empty()) return out;
     }
@@ -186,13 +186,13 @@ LoadFigures runLoad(const std::vector<std::uint16_t>& ports, const Load& load,
 
 std::string fill(std::uint16_t port, int count, std::size_t bytes) {
     constexpr int PerFolder = 1000;
-    constexpr int UnderWay = 1000;
+    constexpr int InFlight = 1000;
     Client client;
     if (!client.connect(port, LoadTimeout)) return "a server refused a session";
     int waiting = 0;
     const auto create = [&](const std::string& path, std::size_t size) {
         if (!client.send(createRequest(path, size))) return false;
-        if (waiting == UnderWay) return client.receiveReply() == tree::ErrorCode::Ok;
+        if (waiting == InFlight) return client.receiveReply() == tree::ErrorCode::Ok;
         ++waiting;
         return true;
     };

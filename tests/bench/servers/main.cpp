@@ -25,7 +25,7 @@ struct Options {
     std::vector<std::string> groups;
     int pairs = 5;
     bool withoutApache = false;
-    Effort effort;
+    Durations durations;
 };
 
 using Samples = std::map<std::string, std::vector<double>>;
@@ -48,7 +48,7 @@ void take(const Program& program, const Group& group, const Options& options, Sa
     ensemble.program = program;
     ensemble.folder = options.folder;
     ensemble.firstPort = freePorts(9);
-    for (const auto& [key, value] : group.measure(ensemble, options.effort))
+    for (const auto& [key, value] : group.measure(ensemble, options.durations))
         into[key].push_back(value);
 }
 
@@ -64,9 +64,10 @@ void print(const Samples& ours, const Samples& apache) {
         if (theirs != apache.end()) {
             const double with = median(theirs->second);
             other = number(with);
-            if (value > 0 && with > 0) ratio = number(f.moreIsBetter ? value / with : with / value) + "x";
+            if (value > 0 && with > 0) ratio = number(f.higherIsBetter ? value / with : with / value) + "x";
         }
-        const std::string bar = f.bar > 0 ? "at least " + number(f.bar) + "x" : "at most " + number(f.limit);
+        const std::string bar =
+            f.targetRatio > 0 ? "at least " + number(f.targetRatio) + "x" : "at most " + number(f.limit);
         std::printf("| %s | %s | %s | %s | %s | %s |\n", f.description, f.unit, number(value).c_str(), other.c_str(),
                     ratio.c_str(), bar.c_str());
     }
@@ -77,15 +78,15 @@ int measure(const Options& options) {
     Samples ours;
     Samples apache;
     int skipped = 0;
-    std::vector<std::string> broken;
+    std::vector<std::string> failures;
     const auto takeApache = [&](const Group& group) {
         for (;;) {
             try {
                 return take(apacheServer, group, options, apache);
             } catch (const std::runtime_error& problem) {
-                broken.push_back(std::string(group.description) + ": " + problem.what());
+                failures.push_back(std::string(group.description) + ": " + problem.what());
                 std::fprintf(stderr, "retrying the Apache measurement: %s\n", problem.what());
-                if (broken.size() > MaxRetries) throw;
+                if (failures.size() > MaxRetries) throw;
             }
         }
     };
@@ -106,7 +107,7 @@ int measure(const Options& options) {
     if (skipped > 0)
         std::printf("\nApache: %d measurements skipped, %s\n", skipped,
                     options.withoutApache ? "as requested" : "Java or zookeeper.jar was not found");
-    for (const std::string& each : broken)
+    for (const std::string& each : failures)
         std::printf("\nApache: a measurement was retried; %s\n", each.c_str());
     return 0;
 }
@@ -125,11 +126,11 @@ int main(int argc, char** argv) {
         ->required()
         ->check(CLI::ExistingFile & CLI::Validator(isProgram, "PROGRAM"));
     app.add_option("--pairs", options.pairs, "Number of measurements per implementation")->check(CLI::Range(1, 100));
-    app.add_option("--seconds", options.effort.seconds, "Duration of each load, in seconds")
+    app.add_option("--seconds", options.durations.seconds, "Duration of each load, in seconds")
         ->check(CLI::Range(0.2, 600.0));
-    app.add_option("--warm", options.effort.warmSeconds, "Warm-up time before each load, in seconds")
+    app.add_option("--warm", options.durations.warmSeconds, "Warm-up time before each load, in seconds")
         ->check(CLI::Range(0.0, 600.0));
-    app.add_option("--idle", options.effort.idleSeconds, "Duration of the idle measurement, in seconds")
+    app.add_option("--idle", options.durations.idleSeconds, "Duration of the idle measurement, in seconds")
         ->check(CLI::Range(1.0, 600.0));
     app.add_option("--folder", options.folder,
                    "Directory on the disk to measure; server data goes in a new subdirectory")

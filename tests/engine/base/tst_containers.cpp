@@ -17,23 +17,23 @@ using namespace qs;
 class TestContainers : public QObject {
     Q_OBJECT
 private slots:
-    void differencesAreThoseOfTheTwins(const PersistentMap<int, int>& before, const std::map<int, int>& beforeTwin,
-                                       const PersistentMap<int, int>& after, const std::map<int, int>& afterTwin) {
-        std::map<int, int> patched = beforeTwin;
+    void verifyDifferences(const PersistentMap<int, int>& before, const std::map<int, int>& beforeReference,
+                           const PersistentMap<int, int>& after, const std::map<int, int>& afterReference) {
+        std::map<int, int> patched = beforeReference;
         int last = -1;
         after.forEachDifference(before, [&](int key, const int* then, const int* now) {
             if (key <= last) qFatal("out of order");
             last = key;
-            const auto was = beforeTwin.find(key);
-            if ((then != nullptr) != (was != beforeTwin.end()) || (then && *then != was->second))
+            const auto was = beforeReference.find(key);
+            if ((then != nullptr) != (was != beforeReference.end()) || (then && *then != was->second))
                 qFatal("wrong old value");
             patched.erase(key);
             if (now) patched[key] = *now;
             return true;
         });
-        QVERIFY(patched == afterTwin);
+        QVERIFY(patched == afterReference);
     }
-    void differencesOfCopiesSkipWhatTheyShare() {
+    void diffSkipsSharedSubtrees() {
         PersistentMap<int, int> before;
         for (int i = 0; i < 100'000; ++i)
             before.insertOrAssign(i, i);
@@ -41,15 +41,16 @@ private slots:
         after.erase(17);
         after.insertOrAssign(50'000, -1);
         after.insertOrAssign(100'000, 0);
-        int told = 0;
+        int callbacks = 0;
         std::vector<int> changed;
         after.forEachDifference(before, [&](int key, const int* then, const int* now) {
-            ++told;
+            ++callbacks;
             if (!then || !now || *then != *now) changed.push_back(key);
             return true;
         });
         QVERIFY(changed == (std::vector<int>{17, 50'000, 100'000}));
-        QVERIFY2(told < 150, qPrintable(QString::number(told)));  // includes unchanged entries next to the changed ones
+        QVERIFY2(callbacks < 150,
+                 qPrintable(QString::number(callbacks)));  // includes unchanged entries next to the changed ones
         int first = 0;
         after.forEachDifference(before, [&](int, const int*, const int*) { return ++first < 2; });
         QCOMPARE(first, 2);
@@ -58,19 +59,19 @@ private slots:
     void mapBehavesLikeStdMap() {
         Rng rng(7);
         PersistentMap<int, int> map;
-        std::map<int, int> twin;
+        std::map<int, int> reference;
         std::vector<std::pair<PersistentMap<int, int>, std::map<int, int>>> copies;
         for (int i = 0; i < 6000; ++i) {
             const int key = static_cast<int>(rng.below(300));
             if (rng.chance(2, 5)) {
-                QCOMPARE(map.erase(key), twin.erase(key) == 1);
+                QCOMPARE(map.erase(key), reference.erase(key) == 1);
             } else {
                 map.insertOrAssign(key, i);
-                twin[key] = i;
+                reference[key] = i;
             }
-            if (i % 500 == 0) copies.emplace_back(map, twin);
+            if (i % 500 == 0) copies.emplace_back(map, reference);
         }
-        copies.emplace_back(map, twin);
+        copies.emplace_back(map, reference);
         for (const auto& [copy, expected] : copies) {
             std::map<int, int> seen;
             copy.forEach([&](int k, int v) { seen.emplace_hint(seen.end(), k, v); });
@@ -79,33 +80,33 @@ private slots:
         }
         for (const auto& [copy, expected] : copies) {
             for (const auto& [other, otherExpected] : copies)
-                differencesAreThoseOfTheTwins(copy, expected, other, otherExpected);
+                verifyDifferences(copy, expected, other, otherExpected);
         }
         std::vector<int> tail;
         map.forEachFrom(150, [&](int k, int) {
             tail.push_back(k);
             return true;
         });
-        QCOMPARE(tail.size(), static_cast<std::size_t>(std::distance(twin.lower_bound(150), twin.end())));
+        QCOMPARE(tail.size(), static_cast<std::size_t>(std::distance(reference.lower_bound(150), reference.end())));
     }
 
-    void textKeysLieInTheirNodes() {
+    void supportsInlineStringKeys() {
         Rng rng(11);
         PersistentMap<std::string, std::string> map;
-        std::map<std::string, std::string> twin;
+        std::map<std::string, std::string> reference;
         PersistentMap<std::string, std::string> copy;
-        std::map<std::string, std::string> copyTwin;
+        std::map<std::string, std::string> copyReference;
         for (int i = 0; i < 4000; ++i) {
             const std::string key(rng.below(40), static_cast<char>('a' + rng.below(3)));
             if (i == 2000) {
                 copy = map;
-                copyTwin = twin;
+                copyReference = reference;
             }
             if (rng.chance(1, 3)) {
-                QCOMPARE(map.erase(key), twin.erase(key) == 1);
+                QCOMPARE(map.erase(key), reference.erase(key) == 1);
             } else {
                 map.insertOrAssign(key, std::to_string(i));
-                twin[key] = std::to_string(i);
+                reference[key] = std::to_string(i);
             }
         }
         const auto contentOf = [](const PersistentMap<std::string, std::string>& of) {
@@ -113,13 +114,13 @@ private slots:
             of.forEach([&](std::string_view key, const std::string& value) { out.emplace(key, value); });
             return out;
         };
-        QVERIFY(contentOf(map) == twin);
-        QVERIFY(contentOf(copy) == copyTwin);
+        QVERIFY(contentOf(map) == reference);
+        QVERIFY(contentOf(copy) == copyReference);
     }
 
     /// A thread reads and destroys a copy while the original changes, as when a snapshot of the tree is written. The
     /// thread sanitizer would report a data race.
-    void copiesLiveOnOtherThreads() {
+    void copiesAreSafeOnOtherThreads() {
         PersistentMap<std::string, Shared<std::string>> map;
         for (int i = 0; i < 2000; ++i)
             map.insertOrAssign(std::to_string(i), Shared(std::to_string(i)));
@@ -155,30 +156,30 @@ private slots:
         Rng rng(5);
         for (const int count : {0, 1, 2, 3, 100, 1000}) {
             PersistentMap<std::string, int>::Builder builder;
-            std::map<std::string, int> twin;
-            int twice = 0;
+            std::map<std::string, int> reference;
+            int duplicates = 0;
             for (int i = 0; i < count; ++i) {
                 const int number = ascending ? 10'000 + i : 10'000 + static_cast<int>(rng.below(900));
-                if (!twin.emplace(std::to_string(number), i).second) ++twice;
+                if (!reference.emplace(std::to_string(number), i).second) ++duplicates;
                 builder.add(std::to_string(number), i);
             }
-            int told = 0;
-            PersistentMap<std::string, int> map = std::move(builder).build([&](std::string_view) { ++told; });
-            QCOMPARE(told, twice);
-            QCOMPARE(map.size(), twin.size());
+            int callbacks = 0;
+            PersistentMap<std::string, int> map = std::move(builder).build([&](std::string_view) { ++callbacks; });
+            QCOMPARE(callbacks, duplicates);
+            QCOMPARE(map.size(), reference.size());
             for (int i = 0; i < 50; ++i) {
                 const std::string key = std::to_string(10'000 + rng.below(2000));
-                QCOMPARE(map.erase(key), twin.erase(key) == 1);
+                QCOMPARE(map.erase(key), reference.erase(key) == 1);
                 map.insertOrAssign(key, i);
-                twin[key] = i;
+                reference[key] = i;
             }
             std::map<std::string, int> seen;
             map.forEach([&](std::string_view key, int value) { seen.emplace(key, value); });
-            QVERIFY(seen == twin);
+            QVERIFY(seen == reference);
         }
     }
 
-    void vectorKeepsItsCopies() {
+    void vectorCopiesAreIndependent() {
         PersistentVector<int> v;
         for (int i = 0; i < 1000; ++i)
             v.push_back(i);
@@ -196,9 +197,9 @@ private slots:
     void vectorBehavesLikeADeque() {
         Rng rng(3);
         PersistentVector<int> v;
-        std::deque<int> twin;
+        std::deque<int> reference;
         PersistentVector<int> copy;
-        std::deque<int> copyTwin;
+        std::deque<int> copyReference;
         const auto same = [](const PersistentVector<int>& a, const std::deque<int>& b) {
             if (a.size() != b.size()) return false;
             for (std::size_t i = 0; i < b.size(); ++i)
@@ -208,34 +209,34 @@ private slots:
         for (int step = 0; step < 3000; ++step) {
             switch (rng.below(8)) {
                 case 0: {
-                    const auto count = static_cast<std::size_t>(rng.below(twin.size() + 1));
+                    const auto count = static_cast<std::size_t>(rng.below(reference.size() + 1));
                     v.dropFront(count);
-                    twin.erase(twin.begin(), twin.begin() + static_cast<std::ptrdiff_t>(count));
+                    reference.erase(reference.begin(), reference.begin() + static_cast<std::ptrdiff_t>(count));
                     break;
                 }
                 case 1: {
-                    const auto count = twin.size() - static_cast<std::size_t>(rng.below(twin.size() / 2 + 1));
+                    const auto count = reference.size() - static_cast<std::size_t>(rng.below(reference.size() / 2 + 1));
                     v.truncate(count);
-                    twin.resize(count);
+                    reference.resize(count);
                     break;
                 }
                 case 2:
                     copy = v;
-                    copyTwin = twin;
+                    copyReference = reference;
                     break;
                 default:
                     for (int i = 0; i < 60; ++i) {
                         v.push_back(step * 100 + i);
-                        twin.push_back(step * 100 + i);
+                        reference.push_back(step * 100 + i);
                     }
             }
-            QVERIFY(same(v, twin));
-            QVERIFY(same(copy, copyTwin));
+            QVERIFY(same(v, reference));
+            QVERIFY(same(copy, copyReference));
         }
         QVERIFY_EXCEPTION_THROWN(v.dropFront(v.size() + 1), CheckFailed);
     }
 
-    void generatorIsTheSameEverywhere() {
+    void rngIsPortable() {
         Rng rng(1);
         QCOMPARE(rng.next(), std::uint64_t{12966619160104079557ULL});
         QCOMPARE(rng.next(), std::uint64_t{9600361134598540522ULL});

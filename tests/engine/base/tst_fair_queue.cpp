@@ -9,34 +9,34 @@ using namespace qs;
 
 namespace {
 
-constexpr FairQueue::Work Little = 8'000;
-constexpr FairQueue::Work Much = 512'000;
+constexpr FairQueue::Work LightWork = 8'000;
+constexpr FairQueue::Work HeavyWork = 512'000;
 
 /// The connections 1 to 100, which always have more to do.
-struct Crowd {
+struct Backlog {
     FairQueue queue;
     FairQueue::Work expected;
-    FairQueue::Work real;
+    FairQueue::Work actual;
 
-    Crowd(FairQueue::Work ofExpected, FairQueue::Work ofReal) : expected(ofExpected), real(ofReal) {
+    Backlog(FairQueue::Work expectedWork, FairQueue::Work actualWork) : expected(expectedWork), actual(actualWork) {
         for (std::uint32_t id = 1; id <= 100; ++id)
             queue.push(ConnectionId{id}, expected);
     }
     ConnectionId serve() {
         const ConnectionId next = queue.pop();
-        queue.charge(real);
+        queue.charge(actual);
         queue.push(next, expected);
         return next;
     }
     /// Number of turns that the crowd gets before one more connection.
-    int turnsBefore(FairQueue::Work ofOther) {
+    int slicesBefore(FairQueue::Work otherWork) {
         const ConnectionId other{1000};
-        queue.push(other, ofOther);
-        int turns = 0;
-        for (; queue.front() != other; ++turns)
+        queue.push(other, otherWork);
+        int slices = 0;
+        for (; queue.front() != other; ++slices)
             serve();
         queue.remove(other);
-        return turns;
+        return slices;
     }
 };
 
@@ -47,25 +47,27 @@ class TestFairQueue : public QObject {
 
 private slots:
     void servesEqualConnectionsRoundRobin() {
-        Crowd crowd(Much, Much);
-        for (std::uint32_t turn = 0; turn < 1000; ++turn)
-            QCOMPARE(crowd.serve(), ConnectionId{1 + turn % 100});
+        Backlog backlog(HeavyWork, HeavyWork);
+        for (std::uint32_t slice = 0; slice < 1000; ++slice)
+            QCOMPARE(backlog.serve(), ConnectionId{1 + slice % 100});
     }
 
-    void aModestConnectionPassesAGreedyCrowd() {
-        Crowd crowd(Much, Much);
+    void lightConnectionOvertakesHeavyBacklog() {
+        Backlog backlog(HeavyWork, HeavyWork);
         for (int i = 0; i < 300; ++i) {
-            QVERIFY(crowd.turnsBefore(Little) <= 3);
-            crowd.serve();
+            QVERIFY(backlog.slicesBefore(LightWork) <= 3);
+            backlog.serve();
         }
     }
 
-    void aGreedyConnectionWaitsUntilEachModestOneHasGotAsMuch() {
-        const int turns = Crowd(Little, Little).turnsBefore(Much);
-        QVERIFY(turns >= 60 * 100 && turns <= 64 * 100);
+    void heavyConnectionWaitsUntilLightOnesGetEqualShare() {
+        const int slices = Backlog(LightWork, LightWork).slicesBefore(HeavyWork);
+        QVERIFY(slices >= 60 * 100 && slices <= 64 * 100);
     }
 
-    void aCrowdThatOnlySeemsModestGetsNoMore() { QVERIFY(Crowd(Little, Much).turnsBefore(Much) <= 2 * 100); }
+    void underestimatedWorkGainsNoAdvantage() {
+        QVERIFY(Backlog(LightWork, HeavyWork).slicesBefore(HeavyWork) <= 2 * 100);
+    }
 };
 
 QTEST_APPLESS_MAIN(TestFairQueue)

@@ -28,7 +28,7 @@ Membership weighted(int voters, std::map<NodeId, std::uint32_t> weights, std::ve
 class TestMembership : public QObject {
     Q_OBJECT
 private slots:
-    void majority() {
+    void majorityQuorum() {
         const Membership four = Membership::ofSize(4, 1);
         QVERIFY(!four.isQuorum(nodes({1, 2})));
         QVERIFY(four.isQuorum(nodes({1, 2, 3})));
@@ -37,14 +37,14 @@ private slots:
         QVERIFY(!four.isMinimalQuorum(nodes({1, 2, 3, 4})));
     }
 
-    void weight() {
+    void weightedQuorum() {
         const Membership m = weighted(3, {{NodeId{1}, 2}});
         QVERIFY(m.isQuorum(nodes({1, 2})));
         QVERIFY(!m.isQuorum(nodes({2, 3})));  // a weight of 2 out of 4
         QVERIFY(!m.isQuorum(nodes({1})));
     }
 
-    void aVoterOfWeightZeroCountsForNothing() {
+    void ignoresZeroWeightVoter() {
         const Membership m = weighted(3, {{NodeId{3}, 0}});
         QVERIFY(m.isQuorum(nodes({1, 2})));
         QVERIFY(!m.isQuorum(nodes({1, 3})));
@@ -53,20 +53,20 @@ private slots:
 
     /// Nine voters in three groups of three. A quorum needs a majority in a majority of the groups, so two voters in
     /// each of two groups are enough.
-    void groups() {
+    void hierarchicalQuorum() {
         const Membership m = weighted(9, {}, {nodes({1, 2, 3}), nodes({4, 5, 6}), nodes({7, 8, 9})});
         QVERIFY(m.isQuorum(nodes({1, 2, 4, 5})));
         QVERIFY(!m.isQuorum(nodes({1, 2, 3, 4, 7})));
         QVERIFY(!m.isQuorum(nodes({1, 4, 7})));
     }
 
-    void aGroupWithoutWeightDoesNotCount() {
+    void ignoresZeroWeightGroup() {
         const Membership m = weighted(4, {{NodeId{3}, 0}, {NodeId{4}, 0}}, {nodes({1, 2}), nodes({3, 4})});
         QVERIFY(m.isQuorum(nodes({1, 2})));
         QVERIFY(!m.isQuorum(nodes({1, 3, 4})));
     }
 
-    void twoQuorumsOfOneEnsembleAlwaysMeet() {
+    void quorumsAlwaysIntersect() {
         const Membership all[] = {
             Membership::ofSize(5, 0),
             weighted(5, {{NodeId{1}, 3}, {NodeId{4}, 0}}),
@@ -79,7 +79,7 @@ private slots:
         }
     }
 
-    void aServerMayHaveTheNumberZero() {
+    void allowsServerIdZero() {
         const NodeId zero{0};
         QVERIFY(zero && NodeId{} < zero && zero < NodeId{1} && NodeId{255} > zero);
         QVERIFY(!zero.canBeTraced());
@@ -90,7 +90,7 @@ private slots:
         QCOMPARE(toString(zero), std::string("0"));
     }
 
-    void whatDoesNotFitIsNamed() {
+    void reportsInvalidMembership() {
         QVERIFY(weighted(3, {}).validate().empty());
         QVERIFY(!weighted(3, {{NodeId{4}, 1}}).validate().empty());
         QVERIFY(!weighted(2, {{NodeId{1}, 0}, {NodeId{2}, 0}}).validate().empty());

@@ -48,7 +48,7 @@ private slots:
         QVERIFY(Text(closed.english) < closed);
         QVERIFY(!(closed < Text(closed.english)));
     }
-    void namesLeadToTheirPhrases() {
+    void looksUpPhrasesByName() {
         for (std::size_t i = 1; i < std::size(Phrases); ++i)
             QVERIFY2(phraseFromName(Phrases[i].name) == static_cast<Phrase>(i), Phrases[i].name);
         QVERIFY(!phraseFromName(""));

@@ -10,13 +10,13 @@ using namespace qs;
 class TestVirtualTime : public QObject {
     Q_OBJECT
 private slots:
-    void instants() {
+    void formatsInstants() {
         QCOMPARE(toString(VirtualTime::ofMs(12345)), std::string("12.345 s"));
         QCOMPARE(toString(VirtualTime::ofMs(-12005)), std::string("-12.005 s"));
         QCOMPARE(toString(VirtualTime::never()), std::string("never"));
     }
 
-    void durations() {
+    void parsesAndFormatsDurations() {
         QCOMPARE(parseDuration("3s")->us, 3000000);
         QCOMPARE(parseDuration("24000ms")->us, 24000000);
         QCOMPARE(parseDuration("7us")->us, 7);

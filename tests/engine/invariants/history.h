@@ -25,7 +25,7 @@ public:
     Zxid zxid(trace::TxnRef ref) const { return m_tables.zxid(ref); }
 
     /// Adds a record of node `n`; 0: of no node. Returns its seq.
-    std::uint64_t say(int n, const trace::Event& event, std::uint64_t cause = 0) {
+    std::uint64_t add(int n, const trace::Event& event, std::uint64_t cause = 0) {
         trace::Record r;
         r.seq = ++m_seq;
         r.at = m_now;
@@ -37,16 +37,16 @@ public:
     }
     /// Sets the time of all later records.
     void at(VirtualTime time) { m_now = time; }
-    void applied(int n, trace::TxnRef t) { say(n, trace::Applied{t, zxid(t)}); }
-    void serving(int n, trace::TxnRef upTo = {}) { say(n, trace::ServingStarted{Epoch{1}, upTo, zxid(upTo)}); }
-    void durable(int n, trace::TxnRef t) { say(n, trace::Persisted{trace::DurableKind::Txn, {}, t, zxid(t)}); }
+    void applied(int n, trace::TxnRef t) { add(n, trace::Applied{t, zxid(t)}); }
+    void serving(int n, trace::TxnRef upTo = {}) { add(n, trace::ServingStarted{Epoch{1}, upTo, zxid(upTo)}); }
+    void durable(int n, trace::TxnRef t) { add(n, trace::Persisted{trace::DurableKind::Txn, {}, t, zxid(t)}); }
     void truncated(int n, trace::TxnRef to) {
-        say(n, trace::Persisted{trace::DurableKind::Truncation, {}, to, zxid(to)});
+        add(n, trace::Persisted{trace::DurableKind::Truncation, {}, to, zxid(to)});
     }
-    void snapshot(int n, trace::TxnRef at) { say(n, trace::Persisted{trace::DurableKind::Snapshot, {}, at, zxid(at)}); }
-    void committed(int n, trace::TxnRef t) { say(n, trace::Committed{t, zxid(t), 0}); }
+    void snapshot(int n, trace::TxnRef at) { add(n, trace::Persisted{trace::DurableKind::Snapshot, {}, at, zxid(at)}); }
+    void committed(int n, trace::TxnRef t) { add(n, trace::Committed{t, zxid(t), 0}); }
     void established(int n, std::uint32_t epoch, trace::TxnRef initial = {}) {
-        say(n, trace::EpochEstablished{Epoch{epoch}, initial, 0});
+        add(n, trace::EpochEstablished{Epoch{epoch}, initial, 0});
     }
 
     /// Passes all records so far to `check`. The result has its findings and its status.

@@ -26,7 +26,7 @@ private slots:
         QCOMPARE(result.checkers[0].evaluated, 3U);
         QCOMPARE(result.checkers[0].premiseTrue, 1U);
     }
-    void violatedByAnotherContentUnderTheSameZxid() {
+    void violatedByDifferentTxnWithSameZxid() {
         History h;
         const auto a = h.txn(1, 1, {}, "/a");
         const auto other = h.txn(1, 1, {}, "/b");
@@ -42,7 +42,7 @@ private slots:
         QVERIFY(result.violations[0].text.english.find("/a") != std::string::npos);
         QVERIFY(result.violations[0].text.english.find("/b") != std::string::npos);
     }
-    void violatedByALeftOutTransaction() {
+    void violatedBySkippedTransaction() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(1, 2, a);
@@ -55,7 +55,7 @@ private slots:
         h.applied(2, c);
         QCOMPARE(h.evaluate(agreement()).checkers[0].violations, 1U);
     }
-    void whatIsAppliedBeforeServingCountsFromThenOn() {
+    void appliedTxnsCountOnlyOnceServing() {
         History h;
         const auto a = h.txn(1, 1, {}, "/a");
         const auto tail = h.txn(1, 1, {}, "/tail");
@@ -66,7 +66,7 @@ private slots:
         h.serving(2, tail);
         QCOMPARE(h.evaluate(agreement()).violations.size(), 1U);
     }
-    void aTailThatWasCutAwayIsNoViolation() {
+    void truncatedTailIsNotViolation() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto tail = h.txn(1, 2, a, "/tail");
@@ -76,14 +76,14 @@ private slots:
         h.applied(1, next);
         h.applied(2, a);
         h.applied(2, tail);
-        h.say(2, trace::TreeReset{a, h.zxid(a)});
+        h.add(2, trace::TreeReset{a, h.zxid(a)});
         h.serving(2, a);
         h.applied(2, next);
         const auto result = h.evaluate(agreement());
         QVERIFY(result.violations.empty());
         QCOMPARE(result.checkers[0].premiseTrue, 2U);
     }
-    void aSnapshotBringsItsWholeHistory() {
+    void snapshotDeliversItsWholeHistory() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(1, 2, a);
@@ -91,13 +91,13 @@ private slots:
         h.serving(1);
         h.applied(1, a);
         h.applied(1, b);
-        h.say(2, trace::TreeReset{other, h.zxid(other)});
+        h.add(2, trace::TreeReset{other, h.zxid(other)});
         h.serving(2, other);
         const auto result = h.evaluate(agreement());
         QCOMPARE(result.violations.size(), 1U);
         QVERIFY(result.violations[0].text.english.find("at position 2") != std::string::npos);
     }
-    void aRestartedNodeIsJudgedAgain() {
+    void rechecksRestartedNode() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(1, 2, a);
@@ -106,8 +106,8 @@ private slots:
         for (const int n : {1, 2})
             h.applied(n, a);
         h.applied(1, b);
-        h.say(2, trace::NodeKilled{1});
-        h.say(2, trace::TreeReset{});
+        h.add(2, trace::NodeKilled{1});
+        h.add(2, trace::TreeReset{});
         h.applied(2, a);
         h.serving(2, a);
         h.applied(2, b);
@@ -115,7 +115,7 @@ private slots:
         QVERIFY(result.violations.empty());
         QCOMPARE(result.checkers[0].premiseTrue, 3U);
     }
-    void aDivergedNodeIsReportedOnce() {
+    void reportsDivergedNodeOnce() {
         History h;
         const auto a = h.txn(1, 1, {}, "/a");
         const auto other = h.txn(1, 1, {}, "/b");

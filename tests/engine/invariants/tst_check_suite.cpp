@@ -49,12 +49,12 @@ private slots:
     }
     /// A trace that began later than its ensemble lacks a part of the history and cannot be judged. The suite then
     /// reports no finding, and reports no check as exercised.
-    void whatCannotBeJudgedDoesNotHold() {
+    void partialTraceIsNotChecked() {
         History h;
         h.established(3, 1);
         Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
-        trace::Batch sound = batchOf(h);
-        suite.observe(sound, h.tables());
+        trace::Batch complete = batchOf(h);
+        suite.observe(complete, h.tables());
         const auto exercised = [&] {
             const auto all = suite.statuses();
             return std::ranges::any_of(all, [](const auto& s) { return s.premiseTrue > 0 || s.evaluated > 0; });
@@ -62,13 +62,13 @@ private slots:
         QVERIFY(exercised() && !suite.isPartial());
         History later;
         later.established(2, 1);
-        trace::Batch young = batchOf(later);
-        young.txns.push_back({std::make_shared<const tree::Txn>(), {}, std::make_shared<const tree::Tree>()});
-        Suite(suite).observe(young, later.tables());
+        trace::Batch partial = batchOf(later);
+        partial.txns.push_back({std::make_shared<const tree::Txn>(), {}, std::make_shared<const tree::Tree>()});
+        Suite(suite).observe(partial, later.tables());
         QVERIFY(exercised());
-        suite.observe(young, later.tables());
+        suite.observe(partial, later.tables());
         QVERIFY(!exercised() && suite.isPartial() && Suite(suite).isPartial());
-        QVERIFY(young.violations.empty());
+        QVERIFY(partial.violations.empty());
         QCOMPARE(suite.violations(), 0U);
     }
     void reportsViolationOnce() {
@@ -83,7 +83,7 @@ private slots:
         QVERIFY(second.violations.empty());
         QCOMPARE(suite.violations(), 1U);
     }
-    void aCopyGoesItsOwnWay() {
+    void copyIsIndependent() {
         History before;
         before.established(3, 1);
         Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
@@ -98,7 +98,7 @@ private slots:
         QCOMPARE(copy.violations(), 1U);
         QCOMPARE(suite.violations(), 0U);
     }
-    void aCopyHasItsOwnTree() {
+    void copyHasItsOwnTree() {
         const auto create = [](std::uint32_t counter, const std::string& path, std::int32_t parentCversion) {
             tree::Txn t;
             t.zxid = Zxid::of(Epoch{1}, counter);
@@ -122,7 +122,7 @@ private slots:
         QCOMPARE(violationsOf("S-06", suite), std::uint64_t{1});
         QCOMPARE(violationsOf("S-06", copy), std::uint64_t{0});
     }
-    void aCopyHasItsOwnLogs() {
+    void copyHasItsOwnLogs() {
         History h;
         const trace::TxnRef txn = h.txn(1, 1, {});
         h.durable(1, txn);
@@ -158,7 +158,7 @@ private slots:
         for (const trace::Event& fault : faults) {
             History h;
             h.established(3, 1);
-            h.say(3, fault);
+            h.add(3, fault);
             h.established(2, 1);
             Suite suite(trace::EnsembleSettings{Membership::ofSize(3, 0)});
             trace::Batch b = batchOf(h);

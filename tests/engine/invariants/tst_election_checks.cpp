@@ -19,36 +19,39 @@ VirtualTime seconds(std::int64_t s) {
     return VirtualTime::ofMs(1000 * s);
 }
 
-struct Story {
+struct TraceBuilder {
     History h;
 
     void role(int n, Role role, Phase phase, int leader, std::uint32_t epoch = 1) {
-        h.say(n, trace::RoleChanged{role, phase, leader == 0 ? NodeId{} : node(leader), Epoch{epoch}, {}});
+        h.add(n, trace::RoleChanged{role, phase, leader == 0 ? NodeId{} : node(leader), Epoch{epoch}, {}});
     }
-    void looks(int n) { role(n, Role::Looking, Phase::Election, 0); }
-    void votes(int n, int voteFor, std::uint32_t round) { h.say(n, trace::VoteChanged{node(voteFor), {}, {}, round}); }
-    void hears(int n, int from, int voteFor, std::uint32_t round, Role state = Role::Looking, std::uint32_t epoch = 0) {
+    void startLooking(int n) { role(n, Role::Looking, Phase::Election, 0); }
+    void votes(int n, int voteFor, std::uint32_t round) { h.add(n, trace::VoteChanged{node(voteFor), {}, {}, round}); }
+    void receiveVote(int n, int from, int voteFor, std::uint32_t round, Role state = Role::Looking,
+                     std::uint32_t epoch = 0) {
         trace::MessageSent sent{};
         sent.to = node(n);
         sent.channel = trace::Channel::Election;
         sent.kind = MessageKind::Notification;
         sent.content = trace::SentVote{{}, Epoch{epoch}, round, state, node(voteFor)};
-        const auto id = h.say(from, sent);
-        h.say(n, trace::MessageReceived{id, node(from), MessageKind::Notification, trace::Channel::Election}, id);
+        const auto id = h.add(from, sent);
+        h.add(n, trace::MessageReceived{id, node(from), MessageKind::Notification, trace::Channel::Election}, id);
     }
-    void command(const char* line) { h.say(0, trace::CommandIssued{trace::CommandSource::Scenario, h.text(line)}); }
-    void tick() { h.say(1, trace::TimerFired{trace::TimerKind::LeaderTick}); }
-    void allStart() {
+    void command(const char* line) { h.add(0, trace::CommandIssued{trace::CommandSource::Scenario, h.text(line)}); }
+    void tick() { h.add(1, trace::TimerFired{trace::TimerKind::LeaderTick}); }
+    void startAll() {
         for (const int n : {1, 2, 3})
-            h.say(n, trace::NodeStarted{1});
+            h.add(n, trace::NodeStarted{1});
     }
     void serve(int n, int leader) {
         role(n, n == leader ? Role::Leading : Role::Following, Phase::Broadcast, leader);
         h.serving(n);
     }
 
-    std::size_t elected() const { return h.evaluate(elections(Membership::ofSize(3, 0), {})).violations.size(); }
-    trace::Batch lived() const { return h.evaluate(liveness(Membership::ofSize(3, 0), {})); }
+    std::size_t electionViolations() const {
+        return h.evaluate(elections(Membership::ofSize(3, 0), {})).violations.size();
+    }
+    trace::Batch checkLiveness() const { return h.evaluate(liveness(Membership::ofSize(3, 0), {})); }
 };
 
 const VirtualTime Bound = TimeLimits().electionBound();
@@ -60,229 +63,229 @@ class TestElectionChecks : public QObject {
 private slots:
     // --- Z-20: elections -------------------------------------------------------------------------------------------
 
-    void leadsOnAQuorum() {
-        Story s;
-        s.looks(3);
+    void acceptsLeaderWithQuorum() {
+        TraceBuilder s;
+        s.startLooking(3);
         s.votes(3, 3, 1);
-        s.hears(3, 1, 3, 1);
+        s.receiveVote(3, 1, 3, 1);
         s.role(3, Role::Leading, Phase::Discovery, 3);
-        QCOMPARE(s.elected(), std::size_t{0});
+        QCOMPARE(s.electionViolations(), std::size_t{0});
     }
-    void leadsOnItsOwnVote() {
-        Story s;
-        s.looks(3);
+    void flagsLeaderWithOnlyItsOwnVote() {
+        TraceBuilder s;
+        s.startLooking(3);
         s.votes(3, 3, 1);
-        s.hears(3, 1, 1, 1);
+        s.receiveVote(3, 1, 1, 1);
         s.role(3, Role::Leading, Phase::Discovery, 3);
-        QCOMPARE(s.elected(), std::size_t{1});
+        QCOMPARE(s.electionViolations(), std::size_t{1});
     }
-    void votesOfDifferentEpochsDoNotAddUp() {
-        Story s;
-        s.looks(3);
+    void votesFromDifferentEpochsDoNotFormQuorum() {
+        TraceBuilder s;
+        s.startLooking(3);
         s.votes(3, 3, 1);
-        s.hears(3, 1, 3, 1, Role::Looking, 5);
+        s.receiveVote(3, 1, 3, 1, Role::Looking, 5);
         s.role(3, Role::Leading, Phase::Discovery, 3);
-        QCOMPARE(s.elected(), std::size_t{1});
+        QCOMPARE(s.electionViolations(), std::size_t{1});
     }
-    void votesOfTheSearchBeforeDoNotCount() {
-        Story s;
-        s.looks(3);
+    void votesFromPreviousElectionDoNotCount() {
+        TraceBuilder s;
+        s.startLooking(3);
         s.votes(3, 3, 1);
-        s.hears(3, 1, 3, 1);
-        s.looks(3);
+        s.receiveVote(3, 1, 3, 1);
+        s.startLooking(3);
         s.votes(3, 3, 2);
         s.role(3, Role::Leading, Phase::Discovery, 3);
-        QCOMPARE(s.elected(), std::size_t{1});
+        QCOMPARE(s.electionViolations(), std::size_t{1});
     }
-    void roundsGrow() {
-        Story s;
-        s.looks(1);
+    void roundsMustIncrease() {
+        TraceBuilder s;
+        s.startLooking(1);
         s.votes(1, 1, 1);
         s.votes(1, 3, 4);
-        s.looks(1);
+        s.startLooking(1);
         s.votes(1, 1, 5);
-        QCOMPARE(s.elected(), std::size_t{0});
-        s.looks(1);
+        QCOMPARE(s.electionViolations(), std::size_t{0});
+        s.startLooking(1);
         s.votes(1, 1, 5);
-        QCOMPARE(s.elected(), std::size_t{1});
+        QCOMPARE(s.electionViolations(), std::size_t{1});
     }
-    void whoJoinsASettledEnsembleTakesItsRound() {
-        Story s;
-        s.looks(1);
+    void joiningNodeAdoptsRoundOfEnsemble() {
+        TraceBuilder s;
+        s.startLooking(1);
         s.votes(1, 1, 9);
-        s.hears(1, 3, 3, 2, Role::Leading);
+        s.receiveVote(1, 3, 3, 2, Role::Leading);
         s.role(1, Role::Following, Phase::Discovery, 3);
-        s.looks(1);
+        s.startLooking(1);
         s.votes(1, 1, 3);
-        QCOMPARE(s.elected(), std::size_t{0});
+        QCOMPARE(s.electionViolations(), std::size_t{0});
     }
-    void followsForInitLimit() {
-        Story s;
+    void allowsDiscoveryUpToInitLimit() {
+        TraceBuilder s;
         s.role(1, Role::Following, Phase::Discovery, 3);
         s.h.at(seconds(5));
-        s.looks(1);
-        QCOMPARE(s.elected(), std::size_t{0});
+        s.startLooking(1);
+        QCOMPARE(s.electionViolations(), std::size_t{0});
     }
-    void followsForTooLong() {
-        Story s;
+    void flagsDiscoveryBeyondInitLimit() {
+        TraceBuilder s;
         s.role(1, Role::Following, Phase::Discovery, 3);
         s.h.at(seconds(6));
         s.tick();
-        QCOMPARE(s.elected(), std::size_t{1});
+        QCOMPARE(s.electionViolations(), std::size_t{1});
     }
-    void aFrozenNodeMeasuresNoTime() {
-        Story s;
+    void exemptsFrozenNodeFromTimeLimit() {
+        TraceBuilder s;
         s.role(1, Role::Following, Phase::Discovery, 3);
-        s.h.say(1, trace::NodeFrozen{});
+        s.h.add(1, trace::NodeFrozen{});
         s.h.at(seconds(6));
         s.tick();
-        QCOMPARE(s.elected(), std::size_t{0});
+        QCOMPARE(s.electionViolations(), std::size_t{0});
     }
 
-    void aNodeWhoseTimersWaitMeasuresNoTime() {
-        Story s;
+    void exemptsNodeWithHeldTimersFromTimeLimit() {
+        TraceBuilder s;
         s.role(1, Role::Following, Phase::Discovery, 3);
-        s.h.say(1, trace::TimersHeld{true});
+        s.h.add(1, trace::TimersHeld{true});
         s.h.at(seconds(6));
         s.tick();
-        s.h.say(1, trace::NodeKilled{});
+        s.h.add(1, trace::NodeKilled{});
         s.role(1, Role::Following, Phase::Discovery, 3);  // the hold also applies to the next process of node 1
         s.h.at(seconds(12));
         s.tick();
-        QCOMPARE(s.elected(), std::size_t{0});
-        s.h.say(1, trace::TimersHeld{false});
+        QCOMPARE(s.electionViolations(), std::size_t{0});
+        s.h.add(1, trace::TimersHeld{false});
         s.role(1, Role::Following, Phase::Discovery, 3);
         s.h.at(seconds(18));
         s.tick();
-        QCOMPARE(s.elected(), std::size_t{1});
+        QCOMPARE(s.electionViolations(), std::size_t{1});
     }
 
     // --- Z-23: liveness --------------------------------------------------------------------------------------------
 
-    void aCoreThatServesIsDone() {
-        Story s;
-        s.allStart();
+    void livenessHoldsWhenCoreServes() {
+        TraceBuilder s;
+        s.startAll();
         for (const int n : {1, 2, 3})
             s.serve(n, 3);
         s.h.at(Bound + seconds(20));
         s.tick();
-        const auto result = s.lived();
+        const auto result = s.checkLiveness();
         QVERIFY(result.violations.empty());
         QVERIFY(result.checkers[0].premiseTrue > 0);
     }
-    void nothingIsPromisedWhileTimersWait() {
-        Story s;
-        s.allStart();
+    void suspendsLivenessWhileTimersAreHeld() {
+        TraceBuilder s;
+        s.startAll();
         for (const int n : {1, 2})
-            s.h.say(n, trace::TimersHeld{true});
+            s.h.add(n, trace::TimersHeld{true});
         s.h.at(Bound + seconds(1));
         s.tick();
-        QVERIFY(s.lived().violations.empty());
+        QVERIFY(s.checkLiveness().violations.empty());
         for (const int n : {1, 2})
-            s.h.say(n, trace::TimersHeld{false});
+            s.h.add(n, trace::TimersHeld{false});
         s.h.at(Bound + Bound + seconds(2));
         s.tick();
-        QCOMPARE(s.lived().violations.size(), std::size_t{1});
+        QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
     }
-    void noLeaderInTime() {
-        Story s;
-        s.allStart();
+    void flagsNoLeaderAfterDeadline() {
+        TraceBuilder s;
+        s.startAll();
         s.h.at(Bound + seconds(1));
         s.tick();
-        QCOMPARE(s.lived().violations.size(), std::size_t{1});
+        QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
     }
-    void notYetTooLate() {
-        Story s;
-        s.allStart();
+    void allowsNoLeaderUntilDeadline() {
+        TraceBuilder s;
+        s.startAll();
         s.h.at(Bound);
         s.tick();
-        QVERIFY(s.lived().violations.empty());
+        QVERIFY(s.checkLiveness().violations.empty());
     }
-    void everyFaultBeginsTheTimeAnew() {
-        Story s;
-        s.allStart();
+    void everyFaultResetsDeadline() {
+        TraceBuilder s;
+        s.startAll();
         s.h.at(seconds(50));
         s.command("reset 1<->2");
         s.h.at(Bound + seconds(1));
         s.tick();
-        QVERIFY(s.lived().violations.empty());
+        QVERIFY(s.checkLiveness().violations.empty());
         s.command("client c1: create /x 1");  // a client request is no fault
         s.h.at(Bound + seconds(51));
         s.tick();
-        QCOMPARE(s.lived().violations.size(), std::size_t{1});
+        QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
     }
-    void oneOfTheCoreDoesNotServe() {
-        Story s;
-        s.allStart();
+    void flagsCoreNodeThatDoesNotServe() {
+        TraceBuilder s;
+        s.startAll();
         s.serve(3, 3);
         s.serve(2, 3);
         s.h.at(Bound + seconds(1));
         s.tick();
-        QCOMPARE(s.lived().violations.size(), std::size_t{1});
+        QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
     }
-    void theDeadAreNotOfTheCore() {
-        Story s;
-        s.allStart();
+    void excludesCrashedNodesFromCore() {
+        TraceBuilder s;
+        s.startAll();
         s.serve(3, 3);
         s.serve(2, 3);
-        s.h.say(1, trace::NodeKilled{1});
+        s.h.add(1, trace::NodeKilled{1});
         s.h.at(Bound + seconds(1));
-        s.h.say(2, trace::TimerFired{trace::TimerKind::LeaderTick});
-        QVERIFY(s.lived().violations.empty());
+        s.h.add(2, trace::TimerFired{trace::TimerKind::LeaderTick});
+        QVERIFY(s.checkLiveness().violations.empty());
     }
-    void whoIsHalfCutOffDisturbs() {
-        Story s;
-        s.allStart();
+    void asymmetricPartitionSuspendsLiveness() {
+        TraceBuilder s;
+        s.startAll();
         for (const int n : {2, 3})
-            s.h.say(0, trace::LinkChanged{node(n), node(1), trace::LinkState::Cut});
+            s.h.add(0, trace::LinkChanged{node(n), node(1), trace::LinkState::Cut});
         s.h.at(Bound + seconds(1));
         s.tick();
-        const auto result = s.lived();
+        const auto result = s.checkLiveness();
         QVERIFY(result.violations.empty());
         QCOMPARE(result.checkers[0].premiseTrue, 0U);
     }
-    void aCutOffMinorityDoesNot() {
-        Story s;
-        s.allStart();
+    void isolatedMinorityDoesNotSuspendLiveness() {
+        TraceBuilder s;
+        s.startAll();
         for (const int n : {2, 3}) {
-            s.h.say(0, trace::LinkChanged{node(n), node(1), trace::LinkState::Cut});
-            s.h.say(0, trace::LinkChanged{node(1), node(n), trace::LinkState::Cut});
+            s.h.add(0, trace::LinkChanged{node(n), node(1), trace::LinkState::Cut});
+            s.h.add(0, trace::LinkChanged{node(1), node(n), trace::LinkState::Cut});
         }
         s.h.at(Bound + seconds(1));
         s.tick();
-        QCOMPARE(s.lived().violations.size(), std::size_t{1});
+        QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
     }
     /// Limits that are too short for the messages of the ensemble promise no leader. A vote that waited says nothing.
-    void messagesTakeTooLongForTheLimits() {
+    void slowQuorumMessagesSuspendLiveness() {
         for (const trace::Channel channel : {trace::Channel::Quorum, trace::Channel::Election}) {
-            Story s;
-            s.allStart();
+            TraceBuilder s;
+            s.startAll();
             trace::MessageSent sent{};
             sent.to = node(2);
             sent.channel = channel;
-            const auto id = s.h.say(1, sent);
+            const auto id = s.h.add(1, sent);
             s.h.at(VirtualTime::ofMs(1500));
-            s.h.say(2, trace::MessageReceived{id, node(1), {}, channel}, id);
+            s.h.add(2, trace::MessageReceived{id, node(1), {}, channel}, id);
             s.h.at(Bound + seconds(1));
             s.tick();
-            QCOMPARE(s.lived().violations.size(), std::size_t{channel == trace::Channel::Election});
+            QCOMPARE(s.checkLiveness().violations.size(), std::size_t{channel == trace::Channel::Election});
         }
     }
-    void leavesAgain() {
-        Story s;
-        s.allStart();
+    void flagsNodeThatStopsServing() {
+        TraceBuilder s;
+        s.startAll();
         for (const int n : {1, 2, 3})
             s.serve(n, 3);
         s.h.at(Bound + VirtualTime::ofMs(500));
         s.tick();
-        s.h.say(2, trace::ServingStopped{});
+        s.h.add(2, trace::ServingStopped{});
         s.h.at(Bound + seconds(3));
         s.tick();
-        QCOMPARE(s.lived().violations.size(), std::size_t{1});
+        QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
     }
-    void dataThatOneLacks() {
-        Story s;
-        s.allStart();
+    void flagsNodeThatDoesNotCatchUp() {
+        TraceBuilder s;
+        s.startAll();
         for (const int n : {1, 2, 3})
             s.serve(n, 3);
         const auto a = s.h.txn(1, 1, {});
@@ -292,19 +295,19 @@ private slots:
         s.tick();
         s.h.at(Bound + seconds(3));
         s.tick();
-        QCOMPARE(s.lived().violations.size(), std::size_t{1});
+        QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
     }
     void flagsRequestWithoutResponse() {
-        Story s;
-        s.allStart();
+        TraceBuilder s;
+        s.startAll();
         for (const int n : {1, 2, 3})
             s.serve(n, 3);
-        s.h.say(2, trace::ClientCall{ConnectionId{8}, SessionId{1}, 1, 1, {}});
+        s.h.add(2, trace::ClientCall{ConnectionId{8}, SessionId{1}, 1, 1, {}});
         s.h.at(Bound + VirtualTime::ofMs(500));
         s.tick();
         s.h.at(Bound + seconds(3));
         s.tick();
-        QCOMPARE(s.lived().violations.size(), std::size_t{1});
+        QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
     }
 };
 

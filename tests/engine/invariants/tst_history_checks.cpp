@@ -12,7 +12,7 @@ using namespace qs::check;
 
 class TestHistoryChecks : public QObject {
     Q_OBJECT
-    static void proposed(History& h, int n, trace::TxnRef t) { h.say(n, trace::Proposed{t, h.zxid(t)}); }
+    static void proposed(History& h, int n, trace::TxnRef t) { h.add(n, trace::Proposed{t, h.zxid(t)}); }
     static trace::TxnRef withDigest(History& h, std::uint32_t counter, trace::TxnRef previous, std::uint64_t digest) {
         tree::Txn t;
         t.zxid = Zxid::of(Epoch{1}, counter);
@@ -21,21 +21,21 @@ class TestHistoryChecks : public QObject {
         return h.intern(t, previous);
     }
     static void serves(History& h, int n, trace::TxnRef t, std::uint64_t digest) {
-        h.say(n, trace::ServingStarted{Epoch{1}, t, h.zxid(t), digest});
+        h.add(n, trace::ServingStarted{Epoch{1}, t, h.zxid(t), digest});
     }
     static void acksNewLeader(History& h, int n, int leader, std::uint32_t epoch) {
         trace::MessageSent sent{};
         sent.to = node(leader);
         sent.kind = trace::MessageKind::Ack;
         sent.content = trace::SentPacket{Zxid::of(Epoch{epoch}, 0), {}, 0, {}};
-        h.say(n, sent);
+        h.add(n, sent);
     }
     static std::unique_ptr<Checker> consistency() { return historyConsistency(Membership::ofSize(3, 1)); }
 
 private slots:
     // --- Z-07: primary integrity -----------------------------------------------------------------------------------
 
-    void primaryHasWhatWasDelivered() {
+    void acceptsPrimaryWithAllDeliveredTxns() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(2, 1, a);
@@ -46,7 +46,7 @@ private slots:
         QVERIFY(result.violations.empty());
         QCOMPARE(result.checkers[0].premiseTrue, 1U);
     }
-    void primaryLacksWhatWasDelivered() {
+    void flagsPrimaryMissingDeliveredTxn() {
         History h;
         const auto a = h.txn(1, 1, {});
         h.serving(1);
@@ -56,14 +56,14 @@ private slots:
         QCOMPARE(result.violations.size(), 1U);
         QVERIFY(result.violations[0].text.english.find("node 2 started broadcasting in epoch 2 without 1:1") == 0);
     }
-    void whatIsDeliveredLaterCountsToo() {
+    void flagsPrimaryMissingTxnDeliveredLater() {
         History h;
         const auto a = h.txn(1, 1, {});
         proposed(h, 2, h.txn(2, 1, {}));
         h.serving(1, a);
         QCOMPARE(h.evaluate(primaryIntegrity()).violations.size(), 1U);
     }
-    void whatNobodyServedIsNotDelivered() {
+    void txnAppliedWithoutServingIsNotDelivered() {
         History h;
         const auto a = h.txn(1, 1, {});
         h.applied(1, a);
@@ -73,7 +73,7 @@ private slots:
 
     // --- Z-10: history consistency ---------------------------------------------------------------------------------
 
-    void oneBehindTheOtherIsConsistent() {
+    void acceptsLaggingFollower() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(1, 2, a);
@@ -86,7 +86,7 @@ private slots:
         QVERIFY(result.violations.empty());
         QVERIFY(result.checkers[0].premiseTrue > 0);
     }
-    void differentTailsAreNot() {
+    void flagsDivergentTails() {
         History h;
         const auto a = h.txn(1, 1, {});
         h.durable(1, a);
@@ -97,7 +97,7 @@ private slots:
         acksNewLeader(h, 2, 3, 2);
         QCOMPARE(h.evaluate(consistency()).violations.size(), 1U);
     }
-    void aTailBehindAnExtraOneIsNot() {
+    void flagsExtraTxnInsideHistory() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto extra = h.txn(1, 2, a, "/extra");
@@ -111,19 +111,19 @@ private slots:
         h.durable(2, next);
         QVERIFY(!h.evaluate(consistency()).violations.empty());
     }
-    void thoseOfAnotherLeaderAndWhoLooksDoNotCount() {
+    void ignoresLookingNodesAndFollowersOfOtherLeader() {
         History h;
         h.durable(1, h.txn(1, 1, {}, "/left"));
         h.durable(2, h.txn(1, 1, {}, "/right"));
         acksNewLeader(h, 1, 3, 2);
         acksNewLeader(h, 2, 1, 2);
-        h.say(2, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, Epoch{2}, {}});
+        h.add(2, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, Epoch{2}, {}});
         QVERIFY(h.evaluate(consistency()).violations.empty());
     }
 
     // --- Z-18: memory is as the disk -------------------------------------------------------------------------------
 
-    void memoryIsWhatTheLogGives() {
+    void acceptsMemoryThatMatchesLog() {
         History h;
         const auto a = withDigest(h, 1, {}, 17);
         h.durable(1, a);
@@ -132,37 +132,37 @@ private slots:
         QVERIFY(result.violations.empty());
         QCOMPARE(result.checkers[0].premiseTrue, 1U);
     }
-    void whatWaitsForItsFsyncCounts() {
+    void countsTxnsAwaitingFsync() {
         History h;
         const auto a = withDigest(h, 1, {}, 17);
         const auto b = withDigest(h, 2, a, 18);
         h.durable(1, a);
-        h.say(1, trace::TxnLogged{b, h.zxid(b)});
+        h.add(1, trace::TxnLogged{b, h.zxid(b)});
         serves(h, 1, b, 18);
         QVERIFY(h.evaluate(memoryMatchesLog()).violations.empty());
     }
-    void anotherTreeInMemory() {
+    void flagsDigestMismatch() {
         History h;
         const auto a = withDigest(h, 1, {}, 17);
         h.durable(1, a);
         serves(h, 1, a, 16);
         QCOMPARE(h.evaluate(memoryMatchesLog()).violations.size(), 1U);
     }
-    void memoryAheadOfTheLog() {
+    void flagsMemoryAheadOfLog() {
         History h;
         const auto a = withDigest(h, 1, {}, 17);
         const auto b = withDigest(h, 2, a, 18);
         const auto c = withDigest(h, 3, b, 19);
         h.durable(1, a);
-        h.say(1, trace::TxnLogged{c, h.zxid(c)});
+        h.add(1, trace::TxnLogged{c, h.zxid(c)});
         serves(h, 1, c, 19);
         QCOMPARE(h.evaluate(memoryMatchesLog()).violations.size(), 1U);
     }
-    void aDeadProcessLosesWhatWaited() {
+    void crashDiscardsUnsyncedTxns() {
         History h;
         const auto a = withDigest(h, 1, {}, 17);
-        h.say(1, trace::TxnLogged{a, h.zxid(a)});
-        h.say(1, trace::NodeKilled{1});
+        h.add(1, trace::TxnLogged{a, h.zxid(a)});
+        h.add(1, trace::NodeKilled{1});
         serves(h, 1, a, 17);
         QCOMPARE(h.evaluate(memoryMatchesLog()).violations.size(), 1U);
     }

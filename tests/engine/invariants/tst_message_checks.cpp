@@ -16,7 +16,7 @@ using trace::Role;
 namespace {
 
 /// Builds a trace of votes, and of the messages on one connection between a learner and its leader. Node 3 leads.
-struct Talk {
+struct TraceBuilder {
     History h;
 
     std::uint64_t send(int from, int to, MessageKind kind, Zxid zxid = {}) {
@@ -26,12 +26,12 @@ struct Talk {
         sent.kind = kind;
         sent.connection = 7;
         sent.content = trace::SentPacket{zxid, {}, 0, {}};
-        return h.say(from, sent);
+        return h.add(from, sent);
     }
     std::uint64_t receive(int from, int to, MessageKind kind, std::uint64_t sent) {
-        return h.say(to, trace::MessageReceived{sent, node(from), kind, trace::Channel::Quorum}, sent);
+        return h.add(to, trace::MessageReceived{sent, node(from), kind, trace::Channel::Quorum}, sent);
     }
-    std::uint64_t pass(int from, int to, MessageKind kind, Zxid zxid = {}) {
+    std::uint64_t deliver(int from, int to, MessageKind kind, Zxid zxid = {}) {
         return receive(from, to, kind, send(from, to, kind, zxid));
     }
     std::uint64_t vote(int from, int to, Role state, int voteFor) {
@@ -40,14 +40,14 @@ struct Talk {
         sent.channel = trace::Channel::Election;
         sent.kind = MessageKind::Notification;
         sent.content = trace::SentVote{{}, {}, 0, state, voteFor == 0 ? NodeId{} : node(voteFor)};
-        const auto id = h.say(from, sent);
-        return h.say(to, trace::MessageReceived{id, node(from), MessageKind::Notification, trace::Channel::Election},
+        const auto id = h.add(from, sent);
+        return h.add(to, trace::MessageReceived{id, node(from), MessageKind::Notification, trace::Channel::Election},
                      id);
     }
     void refuse(int n, int from, MessageKind kind, RejectReason reason, std::uint64_t received) {
-        h.say(n, trace::PacketRejected{node(from), kind, reason}, received);
+        h.add(n, trace::PacketRejected{node(from), kind, reason}, received);
     }
-    void follows(int n) { h.say(n, trace::RoleChanged{Role::Following, trace::Phase::Discovery, node(3), {}, {}}); }
+    void follows(int n) { h.add(n, trace::RoleChanged{Role::Following, trace::Phase::Discovery, node(3), {}, {}}); }
     /// Synchronises the learner, node 1, up to and including the packet `last`.
     void upTo(MessageKind last) {
         const std::pair<bool, MessageKind> steps[] = {
@@ -56,16 +56,16 @@ struct Talk {
             {false, MessageKind::UpToDate}};
         for (const auto& [up, kind] : steps) {
             const Zxid zxid = kind == MessageKind::Ack ? Zxid::of(Epoch{1}, 0) : Zxid{};
-            pass(up ? 1 : 3, up ? 3 : 1, kind, zxid);
+            deliver(up ? 1 : 3, up ? 3 : 1, kind, zxid);
             if (kind == last) return;
         }
     }
     /// Adds another event at each node. Only then does the check judge the message that the node received last.
     void end() {
         for (const int n : {1, 2, 3})
-            h.say(n, trace::TimerFired{trace::TimerKind::LeaderTick});
+            h.add(n, trace::TimerFired{trace::TimerKind::LeaderTick});
     }
-    std::size_t legality() {
+    std::size_t legalityViolations() {
         end();
         return h.evaluate(messageLegality(Membership::ofSize(3, 1))).violations.size();
     }
@@ -79,17 +79,17 @@ class TestMessageChecks : public QObject {
 private slots:
     // --- Z-21: message legality ------------------------------------------------------------------------------------
 
-    void aWholeSyncIsInTurn() {
-        Talk t;
+    void acceptsCompleteSync() {
+        TraceBuilder t;
         t.upTo(MessageKind::UpToDate);
-        t.pass(1, 3, MessageKind::Ack, Zxid::of(Epoch{1}, 0));
-        t.pass(3, 1, MessageKind::Proposal, Zxid::of(Epoch{1}, 1));
-        t.pass(1, 3, MessageKind::Ack, Zxid::of(Epoch{1}, 1));
-        t.pass(3, 1, MessageKind::Ping);
-        QCOMPARE(t.legality(), std::size_t{0});
+        t.deliver(1, 3, MessageKind::Ack, Zxid::of(Epoch{1}, 0));
+        t.deliver(3, 1, MessageKind::Proposal, Zxid::of(Epoch{1}, 1));
+        t.deliver(1, 3, MessageKind::Ack, Zxid::of(Epoch{1}, 1));
+        t.deliver(3, 1, MessageKind::Ping);
+        QCOMPARE(t.legalityViolations(), std::size_t{0});
         QVERIFY(t.h.evaluate(messageLegality(Membership::ofSize(3, 1))).checkers[0].premiseTrue >= 11);
     }
-    void outOfTurnIsTheSendersFault_data() {
+    void flagsSenderOfOutOfOrderPacket_data() {
         QTest::addColumn<MessageKind>("last");
         QTest::addColumn<bool>("up");
         QTest::addColumn<MessageKind>("kind");
@@ -104,73 +104,73 @@ private slots:
         QTest::newRow("PROPOSAL from a learner") << MessageKind::UpToDate << true << MessageKind::Proposal;
         QTest::newRow("REQUEST from a leader") << MessageKind::UpToDate << false << MessageKind::Request;
     }
-    void outOfTurnIsTheSendersFault() {
+    void flagsSenderOfOutOfOrderPacket() {
         QFETCH(MessageKind, last);
         QFETCH(bool, up);
         QFETCH(MessageKind, kind);
-        for (const bool aloud : {false, true}) {
-            Talk t;
+        for (const bool isRefused : {false, true}) {
+            TraceBuilder t;
             t.upTo(last);
-            const auto received = t.pass(up ? 1 : 3, up ? 3 : 1, kind);
-            if (aloud) t.refuse(up ? 3 : 1, up ? 1 : 3, kind, RejectReason::OutOfOrder, received);
-            QCOMPARE(t.legality(), std::size_t{1});
+            const auto received = t.deliver(up ? 1 : 3, up ? 3 : 1, kind);
+            if (isRefused) t.refuse(up ? 3 : 1, up ? 1 : 3, kind, RejectReason::OutOfOrder, received);
+            QCOMPARE(t.legalityViolations(), std::size_t{1});
         }
     }
-    void ackOfAProposalBeforeThatOfNewLeader() {
-        Talk t;
+    void flagsProposalAckBeforeNewLeaderAck() {
+        TraceBuilder t;
         t.upTo(MessageKind::NewLeader);
-        t.pass(1, 3, MessageKind::Ack, Zxid::of(Epoch{1}, 1));
-        QCOMPARE(t.legality(), std::size_t{1});
+        t.deliver(1, 3, MessageKind::Ack, Zxid::of(Epoch{1}, 1));
+        QCOMPARE(t.legalityViolations(), std::size_t{1});
     }
-    void inTurnMustNotBeRefused() {
-        Talk t;
+    void flagsRejectionOfLegalPacket() {
+        TraceBuilder t;
         t.upTo(MessageKind::Ack);
-        const auto received = t.pass(3, 1, MessageKind::Commit, Zxid::of(Epoch{1}, 1));
+        const auto received = t.deliver(3, 1, MessageKind::Commit, Zxid::of(Epoch{1}, 1));
         t.refuse(1, 3, MessageKind::Commit, RejectReason::Inconsistent, received);
-        QCOMPARE(t.legality(), std::size_t{1});
+        QCOMPARE(t.legalityViolations(), std::size_t{1});
     }
-    void aLowEpochMayBeRefused() {
-        Talk t;
+    void allowsRejectionOfLowEpoch() {
+        TraceBuilder t;
         t.upTo(MessageKind::FollowerInfo);
-        t.refuse(1, 3, MessageKind::LeaderInfo, RejectReason::LowEpoch, t.pass(3, 1, MessageKind::LeaderInfo));
-        QCOMPARE(t.legality(), std::size_t{0});
+        t.refuse(1, 3, MessageKind::LeaderInfo, RejectReason::LowEpoch, t.deliver(3, 1, MessageKind::LeaderInfo));
+        QCOMPARE(t.legalityViolations(), std::size_t{0});
     }
     void lookingNodeMustReceiveReply() {
-        Talk silent;
+        TraceBuilder silent;
         silent.follows(1);
         silent.vote(2, 1, Role::Looking, 2);
-        QCOMPARE(silent.legality(), std::size_t{1});
-        Talk answered;
+        QCOMPARE(silent.legalityViolations(), std::size_t{1});
+        TraceBuilder answered;
         answered.follows(1);
         const auto received = answered.vote(2, 1, Role::Looking, 2);
         trace::MessageSent sent{};
         sent.to = node(2);
         sent.channel = trace::Channel::Election;
         sent.kind = MessageKind::Notification;
-        answered.h.say(1, sent, received);
-        QCOMPARE(answered.legality(), std::size_t{0});
+        answered.h.add(1, sent, received);
+        QCOMPARE(answered.legalityViolations(), std::size_t{0});
     }
-    void votesWithoutASayAreRefused() {
-        Talk t;
+    void irrelevantVotesMustBeRejected() {
+        TraceBuilder t;
         t.vote(4, 1, Role::Looking, 0);  // node 4 is an observer
-        QCOMPARE(t.legality(), std::size_t{1});
-        Talk settled;
+        QCOMPARE(t.legalityViolations(), std::size_t{1});
+        TraceBuilder settled;
         settled.follows(1);
         settled.vote(2, 1, Role::Following, 3);
-        QCOMPARE(settled.legality(), std::size_t{1});
+        QCOMPARE(settled.legalityViolations(), std::size_t{1});
     }
-    void afterALossNothingIsSaid() {
-        Talk t;
+    void stopsCheckingConnectionAfterMessageLoss() {
+        TraceBuilder t;
         t.upTo(MessageKind::FollowerInfo);
-        t.h.say(3, trace::MessageDropped{t.send(3, 1, MessageKind::LeaderInfo), trace::DropReason::Lost});
-        t.pass(3, 1, MessageKind::Diff);
-        QCOMPARE(t.legality(), std::size_t{0});
+        t.h.add(3, trace::MessageDropped{t.send(3, 1, MessageKind::LeaderInfo), trace::DropReason::Lost});
+        t.deliver(3, 1, MessageKind::Diff);
+        QCOMPARE(t.legalityViolations(), std::size_t{0});
     }
 
     // --- Z-22: first in, first out ---------------------------------------------------------------------------------
 
-    void inOrder() {
-        Talk t;
+    void acceptsInOrderDelivery() {
+        TraceBuilder t;
         const auto a = t.send(3, 1, MessageKind::Proposal);
         const auto b = t.send(3, 1, MessageKind::Commit);
         t.receive(3, 1, MessageKind::Proposal, a);
@@ -178,50 +178,50 @@ private slots:
         QCOMPARE(t.fifoViolations(), std::size_t{0});
         QCOMPARE(t.h.evaluate(fifo()).checkers[0].premiseTrue, 2U);
     }
-    void overtaken() {
-        Talk t;
+    void flagsReordering() {
+        TraceBuilder t;
         const auto a = t.send(3, 1, MessageKind::Proposal);
         const auto b = t.send(3, 1, MessageKind::Commit);
         t.receive(3, 1, MessageKind::Commit, b);
         t.receive(3, 1, MessageKind::Proposal, a);
         QCOMPARE(t.fifoViolations(), std::size_t{1});
     }
-    void twice() {
-        Talk t;
+    void flagsDuplicateDelivery() {
+        TraceBuilder t;
         const auto a = t.send(3, 1, MessageKind::Proposal);
         t.receive(3, 1, MessageKind::Proposal, a);
         t.receive(3, 1, MessageKind::Proposal, a);
         QCOMPARE(t.fifoViolations(), std::size_t{1});
     }
     /// The trace names a sender that did not send the message. No run writes this, but a damaged file may contain it.
-    void ofAnotherThanItsSender() {
-        Talk t;
+    void flagsWrongSender() {
+        TraceBuilder t;
         const auto a = t.send(3, 1, MessageKind::Proposal);
         t.receive(2, 1, MessageKind::Proposal, a);
         QCOMPARE(t.fifoViolations(), std::size_t{1});
     }
-    void afterTheReceiverSawTheEnd() {
-        Talk t;
+    void flagsDeliveryAfterClose() {
+        TraceBuilder t;
         const auto a = t.send(3, 1, MessageKind::Proposal);
-        t.h.say(1, trace::ConnectionClosed{node(3), trace::Channel::Quorum, 7});
+        t.h.add(1, trace::ConnectionClosed{node(3), trace::Channel::Quorum, 7});
         t.receive(3, 1, MessageKind::Proposal, a);
         QCOMPARE(t.fifoViolations(), std::size_t{1});
     }
     void allowsDeliveryAfterSenderCloses() {
-        Talk t;
+        TraceBuilder t;
         const auto a = t.send(3, 1, MessageKind::Proposal);
         const auto b = t.send(3, 1, MessageKind::Commit);
-        t.h.say(3, trace::ConnectionClosed{node(1), trace::Channel::Quorum, 7});
+        t.h.add(3, trace::ConnectionClosed{node(1), trace::Channel::Quorum, 7});
         t.receive(3, 1, MessageKind::Proposal, a);
-        t.h.say(1, trace::ConnectionClosed{node(3), trace::Channel::Quorum, 7});
-        t.h.say(1, trace::MessageDropped{b, trace::DropReason::ConnectionBroken});
+        t.h.add(1, trace::ConnectionClosed{node(3), trace::Channel::Quorum, 7});
+        t.h.add(1, trace::MessageDropped{b, trace::DropReason::ConnectionBroken});
         QCOMPARE(t.fifoViolations(), std::size_t{0});
     }
     void lossOnLiveConnectionIsOutOfModel() {
-        Talk t;
+        TraceBuilder t;
         const auto a = t.send(3, 1, MessageKind::Proposal);
         const auto b = t.send(3, 1, MessageKind::Commit);
-        t.h.say(3, trace::MessageDropped{a, trace::DropReason::Lost});
+        t.h.add(3, trace::MessageDropped{a, trace::DropReason::Lost});
         t.receive(3, 1, MessageKind::Commit, b);
         trace::Batch batch;
         batch.records = t.h.records();

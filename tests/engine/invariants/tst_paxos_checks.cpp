@@ -19,15 +19,15 @@ Ballot ballot(std::uint32_t round, int proposer) {
 
 class Votes : public History {
 public:
-    void promised(Ballot b) { say(3, trace::BallotPromised{b}); }
-    void accepted(Ballot b, const char* value) { say(3, trace::ValueAccepted{b, text(value)}); }
+    void promised(Ballot b) { add(3, trace::BallotPromised{b}); }
+    void accepted(Ballot b, const char* value) { add(3, trace::ValueAccepted{b, text(value)}); }
     void sends(MessageKind kind, Ballot b, Ballot other = {}, const char* value = nullptr) {
         trace::MessageSent sent{};
         sent.to = node(1);
         sent.channel = trace::Channel::Datagram;
         sent.kind = kind;
         sent.content = trace::SentBallot{b, other, value ? text(value) : trace::TextRef(), false, false};
-        say(3, sent);
+        add(3, sent);
     }
     /// The texts of what the check finds, one a line.
     std::string violations(std::unique_ptr<Checker> check) const {
@@ -43,21 +43,21 @@ public:
 class TestPaxosChecks : public QObject {
     Q_OBJECT
 private slots:
-    void aPromiseBelowAnAcceptance() {
+    void flagsPromiseBelowAcceptedBallot() {
         Votes v;
         v.accepted(ballot(2, 1), "tea");
         v.promised(ballot(1, 2));
         QCOMPARE(v.violations(promisesHonored(Rules)),
                  std::string("A1 promised ballot 1.2 after promising ballot 2.1\n"));
     }
-    void anAcceptanceBelowAPromise() {
+    void flagsAcceptBelowPromisedBallot() {
         Votes v;
         v.promised(ballot(2, 1));
         v.accepted(ballot(1, 2), "tea");
         QCOMPARE(v.violations(promisesHonored(Rules)),
                  std::string("A1 accepted ballot 1.2 after promising ballot 2.1\n"));
     }
-    void whatIsToldIsOnDisk() {
+    void flagsMessageSentBeforePersisting() {
         Votes v;
         v.promised(ballot(2, 1));
         v.sends(MessageKind::Promise, ballot(2, 1));
@@ -72,13 +72,13 @@ private slots:
         QCOMPARE(v.violations(promisesHonored(Rules)),
                  std::string("A1 sent a message for ballot 3.2 before persisting it\n"));
     }
-    void aPromiseInventsNoVote() {
+    void flagsPromiseWithInventedVote() {
         Votes v;
         v.sends(MessageKind::Promise, ballot(2, 1), ballot(1, 2), "coffee");
         QCOMPARE(v.violations(accuratePromises(Rules)),
                  std::string("A1 reported value coffee for ballot 1.2 in a promise, but never accepted it\n"));
     }
-    void aPromiseThatHidesAVoteSaysWhich() {
+    void flagsPromiseThatOmitsVote() {
         Votes v;
         v.accepted(ballot(1, 1), "tea");
         v.sends(MessageKind::Promise, ballot(1, 2));
@@ -86,7 +86,7 @@ private slots:
                  std::string("A1 reported no accepted value in a promise, but had accepted tea in ballot 1.1\n"));
     }
     /// A1 has accepted tea, and promises with A2 a ballot in which P2 proposes coffee.
-    void aProposalAgainstAVoteSaysWhose() {
+    void flagsProposalThatContradictsVote() {
         trace::EnsembleSettings setting;
         setting.paxos = Rules;
         setting.membership.voters = Rules.acceptors;
@@ -96,16 +96,16 @@ private slots:
         trace::ValueProposed coffee{};
         coffee.ballot = ballot(1, 2);
         coffee.value = v.text("coffee");
-        v.say(2, coffee);
+        v.add(2, coffee);
         QCOMPARE(v.violations(proposalsAreSafe(setting)),
                  std::string("P2 proposed coffee in ballot 1.2, but no quorum of promises allows that value\n"));
-        v.say(4, trace::BallotPromised{ballot(1, 2)});
-        v.say(2, coffee);
+        v.add(4, trace::BallotPromised{ballot(1, 2)});
+        v.add(2, coffee);
         QVERIFY(v.violations(proposalsAreSafe(setting))
                     .ends_with(
                         "\nP2 proposed coffee in ballot 1.2, but A1, which promised that ballot, had accepted tea\n"));
     }
-    void aPromiseReportsTheLastVoteAndItsValue() {
+    void promiseMustReportLatestVote() {
         Votes v;
         v.accepted(ballot(1, 1), "tea");
         v.accepted(ballot(2, 2), "coffee");

@@ -17,7 +17,7 @@ class TestQuorumDurable : public QObject {
     }
 
 private slots:
-    void holdsWithAQuorumOfDisks() {
+    void holdsWhenDurableOnQuorum() {
         History h;
         const auto a = h.txn(1, 1, {});
         h.durable(3, a);
@@ -27,11 +27,11 @@ private slots:
         QVERIFY(result.violations.empty());
         QCOMPARE(result.checkers[0].premiseTrue, 1U);
     }
-    void violatedWhenOnlyWritten() {
+    void violatedWhenLoggedButNotSynced() {
         History h;
         const auto a = h.txn(1, 1, {});
         h.durable(3, a);
-        h.say(1, trace::TxnLogged{a, h.zxid(a)});
+        h.add(1, trace::TxnLogged{a, h.zxid(a)});
         h.committed(3, a);
         const auto result = evaluate(h);
         QCOMPARE(result.violations.size(), 1U);
@@ -40,12 +40,12 @@ private slots:
         QVERIFY(result.violations[0].text.english.find("but of 3 voters, only node 3 has it on disk") !=
                 std::string::npos);
     }
-    void ackRecordsAreNotBelieved() {
+    void acksDoNotCountAsDurable() {
         History h;
         const auto a = h.txn(1, 1, {});
         h.durable(3, a);
         for (const int n : {1, 2, 3})
-            h.say(3, trace::ProposalAcked{node(n), h.zxid(a)});
+            h.add(3, trace::ProposalAcked{node(n), h.zxid(a)});
         h.committed(3, a);
         QCOMPARE(evaluate(h).violations.size(), 1U);
     }
@@ -57,7 +57,7 @@ private slots:
         h.committed(3, a);
         QCOMPARE(evaluate(h).violations.size(), 1U);
     }
-    void anotherContentUnderTheSameZxidDoesNotCount() {
+    void differentTxnWithSameZxidDoesNotCount() {
         History h;
         const auto a = h.txn(1, 1, {}, "/a");
         const auto other = h.txn(1, 1, {}, "/b");
@@ -66,16 +66,16 @@ private slots:
         h.committed(3, a);
         QCOMPARE(evaluate(h).violations.size(), 1U);
     }
-    void aCrashTakesNothingThatWasDurable() {
+    void durableTxnSurvivesCrash() {
         History h;
         const auto a = h.txn(1, 1, {});
         h.durable(3, a);
         h.durable(1, a);
-        h.say(1, trace::NodeKilled{1});
+        h.add(1, trace::NodeKilled{1});
         h.committed(3, a);
         QVERIFY(evaluate(h).violations.empty());
     }
-    void whatWasTruncatedIsGone() {
+    void truncatedTxnDoesNotCount() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(1, 2, a);
@@ -87,7 +87,7 @@ private slots:
         h.committed(3, b);
         QCOMPARE(evaluate(h).violations.size(), 1U);
     }
-    void aSnapshotHoldsItsWholeHistory() {
+    void snapshotCoversItsWholeHistory() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(1, 2, a);
@@ -96,7 +96,7 @@ private slots:
         h.committed(3, a);
         QVERIFY(evaluate(h).violations.empty());
     }
-    void aSnapshotReplacesTheLog() {
+    void snapshotReplacesLog() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(1, 2, a);
@@ -108,7 +108,7 @@ private slots:
         h.committed(3, b);
         QCOMPARE(evaluate(h).violations.size(), 1U);
     }
-    void aTransactionBehindAHoleDoesNotCount() {
+    void txnAfterGapDoesNotCount() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(1, 2, a);
@@ -118,7 +118,7 @@ private slots:
         h.committed(3, b);
         QCOMPARE(evaluate(h).violations.size(), 1U);
     }
-    void aTransactionBehindAnothersTailDoesNotCount() {
+    void txnAfterDivergentTailDoesNotCount() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto tail = h.txn(1, 2, a, "/tail");
@@ -131,7 +131,7 @@ private slots:
         h.committed(3, next);
         QCOMPARE(evaluate(h).violations.size(), 1U);
     }
-    void theInitialHistoryOfAnEpochIsJudgedToo() {
+    void checksInitialHistoryOfEpoch() {
         History h;
         const auto a = h.txn(1, 1, {});
         h.durable(3, a);
@@ -140,7 +140,7 @@ private slots:
         QCOMPARE(result.violations.size(), 1U);
         QVERIFY(result.violations[0].text.english.find("established its epoch at 1:1") != std::string::npos);
     }
-    void anEmptyInitialHistoryIsNoPremise() {
+    void notExercisedByEmptyInitialHistory() {
         History h;
         h.established(3, 1);
         const auto result = evaluate(h);

@@ -109,21 +109,21 @@ Ops drawHistory(Rng& rng) {
 class TestRegisterHistory : public QObject {
     Q_OBJECT
 private slots:
-    void nothingIsLinearizable() { QCOMPARE(evaluate({}), Linearizability::Holds); }
+    void acceptsEmptyHistory() { QCOMPARE(evaluate({}), Linearizability::Holds); }
 
-    void oneAfterTheOther() {
+    void acceptsSequentialHistory() {
         QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 3),
                            op(Kind::Read, Outcome::Ok, "b", 4, 5, 1)}),
                  Linearizability::Holds);
     }
 
-    void staleRead() {
+    void rejectsStaleRead() {
         QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 3),
                            op(Kind::Read, Outcome::Ok, "a", 4, 5)}),
                  Linearizability::Violated);
     }
 
-    void readDuringAWriteMaySeeEither() {
+    void concurrentReadMaySeeEitherValue() {
         for (const char* seen : {"a", "b"}) {
             QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 9),
                                op(Kind::Read, Outcome::Ok, seen, 4, 5)}),
@@ -131,13 +131,13 @@ private slots:
         }
     }
 
-    void newThenOld() {
+    void rejectsOldValueAfterNewValue() {
         QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 1), op(Kind::Set, Outcome::Ok, "b", 2, 9),
                            op(Kind::Read, Outcome::Ok, "b", 3, 4), op(Kind::Read, Outcome::Ok, "a", 5, 6)}),
                  Linearizability::Violated);
     }
 
-    void oneVersionIsWonOnce() {
+    void onlyOneConditionalSetSucceedsPerVersion() {
         const RegisterOp created = op(Kind::Create, Outcome::Ok, "a", 0, 1);
         QCOMPARE(evaluate({created, op(Kind::Set, Outcome::Ok, "b", 2, 5, 0),
                            op(Kind::Set, Outcome::BadVersion, "c", 2, 5, 0)}),
@@ -147,7 +147,7 @@ private slots:
             Linearizability::Violated);
     }
 
-    void unknownMayHaveHappenedOrNot() {
+    void unknownOutcomeMayOrMayNotTakeEffect() {
         const RegisterOp created = op(Kind::Create, Outcome::Ok, "a", 0, 1);
         RegisterOp lost = op(Kind::Set, Outcome::Unknown, "b", 2, 0);
         lost.returned = VirtualTime::never();
@@ -158,12 +158,12 @@ private slots:
         QCOMPARE(evaluate({created, op(Kind::Read, Outcome::Ok, "b", 0, 1), lost}), Linearizability::Violated);
     }
 
-    void touchingIsConcurrent() {
+    void operationsSharingAnInstantAreConcurrent() {
         QCOMPARE(evaluate({op(Kind::Create, Outcome::Ok, "a", 0, 2), op(Kind::Read, Outcome::Missing, "", 2, 3)}),
                  Linearizability::Holds);
     }
 
-    void agreesWithTryingAllOrders() {
+    void agreesWithBruteForce() {
         Rng rng(7);
         int holds = 0;
         int broken = 0;
@@ -180,7 +180,7 @@ private slots:
         QVERIFY(broken > 1000);
     }
 
-    void saysWhenItGivesUp() {
+    void reportsUndecidedAtSearchLimit() {
         Ops many{op(Kind::Create, Outcome::Ok, "a", 0, 1)};
         for (int i = 0; i < 40; ++i)
             many.push_back(op(Kind::Set, Outcome::Ok, std::to_string(i), 2, 9));
@@ -189,7 +189,7 @@ private slots:
         QCOMPARE(checkRegister(many, {1000, 10}), Linearizability::Undecided);
     }
 
-    void registersAreJudgedApart() {
+    void checksRegistersIndependently() {
         RegisterHistory h;
         h.add("/x", op(Kind::Create, Outcome::Ok, "a", 0, 1));
         h.add("/y", op(Kind::Create, Outcome::Ok, "a", 2, 3));

@@ -50,10 +50,10 @@ trace::Batch checkResponses(const std::vector<Reply>& all) {
     ConnectionId connection;
     for (const Reply& each : all) {
         ++connection.value;
-        h.say(1, trace::SessionOpened{connection, each.session, 4000, true, each.seen});
-        h.say(1, trace::ClientReturn{connection, each.session, 1, 3, tree::ErrorCode::Ok, each.zxid});
+        h.add(1, trace::SessionOpened{connection, each.session, 4000, true, each.seen});
+        h.add(1, trace::ClientReturn{connection, each.session, 1, 3, tree::ErrorCode::Ok, each.zxid});
         // Nobody reads what comes on an earlier connection.
-        h.say(1, trace::ClientReturn{ConnectionId{77}, each.session, 2, 3, tree::ErrorCode::Ok, Zxid{1}});
+        h.add(1, trace::ClientReturn{ConnectionId{77}, each.session, 2, 3, tree::ErrorCode::Ok, Zxid{1}});
     }
     return h.evaluate(singleSystemImage());
 }
@@ -79,21 +79,21 @@ private slots:
         QCOMPARE(checkResponses({{A, {}, at(1, 5)}}).checkers.front().premiseTrue, std::uint64_t{0});
     }
 
-    void nothingIsCommittedAfterTheEnd() {
-        const auto sound = Commits()
+    void flagsCommitAfterSessionClose() {
+        const auto valid = Commits()
                                .txn(A, tree::CreateSessionTxn{4000})
                                .ephemeral(A, "/a")
                                .txn(A, tree::CloseSessionTxn{{"/a"}})
                                .txn(A, tree::ErrorTxn{tree::ErrorCode::SessionExpired})
                                .txn(B, tree::CreateSessionTxn{4000})
                                .evaluate(sessionLifetime());
-        QVERIFY(sound.violations.empty());
-        QCOMPARE(sound.checkers.front().premiseTrue, std::uint64_t{1});
+        QVERIFY(valid.violations.empty());
+        QCOMPARE(valid.checkers.front().premiseTrue, std::uint64_t{1});
         const auto late = Commits().txn(A, tree::CloseSessionTxn{}).ephemeral(A, "/a").evaluate(sessionLifetime());
         QCOMPARE(late.violations.size(), std::size_t{1});
     }
 
-    void aSessionBeginsOnce() {
+    void flagsDuplicateSessionCreation() {
         const auto twice = Commits()
                                .txn(A, tree::CreateSessionTxn{4000})
                                .txn(A, tree::CreateSessionTxn{4000})
@@ -101,16 +101,16 @@ private slots:
         QCOMPARE(twice.violations.size(), std::size_t{1});
     }
 
-    void closingTakesExactlyItsOwn() {
-        const auto sound = Commits()
+    void closeDeletesExactlyItsOwnEphemerals() {
+        const auto valid = Commits()
                                .ephemeral(A, "/a")
                                .ephemeral(A, "/gone")
                                .ephemeral(B, "/b")
                                .txn(B, tree::DeleteTxn{"/gone"})
                                .txn(A, tree::CloseSessionTxn{{"/a"}})
                                .evaluate(ephemeralsEndWithSession());
-        QVERIFY(sound.violations.empty());
-        QCOMPARE(sound.checkers.front().premiseTrue, std::uint64_t{1});
+        QVERIFY(valid.violations.empty());
+        QCOMPARE(valid.checkers.front().premiseTrue, std::uint64_t{1});
         const auto left =
             Commits().ephemeral(A, "/a").txn(A, tree::CloseSessionTxn{}).evaluate(ephemeralsEndWithSession());
         QCOMPARE(left.violations.size(), std::size_t{1});
@@ -119,7 +119,7 @@ private slots:
         QCOMPARE(other.violations.size(), std::size_t{1});
     }
 
-    void partsOfAMultiCountUnlessItFailed() {
+    void countsEphemeralsOfSuccessfulMultiOnly() {
         const tree::TxnPart create = tree::CreateTxn{"/m", nullptr, tree::openAcl(), tree::ZnodeKind::Ephemeral, 1};
         const auto whole = Commits()
                                .txn(A, tree::MultiTxn{{create}})

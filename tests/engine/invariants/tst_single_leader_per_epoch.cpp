@@ -23,11 +23,11 @@ private slots:
         QCOMPARE(result.checkers[0].evaluated, 3U);
         QCOMPARE(result.checkers[0].premiseTrue, 2U);
     }
-    void violatedByASecondLeaderLongAfter() {
+    void violatedByLateSecondLeader() {
         History h;
         h.established(3, 1);
         h.established(2, 2);
-        h.say(3, trace::NodeKilled{1});
+        h.add(3, trace::NodeKilled{1});
         h.established(1, 1);
         const auto result = h.evaluate(singleLeaderPerEpoch());
         QCOMPARE(result.violations.size(), 1U);

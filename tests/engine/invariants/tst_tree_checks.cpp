@@ -18,7 +18,7 @@ using tree::WatchKind;
 namespace {
 
 constexpr SessionId A{0x1};
-constexpr ConnectionId Line{7};
+constexpr ConnectionId Conn{7};
 using Acls = std::vector<tree::Acl>;
 
 /// Builds the trace of an ensemble with a single server, node 1. m_tree holds the committed transactions and gives the
@@ -42,19 +42,19 @@ public:
         return *this;
     }
     Server& proposed() {
-        m_history.say(1, trace::Proposed{m_last, now()});
+        m_history.add(1, trace::Proposed{m_last, now()});
         return *this;
     }
     Server& apply(std::uint64_t wrong = 0) {
-        m_history.say(1, trace::Applied{m_last, now(), m_tree.digest() + wrong});
+        m_history.add(1, trace::Applied{m_last, now(), m_tree.digest() + wrong});
         return *this;
     }
     Server& call(std::int32_t xid, std::int32_t code, const std::string& path = {}) {
-        m_history.say(1, trace::ClientCall{Line, A, xid, code, m_history.text(path)});
+        m_history.add(1, trace::ClientCall{Conn, A, xid, code, m_history.text(path)});
         return *this;
     }
     Server& respond(std::int32_t xid, std::int32_t code, ErrorCode error, Zxid zxid, std::uint64_t content = empty()) {
-        m_history.say(1, trace::ClientReturn{Line, A, xid, code, error, zxid, error == ErrorCode::Ok ? content : 0});
+        m_history.add(1, trace::ClientReturn{Conn, A, xid, code, error, zxid, error == ErrorCode::Ok ? content : 0});
         return *this;
     }
     /// Adds a create with its call, commit, apply and correct answer. `asked`: the requested path of a sequential
@@ -74,20 +74,20 @@ public:
         call(xid, opcode::Delete, path).commit(xid, tree::DeleteTxn{path, false}).apply();
         return respond(xid, opcode::Delete, ErrorCode::Ok, now());
     }
-    Server& proved(const std::string& id, std::string_view scheme = "digest") {
-        m_history.say(1, trace::Authenticated{Line, A, tree::identityHash(scheme, id)});
+    Server& authenticate(const std::string& id, std::string_view scheme = "digest") {
+        m_history.add(1, trace::Authenticated{Conn, A, tree::identityHash(scheme, id)});
         return *this;
     }
     Server& fire(WatchEventType type, const std::string& path) {
-        m_history.say(1, trace::WatchFired{Line, A, type, m_history.text(path)});
+        m_history.add(1, trace::WatchFired{Conn, A, type, m_history.text(path)});
         return *this;
     }
     Server& restored(WatchKind kind, const std::string& path, Zxid seen) {
-        m_history.say(1, trace::WatchRestored{Line, A, kind, seen, m_history.text(path)});
+        m_history.add(1, trace::WatchRestored{Conn, A, kind, seen, m_history.text(path)});
         return *this;
     }
     Server& watch(WatchKind kind, const std::string& path) {
-        m_history.say(1, trace::WatchSet{Line, A, kind, m_history.text(path)});
+        m_history.add(1, trace::WatchSet{Conn, A, kind, m_history.text(path)});
         return *this;
     }
     Server& established(trace::TxnRef initial, std::uint32_t epoch = 2) {
@@ -152,7 +152,7 @@ tree::AclList only(const std::string& id, std::int32_t perms = tree::AllPerms) {
 class TestTreeChecks : public QObject {
     Q_OBJECT
 private slots:
-    void aSoundRunBreaksNothing() {
+    void acceptsCorrectRun() {
         Server s;
         s.create(1, "/a").set(2, "/a").create(3, "/a/b").remove(4, "/a/b").set(5, "/a");
         QCOMPARE(s.violations(linearizableWrites()), std::size_t{0});
@@ -179,7 +179,7 @@ private slots:
         QCOMPARE(s.violations(linearizableWrites()), std::size_t{2});  // the zxid also contradicts real time
     }
 
-    void laterWriteMayNotComeBefore() {
+    void flagsWritesOrderedAgainstRealTime() {
         Server t;
         t.commit(2, t.createTxn("/a")).call(3, opcode::Create, "/b").commit(3, t.createTxn("/b"));
         t.respond(3, opcode::Create, ErrorCode::Ok, t.at(2), Server::textOf("/b"));
@@ -208,7 +208,7 @@ private slots:
 
     // --- S-03: reads show a prefix ---------------------------------------------------------------------------------
 
-    void readMayBeOldButIsWhatItWas() {
+    void readMustMatchStateAtItsZxid() {
         Server s;
         s.create(1, "/a");
         const std::uint64_t old = s.dataContent("/a");
@@ -221,7 +221,7 @@ private slots:
         QCOMPARE(s.violations(consistentPrefixReads()), std::size_t{1});
     }
 
-    void syncReachesWhatWasCommitted() {
+    void syncMustReachLastCommit() {
         Server s;
         s.create(1, "/a").set(2, "/a").call(3, opcode::Sync, "/");
         Server t = s;
@@ -231,7 +231,7 @@ private slots:
                  std::size_t{1});
     }
 
-    void readGoesBack() {
+    void flagsReadThatGoesBackInTime() {
         Server s;
         s.create(1, "/a");
         const std::uint64_t old = s.dataContent("/a");
@@ -239,7 +239,7 @@ private slots:
         QCOMPARE(s.violations(consistentPrefixReads()), std::size_t{1});
     }
 
-    void readOfNothing() {
+    void flagsNoNodeForExistingZnode() {
         Server s;
         s.create(1, "/a").call(2, opcode::Exists, "/a").respond(2, opcode::Exists, ErrorCode::NoNode, s.now());
         s.call(3, opcode::Exists, "/b").respond(3, opcode::Exists, ErrorCode::NoNode, s.now());
@@ -247,7 +247,7 @@ private slots:
     }
 
     /// Servers change only /zookeeper and the znodes below it without a transaction.
-    void anotherNameWithTheSystemsPrefixIsChecked() {
+    void exemptsOnlyZookeeperSubtree() {
         for (const char* path : {"/zookeeper", "/zookeeper/config", "/zookeeper2"}) {
             Server s;
             s.create(1, "/zookeeper2").call(2, opcode::Exists, path);
@@ -256,7 +256,7 @@ private slots:
         }
     }
 
-    void readOfWhatIsNotCommitted() {
+    void flagsUncommittedRead() {
         Server s;
         s.propose(1, s.createTxn("/a"))
             .call(2, opcode::Exists, "/a")
@@ -266,7 +266,7 @@ private slots:
 
     // --- S-04, S-06, S-09: every replica has the committed tree ------------------------------------------------------
 
-    void multiIsWhole() {
+    void multiMustBeAtomic() {
         for (const std::uint64_t wrong : {0, 1}) {
             Server s;
             s.commit(1, tree::MultiTxn{{s.createTxn("/a"), tree::CheckTxn{"/a", 1}}}).apply(wrong);
@@ -276,20 +276,20 @@ private slots:
         }
     }
 
-    void anothersFaultIsNotTheMultis() {
+    void doesNotBlameMultiForEarlierDivergence() {
         Server s;
         s.commit(1, s.createTxn("/a")).apply(1).commit(2, tree::MultiTxn{{s.createTxn("/b")}}).apply(1);
         QCOMPARE(s.violations(atomicMulti()), std::size_t{0});
         QCOMPARE(s.violations(znodeVersions()), std::size_t{1});  // reported only once
     }
 
-    void refusedMultiDoesNothing() {
+    void failedMultiHasNoEffect() {
         Server s;
         s.commit(1, tree::MultiTxn{{s.createTxn("/a"), tree::ErrorTxn{ErrorCode::BadVersion}}}).apply();
         QCOMPARE(s.violations(atomicMulti()), std::size_t{0});
     }
 
-    void versionsCountByOne() {
+    void versionsMustIncrementByOne() {
         Server s;
         s.create(1, "/a").commit(2, tree::SetDataTxn{"/a", tree::Data("x"), 2}).apply();
         QCOMPARE(s.violations(znodeVersions()), std::size_t{1});
@@ -303,7 +303,7 @@ private slots:
         QCOMPARE(u.violations(znodeVersions()), std::size_t{1});
     }
 
-    void closeOnEveryReplica() {
+    void closeMustDeleteEphemeralsOnEveryReplica() {
         for (const std::uint64_t wrong : {0, 1}) {
             Server s;
             s.commit(1, tree::CreateTxn{"/e", nullptr, tree::openAcl(), tree::ZnodeKind::Ephemeral, 1}).apply();
@@ -314,14 +314,14 @@ private slots:
 
     // --- S-05: reliability -----------------------------------------------------------------------------------------
 
-    void okMeansCommitted() {
+    void successfulWriteMustBeCommitted() {
         Server s;
         s.call(1, opcode::Create, "/a").propose(1, s.createTxn("/a"));
         s.respond(1, opcode::Create, ErrorCode::Ok, s.now(), Server::textOf("/a"));
         QCOMPARE(s.violations(reliability()), std::size_t{1});
     }
 
-    void refusedMeansNeverDone() {
+    void failedWriteMustNeverCommit() {
         Server s;
         s.call(1, opcode::Create, "/a").respond(1, opcode::Create, ErrorCode::NoNode, s.now());
         s.commit(1, s.createTxn("/a"));
@@ -347,7 +347,7 @@ private slots:
         QCOMPARE(kept.violations(reliability()), std::size_t{0});
     }
 
-    void numbersUsedTwiceSayNothing() {
+    void ignoresAmbiguousXids() {
         Server s;
         s.call(1, opcode::Create, "/a").call(1, opcode::Create, "/a").commit(1, s.createTxn("/a"));
         s.respond(1, opcode::Create, ErrorCode::NodeExists, s.now());
@@ -356,7 +356,7 @@ private slots:
 
     // --- S-07: sequential names ------------------------------------------------------------------------------------
 
-    void sequenceNumbersGrow() {
+    void sequenceNumbersMustIncrease() {
         Server s;
         s.create(1, "/q0000000003", tree::openAcl(), "/q").create(2, "/q0000000004", tree::openAcl(), "/q");
         QCOMPARE(s.violations(sequentialNames()), std::size_t{0});
@@ -371,7 +371,7 @@ private slots:
         QCOMPARE(s.violations(sequentialNames()), std::size_t{1});
     }
 
-    void sequenceGoesOnFromTheNegativeEnd() {
+    void sequenceWrapsToNegative() {
         Server s;
         s.create(1, "/q2147483647", tree::openAcl(), "/q").create(2, "/q-2147483648", tree::openAcl(), "/q");
         s.create(3, "/q-2147483647", tree::openAcl(), "/q");
@@ -380,7 +380,7 @@ private slots:
         QCOMPARE(s.violations(sequentialNames()), std::size_t{1});
     }
 
-    void newParentNewNumbers() {
+    void recreatedParentResetsSequence() {
         Server s;
         s.create(1, "/p").create(2, "/p/q0000000009", tree::openAcl(), "/p/q").remove(3, "/p/q0000000009");
         s.remove(4, "/p").create(5, "/p").create(6, "/p/q0000000000", tree::openAcl(), "/p/q");
@@ -389,13 +389,14 @@ private slots:
 
     // --- S-14: no event lost ---------------------------------------------------------------------------------------
 
-    void replayTellsWhatChanged() {
+    void setWatchesMustReportMissedChange() {
         Server s;
         s.create(1, "/a").set(2, "/a").call(-8, opcode::SetWatches).restored(WatchKind::DataWatch, "/a", s.at(1));
-        Server told = s;
-        told.fire(WatchEventType::NodeDataChanged, "/a").respond(-8, opcode::SetWatches, ErrorCode::Ok, told.now());
-        QCOMPARE(told.violations(noEventLost()), std::size_t{0});
-        QCOMPARE(told.premise(noEventLost()), std::uint64_t{1});
+        Server notified = s;
+        notified.fire(WatchEventType::NodeDataChanged, "/a")
+            .respond(-8, opcode::SetWatches, ErrorCode::Ok, notified.now());
+        QCOMPARE(notified.violations(noEventLost()), std::size_t{0});
+        QCOMPARE(notified.premise(noEventLost()), std::uint64_t{1});
         Server setAgain = s;
         setAgain.watch(WatchKind::DataWatch, "/a").respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
         QCOMPARE(setAgain.violations(noEventLost()), std::size_t{1});
@@ -403,7 +404,7 @@ private slots:
         QCOMPARE(s.violations(noEventLost()), std::size_t{1});  // SetWatches gave neither an event nor a new watch
     }
 
-    void replayOfChildrenAndOfMissing() {
+    void setWatchesChecksChildAndExistsWatches() {
         Server s;
         s.create(1, "/a").create(2, "/a/b").remove(3, "/a/b").call(-8, opcode::SetWatches);
         s.restored(WatchKind::ChildWatch, "/a", s.at(2)).watch(WatchKind::ChildWatch, "/a");
@@ -415,7 +416,7 @@ private slots:
         QCOMPARE(s.violations(noEventLost()), std::size_t{2});
     }
 
-    void withheldForLackOfRead() {
+    void allowsEventWithheldWithoutReadPermission() {
         Server s;
         s.create(1, "/a", only("b:x")).set(2, "/a").call(-8, opcode::SetWatches);
         s.restored(WatchKind::DataWatch, "/a", s.at(1)).respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
@@ -427,15 +428,15 @@ private slots:
     void eventsNeedPermission() {
         Server s;
         s.create(1, "/a", only("a:x"));
-        Server friendly = s;
-        friendly.proved("a:x").set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a");
-        QCOMPARE(friendly.violations(eventsNeedRead()), std::size_t{0});
-        QCOMPARE(friendly.premise(eventsNeedRead()), std::uint64_t{1});
+        Server authorized = s;
+        authorized.authenticate("a:x").set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a");
+        QCOMPARE(authorized.violations(eventsNeedRead()), std::size_t{0});
+        QCOMPARE(authorized.premise(eventsNeedRead()), std::uint64_t{1});
         s.set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a");
         QCOMPARE(s.violations(eventsNeedRead()), std::size_t{1});
     }
 
-    void goneZnodeIsJudgedByWhatItHad() {
+    void usesLastAclOfDeletedZnode() {
         Server s;
         s.create(1, "/a", only("a:x")).remove(2, "/a").fire(WatchEventType::NodeDeleted, "/a");
         QCOMPARE(s.violations(eventsNeedRead()), std::size_t{1});
@@ -447,7 +448,7 @@ private slots:
         Server s;
         s.create(1, "/a", only("a:x"));
         Server owner = s;
-        owner.proved("a:x").set(2, "/a").create(3, "/a/b").remove(4, "/a/b");
+        owner.authenticate("a:x").set(2, "/a").create(3, "/a/b").remove(4, "/a/b");
         QCOMPARE(owner.violations(accessControl()), std::size_t{0});
         QCOMPARE(owner.premise(accessControl()), std::uint64_t{3});
         s.set(2, "/a").create(3, "/a/b").remove(4, "/a/b").call(5, opcode::Multi);
@@ -455,7 +456,7 @@ private slots:
         QCOMPARE(s.violations(accessControl()), std::size_t{4});
     }
 
-    void refusalsNeedAReason() {
+    void flagsUnjustifiedNoAuth() {
         Server s;
         s.create(1, "/a").call(2, opcode::SetData, "/a").commit(2, tree::ErrorTxn{ErrorCode::NoAuth});
         QCOMPARE(s.violations(accessControl()), std::size_t{1});
@@ -475,13 +476,13 @@ private slots:
         QCOMPARE(open.violations(accessControl()), std::size_t{1});
     }
 
-    void hashesAreForAdministrators() {
+    void onlyAdminsSeeDigestHashes() {
         const Acls whole{{tree::AllPerms, "digest", "a:hash"}, {1, "world", "anyone"}};
         const Acls masked{{tree::AllPerms, "digest", "a:x"}, {1, "world", "anyone"}};
         const auto ask = [&](bool admin, const Acls& shown) {
             Server s;
             s.create(1, "/a", tree::makeAcl(whole)).call(2, opcode::GetAcl, "/a");
-            if (admin) s.proved("a:hash");
+            if (admin) s.authenticate("a:hash");
             s.respond(2, opcode::GetAcl, ErrorCode::Ok, s.now(), s.aclContent("/a", shown));
             return s.violations(accessControl());
         };
@@ -491,9 +492,9 @@ private slots:
         QCOMPARE(ask(true, masked), std::size_t{1});
     }
 
-    void theSuperuserMayDoEverything() {
+    void superuserHasAllPermissions() {
         Server s;
-        s.create(1, "/a", only("a:x")).proved("", tree::SuperScheme);
+        s.create(1, "/a", only("a:x")).authenticate("", tree::SuperScheme);
         Server refused = s;
         s.set(2, "/a").fire(WatchEventType::NodeDataChanged, "/a").call(3, opcode::GetData, "/a");
         s.respond(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a"));
@@ -504,7 +505,7 @@ private slots:
     }
 
     /// An ACL entry for an address may grant or refuse. A trace holds no addresses, so the checks accept both.
-    void permissionsOfAnAddressAreNotJudged() {
+    void doesNotCheckIpAcls() {
         Server s;
         s.create(1, "/a", tree::makeAcl({{tree::AllPerms, "ip", "10.0.0.0/8"}, {1, "digest", "a:x"}}));
         Server refused = s;
@@ -519,14 +520,14 @@ private slots:
         QCOMPARE(refused.violations(accessControl()), std::size_t{0});
         QCOMPARE(refused.violations(noEventLost()), std::size_t{0});
         // Another entry grants this without regard to the address.
-        refused.proved("a:x").call(4, opcode::GetData, "/a");
+        refused.authenticate("a:x").call(4, opcode::GetData, "/a");
         refused.respond(4, opcode::GetData, ErrorCode::NoAuth, refused.now());
         QCOMPARE(refused.violations(accessControl()), std::size_t{1});
     }
 
     // --- Sharing the tree ------------------------------------------------------------------------------------------
 
-    void checksMayShareATreeThatIsAhead() {
+    void checkersCanShareTreeThatIsAhead() {
         Server s;
         s.create(1, "/a").set(2, "/a").call(3, opcode::GetData, "/a");
         s.respond(3, opcode::GetData, ErrorCode::Ok, s.now(), s.dataContent("/a")).remove(4, "/a");

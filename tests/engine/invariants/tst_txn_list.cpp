@@ -14,25 +14,25 @@ using namespace qs::check;
 class TestTxnList : public QObject {
     Q_OBJECT
 private slots:
-    void aListIsAVector() {
+    void listMatchesStdVector() {
         for (std::uint64_t seed = 1; seed <= 50; ++seed) {
             Rng rng(seed);
             TxnList list;
-            std::vector<trace::TxnRef> twin;
+            std::vector<trace::TxnRef> reference;
             std::uint32_t next = 1;
             for (int i = 0; i < 200; ++i) {
                 if (rng.chance(1, 6)) next += static_cast<std::uint32_t>(rng.below(9));
                 if (rng.chance(1, 12)) {
-                    twin.resize(rng.below(twin.size() + 1));
-                    list.truncate(twin.size());
+                    reference.resize(rng.below(reference.size() + 1));
+                    list.truncate(reference.size());
                 } else {
                     list.push_back({next});
-                    twin.push_back({next++});
+                    reference.push_back({next++});
                 }
-                QCOMPARE(list.size(), twin.size());
-                for (std::size_t index = 0; index < twin.size(); ++index) {
-                    QVERIFY(list[index] == twin[index]);
-                    QCOMPARE(list.find(twin[index]), index);
+                QCOMPARE(list.size(), reference.size());
+                for (std::size_t index = 0; index < reference.size(); ++index) {
+                    QVERIFY(list[index] == reference[index]);
+                    QCOMPARE(list.find(reference[index]), index);
                 }
                 QCOMPARE(list.find({next}), list.size());
                 QCOMPARE(list.find({0}), list.size());
@@ -40,22 +40,22 @@ private slots:
         }
     }
 
-    void aSetIsASet() {
+    void setMatchesStdSet() {
         for (std::uint64_t seed = 1; seed <= 50; ++seed) {
             Rng rng(seed);
             TxnSet set;
-            std::set<std::uint32_t> twin;
+            std::set<std::uint32_t> reference;
             for (int i = 0; i < 100; ++i) {
                 const auto each = static_cast<std::uint32_t>(1 + rng.below(120));
                 set.insert({each});
-                twin.insert(each);
+                reference.insert(each);
                 for (std::uint32_t at = 0; at <= 122; ++at)
-                    QCOMPARE(set.contains({at}), twin.contains(at));
+                    QCOMPARE(set.contains({at}), reference.contains(at));
             }
         }
     }
 
-    void aHistoryLeavesOutWhatAnotherLeaderProposed() {
+    void historyExcludesAbandonedProposals() {
         History h;
         const trace::TxnRef a = h.txn(1, 1, {});
         const trace::TxnRef b = h.txn(1, 2, a);

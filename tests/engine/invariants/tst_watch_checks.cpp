@@ -21,11 +21,11 @@ constexpr SessionId Session{0x1};
 class Server {
 public:
     Server& watch(WatchKind kind, const std::string& path) {
-        m_history.say(1, trace::WatchSet{Client, Session, kind, m_history.text(path)});
+        m_history.add(1, trace::WatchSet{Client, Session, kind, m_history.text(path)});
         return *this;
     }
     Server& remove(tree::WatcherType type, const std::string& path) {
-        m_history.say(1, trace::WatchRemoved{Client, Session, type, m_history.text(path)});
+        m_history.add(1, trace::WatchRemoved{Client, Session, type, m_history.text(path)});
         return *this;
     }
     Server& apply(tree::TxnBody body) {
@@ -41,15 +41,15 @@ public:
     }
     Server& set(const std::string& path) { return apply(tree::SetDataTxn{path, nullptr, 1}); }
     Server& fire(WatchEventType type, const std::string& path) {
-        m_history.say(1, trace::WatchFired{Client, Session, type, m_history.text(path)});
+        m_history.add(1, trace::WatchFired{Client, Session, type, m_history.text(path)});
         return *this;
     }
     Server& respond(std::int32_t opcode = 4) {
-        m_history.say(1, trace::ClientReturn{Client, Session, 1, opcode, tree::ErrorCode::Ok, {}});
+        m_history.add(1, trace::ClientReturn{Client, Session, 1, opcode, tree::ErrorCode::Ok, {}});
         return *this;
     }
     Server& call(std::int32_t opcode) {
-        m_history.say(1, trace::ClientCall{Client, Session, 1, opcode, {}});
+        m_history.add(1, trace::ClientCall{Client, Session, 1, opcode, {}});
         return *this;
     }
     std::size_t violations(std::unique_ptr<Checker> check) const {
@@ -73,7 +73,7 @@ using Counts = std::vector<std::size_t>;
 class TestWatchChecks : public QObject {
     Q_OBJECT
 private slots:
-    void soundTrace() {
+    void acceptsCorrectTrace() {
         Server s;
         s.watch(WatchKind::DataWatch, "/x").set("/x").fire(WatchEventType::NodeDataChanged, "/x").respond();
         s.watch(WatchKind::ChildWatch, "/").create("/y").fire(WatchEventType::NodeChildrenChanged, "/").respond();
@@ -81,14 +81,14 @@ private slots:
         QCOMPARE(s.all(), (Counts{0, 0, 0}));
     }
 
-    void firesAgain() {
+    void flagsWatchThatFiresTwice() {
         Server s;
         s.watch(WatchKind::DataWatch, "/x").set("/x").fire(WatchEventType::NodeDataChanged, "/x");
         s.set("/x").fire(WatchEventType::NodeDataChanged, "/x").respond();
         QCOMPARE(s.all(), (Counts{1, 0, 0}));
     }
 
-    void setAgainMayFireAgain() {
+    void reregisteredWatchMayFireAgain() {
         Server s;
         for (int i = 0; i < 2; ++i)
             s.watch(WatchKind::DataWatch, "/x").set("/x").fire(WatchEventType::NodeDataChanged, "/x").respond();
@@ -101,24 +101,24 @@ private slots:
         QCOMPARE(s.all(), (Counts{0, 1, 0}));
     }
 
-    void eventOutOfNothing() {
+    void flagsSpuriousEvent() {
         Server s;
         s.watch(WatchKind::DataWatch, "/x").fire(WatchEventType::NodeDataChanged, "/x");
         QCOMPARE(s.all(), (Counts{0, 0, 1}));
     }
 
-    void replayNeedsNoChange() {
+    void allowsEventsDuringSetWatches() {
         Server s;
         s.call(101).fire(WatchEventType::NodeDeleted, "/x").respond(101).fire(WatchEventType::NodeDeleted, "/x");
         QCOMPARE(s.all(), (Counts{0, 0, 1}));  // the second event comes after the answer to SetWatches
     }
 
-    void eventsKeepTheOrderOfTransactions() {
+    void eventsMustFollowTransactionOrder() {
         Server s;
         s.watch(WatchKind::Persistent, "/x").watch(WatchKind::DataWatch, "/y").set("/x").set("/y");
-        Server sound = s;
-        sound.fire(WatchEventType::NodeDataChanged, "/x").fire(WatchEventType::NodeDataChanged, "/y").respond();
-        QCOMPARE(sound.violations(eventsInOrder()), std::size_t{0});
+        Server valid = s;
+        valid.fire(WatchEventType::NodeDataChanged, "/x").fire(WatchEventType::NodeDataChanged, "/y").respond();
+        QCOMPARE(valid.violations(eventsInOrder()), std::size_t{0});
         s.fire(WatchEventType::NodeDataChanged, "/y").fire(WatchEventType::NodeDataChanged, "/x").respond();
         QCOMPARE(s.violations(eventsInOrder()), std::size_t{1});
         QCOMPARE(s.all(), (Counts{0, 0, 0}));
@@ -142,7 +142,7 @@ private slots:
         QVERIFY(cpuTime(20'000) < 20 * cpuTime(1));
     }
 
-    void recursiveWatchIsOwedEveryDescendant() {
+    void recursiveWatchCoversEveryDescendant() {
         Server s;
         s.watch(WatchKind::PersistentRecursive, "/p").create("/p/a/b").respond();
         QCOMPARE(s.all(), (Counts{0, 1, 0}));
@@ -160,7 +160,7 @@ private slots:
         QCOMPARE(s.all(), (Counts{0, 1, 0}));
     }
 
-    void removedWatchOwesNothing() {
+    void removedWatchExpectsNoEvent() {
         Server s;
         s.watch(WatchKind::DataWatch, "/x").watch(WatchKind::ChildWatch, "/x");
         s.remove(tree::WatcherType::DataWatches, "/x").set("/x").respond();
@@ -169,14 +169,14 @@ private slots:
         QCOMPARE(s.all(), (Counts{0, 1, 0}));
     }
 
-    void deletedZnodeIsOneEventForBothWatches() {
+    void deleteFiresOneEventForBothWatches() {
         Server s;
         s.create("/x").watch(WatchKind::DataWatch, "/x").watch(WatchKind::ChildWatch, "/x");
         s.apply(tree::DeleteTxn{"/x"}).fire(WatchEventType::NodeDeleted, "/x").respond();
         QCOMPARE(s.all(), (Counts{0, 0, 0}));
     }
 
-    void unreadableZnodeOwesNothing() {
+    void unreadableZnodeExpectsNoEvent() {
         Server s;
         const auto mine = tree::makeAcl({{31, "digest", "a:b"}});
         s.apply(tree::CreateTxn{"/x", nullptr, mine, tree::ZnodeKind::Persistent, 1});

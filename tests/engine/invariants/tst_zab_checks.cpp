@@ -13,17 +13,17 @@ using namespace qs::check;
 namespace {
 
 void proposed(History& h, int n, trace::TxnRef t) {
-    h.say(n, trace::Proposed{t, h.zxid(t)});
+    h.add(n, trace::Proposed{t, h.zxid(t)});
 }
 void ack(History& h, int n, Zxid zxid) {
     trace::MessageSent sent{};
     sent.kind = trace::MessageKind::Ack;
     sent.content = trace::SentPacket{zxid, {}, 0, {}};
-    h.say(n, sent);
+    h.add(n, sent);
 }
 void epochs(History& h, int n, std::uint32_t accepted, std::uint32_t current) {
-    h.say(n, trace::Persisted{trace::DurableKind::AcceptedEpoch, Epoch{accepted}, {}, {}});
-    h.say(n, trace::Persisted{trace::DurableKind::CurrentEpoch, Epoch{current}, {}, {}});
+    h.add(n, trace::Persisted{trace::DurableKind::AcceptedEpoch, Epoch{accepted}, {}, {}});
+    h.add(n, trace::Persisted{trace::DurableKind::CurrentEpoch, Epoch{current}, {}, {}});
 }
 std::size_t violations(const History& h, std::unique_ptr<Checker> check) {
     return h.evaluate(std::move(check)).violations.size();
@@ -35,7 +35,7 @@ const Membership Three = Membership::ofSize(3, 0);
 class TestZabChecks : public QObject {
     Q_OBJECT
 private slots:
-    void appliedButNeverProposed() {
+    void flagsAppliedTxnThatWasNeverProposed() {
         History h;
         const auto a = h.txn(1, 1, {});
         proposed(h, 1, a);
@@ -45,14 +45,14 @@ private slots:
         QCOMPARE(violations(h, integrity()), std::size_t{1});
     }
 
-    void aProposalIsSkipped() {
+    void flagsSkippedProposal() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(1, 2, a);
         const auto c = h.txn(1, 3, b);
         h.applied(1, a);
         h.applied(1, b);
-        h.say(2, trace::TreeReset{b, h.zxid(b)});
+        h.add(2, trace::TreeReset{b, h.zxid(b)});
         h.applied(2, c);
         QCOMPARE(violations(h, localPrimaryOrder()), std::size_t{0});
         h.applied(3, a);
@@ -60,13 +60,13 @@ private slots:
         QCOMPARE(violations(h, localPrimaryOrder()), std::size_t{1});
     }
 
-    void anOlderEpochAfterANewer() {
+    void flagsOlderEpochAfterNewer() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(2, 1, a);
         h.applied(1, a);
         h.applied(1, b);
-        h.say(1, trace::TreeReset{});
+        h.add(1, trace::TreeReset{});
         h.applied(1, a);
         QCOMPARE(violations(h, globalPrimaryOrder()), std::size_t{0});
         h.applied(2, b);
@@ -74,7 +74,7 @@ private slots:
         QCOMPARE(violations(h, globalPrimaryOrder()), std::size_t{1});
     }
 
-    void acksSpeakForTheDisk() {
+    void ackRequiresDurability() {
         History h;
         const auto a = h.txn(1, 1, {});
         epochs(h, 2, 1, 1);
@@ -86,13 +86,13 @@ private slots:
         QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{1});
         ack(h, 3, Zxid::of(Epoch{1}, 0));
         QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{2});
-        h.say(1, trace::ProposalAcked{node(1), h.zxid(a)});
+        h.add(1, trace::ProposalAcked{node(1), h.zxid(a)});
         QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{3});
         ack(h, 4, h.zxid(a));  // node 4 is no voter, so its ack is not judged
         QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{3});
     }
 
-    void historyComesBeforeItsEpoch() {  // ZOOKEEPER-4643
+    void historyMustBeDurableBeforeEpoch() {  // ZOOKEEPER-4643
         History h;
         const auto a = h.txn(1, 1, {});
         epochs(h, 2, 2, 2);
@@ -110,7 +110,7 @@ private slots:
 
     /// Losing a log is a fault outside the fault model (verification.md 3). After this fault the trace reports again,
     /// from the start, what the disk still holds. These reports are neither a hole nor a removal.
-    void aDiskThatLostItsLogBeginsAnew() {
+    void logLossResetsDurableState() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(1, 2, a);
@@ -118,14 +118,14 @@ private slots:
             h.durable(1, t);
             h.committed(2, t);
         }
-        h.say(1, trace::DiskLost{});
+        h.add(1, trace::DiskLost{});
         h.durable(1, a);
         h.truncated(1, a);
         QCOMPARE(violations(h, noLogGaps()), std::size_t{0});
         QCOMPARE(violations(h, commitDurability(Membership::ofSize(3, 0))), std::size_t{0});
     }
 
-    void promisesOnlyGrow() {
+    void durableEpochsMustBeMonotonic() {
         History h;
         epochs(h, 1, 1, 1);
         epochs(h, 1, 2, 2);
@@ -133,11 +133,11 @@ private slots:
         QCOMPARE(violations(h, durableEpochs()), std::size_t{0});
         History back;
         epochs(back, 1, 2, 1);
-        back.say(1, trace::Persisted{trace::DurableKind::AcceptedEpoch, Epoch{1}, {}, {}});
+        back.add(1, trace::Persisted{trace::DurableKind::AcceptedEpoch, Epoch{1}, {}, {}});
         QCOMPARE(violations(back, durableEpochs()), std::size_t{1});
         History current;
         epochs(current, 1, 2, 2);
-        current.say(1, trace::Persisted{trace::DurableKind::CurrentEpoch, Epoch{1}, {}, {}});
+        current.add(1, trace::Persisted{trace::DurableKind::CurrentEpoch, Epoch{1}, {}, {}});
         QCOMPARE(violations(current, durableEpochs()), std::size_t{1});
         History ahead;
         epochs(ahead, 1, 1, 2);
@@ -148,7 +148,7 @@ private slots:
         QCOMPARE(violations(logged, durableEpochs()), std::size_t{1});
     }
 
-    void cutBeforeItWasCommitted() {
+    void allowsTruncationOrderedBeforeCommit() {
         const auto cut = [](bool orderedBefore, int holders) {
             History h;
             const auto a = h.txn(1, 1, {});
@@ -160,9 +160,9 @@ private slots:
             h.durable(3, a);
             h.durable(3, b);
             const trace::SyncChosen trunc{NodeId{3}, trace::SyncMode::Trunc, Zxid::of(Epoch{1}, 1), 0};
-            if (orderedBefore) h.say(1, trunc);
+            if (orderedBefore) h.add(1, trunc);
             h.committed(1, b);
-            if (!orderedBefore) h.say(1, trunc);
+            if (!orderedBefore) h.add(1, trunc);
             h.truncated(3, a);
             return violations(h, commitDurability(Membership::ofSize(3, 0)));
         };
@@ -170,7 +170,7 @@ private slots:
         QCOMPARE(cut(true, 1), std::size_t{1});  // without the copy on node 3, no quorum holds `b`
         QCOMPARE(cut(false, 2), std::size_t{1});
     }
-    void committedIsCutOff() {
+    void flagsTruncationOfCommittedTxn() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(1, 2, a);
@@ -189,7 +189,7 @@ private slots:
         QCOMPARE(violations(snap, commitDurability(Membership::ofSize(3, 0))), std::size_t{1});
     }
 
-    void zxidsWithAHoleOrTwice() {
+    void flagsZxidGapsAndDuplicates() {
         History h;
         const auto a = h.txn(1, 1, {});
         proposed(h, 1, a);
@@ -198,12 +198,12 @@ private slots:
         QCOMPARE(violations(h, zxidDiscipline()), std::size_t{0});
         proposed(h, 3, h.txn(2, 1, a, "/other"));
         QCOMPARE(violations(h, zxidDiscipline()), std::size_t{1});
-        History hole;
-        proposed(hole, 1, hole.txn(1, 2, {}));
-        QCOMPARE(violations(hole, zxidDiscipline()), std::size_t{1});
+        History gap;
+        proposed(gap, 1, gap.txn(1, 2, {}));
+        QCOMPARE(violations(gap, zxidDiscipline()), std::size_t{1});
     }
 
-    void zxidsThatBeginLateOrEndTooLate() {
+    void checksZxidCounterBounds() {
         History h;
         const auto first = h.txn(1, UINT32_MAX - 1, {});
         proposed(h, 1, first);

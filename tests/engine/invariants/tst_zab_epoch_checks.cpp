@@ -14,13 +14,13 @@ using namespace qs::check;
 namespace {
 
 void currentEpoch(History& h, int n, std::uint32_t epoch) {
-    h.say(n, trace::Persisted{trace::DurableKind::CurrentEpoch, Epoch{epoch}, {}, {}});
+    h.add(n, trace::Persisted{trace::DurableKind::CurrentEpoch, Epoch{epoch}, {}, {}});
 }
 void newLeaderAck(History& h, int n, std::uint32_t epoch) {
     trace::MessageSent sent{};
     sent.kind = trace::MessageKind::Ack;
     sent.content = trace::SentPacket{Zxid::of(Epoch{epoch}, 0), {}, 0, {}};
-    h.say(n, sent);
+    h.add(n, sent);
 }
 std::size_t violations(const History& h, std::unique_ptr<Checker> check) {
     return h.evaluate(std::move(check)).violations.size();
@@ -49,7 +49,7 @@ private slots:
         QVERIFY(!isPrefix(a, {}, h.tables()));
     }
 
-    void anEpochBeginsWithAllThatWasCommitted() {
+    void epochMustStartWithAllCommittedTxns() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(1, 2, a);
@@ -63,7 +63,7 @@ private slots:
         QVERIFY(violations(h, leaderCompleteness()) > 0);
     }
 
-    void aDeposedLeaderCommitsWhatItsSuccessorLacks() {
+    void flagsLateCommitMissingFromSuccessor() {
         History h;
         const auto a = h.txn(1, 1, {});
         h.established(1, 1);
@@ -73,7 +73,7 @@ private slots:
         QCOMPARE(violations(h, leaderCompleteness()), std::size_t{1});
     }
 
-    void initialHistoriesContinueEachOther() {
+    void initialHistoriesMustExtendEachOther() {
         History h;
         const auto a = h.txn(1, 1, {});
         h.established(1, 2, a);
@@ -81,7 +81,7 @@ private slots:
         QCOMPARE(violations(h, leaderCompleteness()), std::size_t{1});
     }
 
-    void whoServesHasTheInitialHistory() {
+    void servingNodeMustHaveInitialHistory() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(1, 2, a);
@@ -94,10 +94,10 @@ private slots:
         QCOMPARE(violations(h, commitConsistency()), std::size_t{1});
     }
 
-    void appliedOnlyWhatWasLogged() {
+    void appliedTxnMustBeLogged() {
         History h;
         const auto a = h.txn(1, 1, {});
-        h.say(1, trace::TxnLogged{a, h.zxid(a)});
+        h.add(1, trace::TxnLogged{a, h.zxid(a)});
         h.applied(1, a);
         h.applied(4, a);  // node 4 is no voter, so it is not judged
         QCOMPARE(violations(h, logBeforeApply(Three)), std::size_t{0});
@@ -106,7 +106,7 @@ private slots:
         QCOMPARE(violations(h, logBeforeApply(Three)), std::size_t{1});
     }
 
-    void aHoleIsReportedOnce() {
+    void reportsGapOnce() {
         History h;
         const auto a = h.txn(1, 1, {});
         const auto b = h.txn(1, 2, a);
@@ -126,7 +126,7 @@ private slots:
         QCOMPARE(violations(h, noLogGaps()), std::size_t{1});
     }
 
-    void aQuorumBeforeTheService() {
+    void servingRequiresQuorum() {
         History h;
         currentEpoch(h, 1, 1);
         newLeaderAck(h, 2, 1);
@@ -145,18 +145,18 @@ private slots:
         QCOMPARE(violations(early, serveAfterQuorum(Three)), std::size_t{1});
     }
 
-    void aVoteIsWhatTheDiskHolds() {
+    void voteMustMatchDisk() {
         History h;
         const auto a = h.txn(1, 1, {});
         currentEpoch(h, 1, 1);
         h.durable(1, a);
-        h.say(1, trace::VoteChanged{node(1), h.zxid(a), Epoch{1}, 1});
-        h.say(1, trace::VoteChanged{node(2), Zxid::of(Epoch{7}, 1), Epoch{7}, 1});  // an adopted vote for another node
+        h.add(1, trace::VoteChanged{node(1), h.zxid(a), Epoch{1}, 1});
+        h.add(1, trace::VoteChanged{node(2), Zxid::of(Epoch{7}, 1), Epoch{7}, 1});  // an adopted vote for another node
         QCOMPARE(violations(h, elections(Membership::ofSize(3, 0), {})), std::size_t{0});
         QCOMPARE(premises(h, elections(Membership::ofSize(3, 0), {})), std::uint64_t{2});
-        h.say(1, trace::VoteChanged{node(1), {}, Epoch{1}, 2});
+        h.add(1, trace::VoteChanged{node(1), {}, Epoch{1}, 2});
         QCOMPARE(violations(h, elections(Membership::ofSize(3, 0), {})), std::size_t{1});
-        h.say(1, trace::VoteChanged{node(1), h.zxid(a), Epoch{}, 3});
+        h.add(1, trace::VoteChanged{node(1), h.zxid(a), Epoch{}, 3});
         QCOMPARE(violations(h, elections(Membership::ofSize(3, 0), {})), std::size_t{2});
     }
 };

@@ -14,7 +14,7 @@ using namespace qs::app;
 namespace {
 
 /// The answer to `restart all`, if none of the 63 servers starts.
-Text problemsOfAllServers() {
+Text errorsForAllServers() {
     Text out = makeText<Phrase::ServerFailedToStart>(NodeId{1}, "no program");
     for (std::uint16_t server = 2; server <= NodeId::MaxTraced; ++server)
         out = makeText<Phrase::JoinedErrors>(out, makeText<Phrase::ServerFailedToStart>(NodeId{server}, "no program"));
@@ -25,7 +25,7 @@ const std::vector<daemon_protocol::Message>& examples() {
     static const std::vector<daemon_protocol::Message> all{
         daemon_protocol::Hello{},
         daemon_protocol::Trace{VirtualTime::ofMs(1234), QByteArray("\0QS\n", 4)},
-        daemon_protocol::Response{false, problemsOfAllServers()},
+        daemon_protocol::Response{false, errorsForAllServers()},
         daemon_protocol::Endpoints{{{NodeId{1}, 2181}, {NodeId{2}, 0}}},
         daemon_protocol::Leader{NodeId{3}},
         daemon_protocol::Rate{12.5},
@@ -44,12 +44,12 @@ const std::vector<daemon_protocol::Message>& examples() {
 class TstDaemonProtocol : public QObject {
     Q_OBJECT
 private slots:
-    void thereAndBack_data() {
+    void roundTripsInChunks_data() {
         QTest::addColumn<int>("piece");
         for (const int piece : {1, 2, 7, 1000})
             QTest::addRow("chunks of %d", piece) << piece;
     }
-    void thereAndBack() {
+    void roundTripsInChunks() {
         QFETCH(int, piece);
         QCOMPARE(examples().size(), std::variant_size_v<daemon_protocol::Message>);
         QByteArray bytes;
@@ -70,7 +70,7 @@ private slots:
         QCOMPARE(read, examples().size());
     }
 
-    void whatIsNone_data() {
+    void rejectsMalformedMessage_data() {
         QTest::addColumn<QByteArray>("bytes");
         QByteArray longer = daemon_protocol::encode(daemon_protocol::Shutdown{});
         longer[3] = 2;
@@ -83,7 +83,7 @@ private slots:
         QTest::newRow("trailing bytes") << longer;
         QTest::newRow("truncated list") << many;
     }
-    void whatIsNone() {
+    void rejectsMalformedMessage() {
         QFETCH(QByteArray, bytes);
         daemon_protocol::Decoder decoder;
         decoder.feed(bytes);

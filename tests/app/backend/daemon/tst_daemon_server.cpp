@@ -26,7 +26,7 @@ QString english(const QVariant& text) {
 }
 
 /// An ensemble that answers every command and does nothing.
-class Idle : public Backend {
+class IdleBackend : public Backend {
 public:
     void start() override {}
     void stop() override {}
@@ -40,19 +40,19 @@ public:
 };
 
 /// Connects as a window does, and keeps the seqs of the records that it receives.
-class Watcher {
+class DaemonClient {
 public:
-    explicit Watcher(const LocalBackendOptions& options) : ensemble(options) {
-        QObject::connect(&ensemble, &Backend::batchReady, &ensemble, [this](const trace::BatchPtr& batch) {
-            ensemble.acknowledge();
+    explicit DaemonClient(const LocalBackendOptions& options) : backend(options) {
+        QObject::connect(&backend, &Backend::batchReady, &backend, [this](const trace::BatchPtr& batch) {
+            backend.acknowledge();
             for (const trace::Record& record : batch->records)
                 records.push_back(record.seq);
             texts += batch->texts.size();
             upTo = batch->endTime;
         });
-        ensemble.start();
+        backend.start();
     }
-    DaemonBackend ensemble;
+    DaemonBackend backend;
     std::vector<std::uint64_t> records;
     std::size_t texts = 0;
     VirtualTime upTo;
@@ -63,7 +63,7 @@ public:
 class TstDaemonServer : public QObject {
     Q_OBJECT
 
-    QTemporaryDir m_folder;
+    QTemporaryDir m_directory;
     QTemporaryDir m_runtime;
     LocalBackendOptions m_options;
     std::unique_ptr<BackendHandle> m_handle;
@@ -71,15 +71,15 @@ class TstDaemonServer : public QObject {
     std::unique_ptr<DaemonServer> m_server;
     std::unique_ptr<test::Batches> m_batches;
 
-    void keep(qint64 maxBytes = DaemonServer::MaxTraceBytes) {
-        m_handle = std::make_unique<BackendHandle>(std::make_unique<Idle>());
+    void startDaemon(qint64 maxBytes = DaemonServer::MaxTraceBytes) {
+        m_handle = std::make_unique<BackendHandle>(std::make_unique<IdleBackend>());
         m_dispatcher = std::make_unique<CommandDispatcher>(*m_handle);
-        m_server =
-            std::make_unique<DaemonServer>(m_folder.path(), settingOf(m_options), *m_handle, *m_dispatcher, maxBytes);
+        m_server = std::make_unique<DaemonServer>(m_directory.path(), settingOf(m_options), *m_handle, *m_dispatcher,
+                                                  maxBytes);
         m_batches = std::make_unique<test::Batches>();
         QVERIFY(m_server->listen().empty());
     }
-    void happens(int count) {
+    void feedRecords(int count) {
         for (int i = 0; i < count; ++i)
             m_batches->add(VirtualTime{++m_now}, 1, trace::ServingStopped{});
         m_server->feed(m_batches->take());
@@ -88,14 +88,14 @@ class TstDaemonServer : public QObject {
 
 private slots:
     void initTestCase() {
-        QVERIFY(m_folder.isValid() && m_runtime.isValid());
+        QVERIFY(m_directory.isValid() && m_runtime.isValid());
         qputenv("XDG_RUNTIME_DIR", m_runtime.path().toLocal8Bit());
-        m_options.servers = ManagedServers{3, 0, 2181, m_folder.path(), {}};
+        m_options.servers = ManagedServers{3, 0, 2181, m_directory.path(), {}};
         m_options.detach = true;
     }
     void init() {
         m_now = 0;
-        keep();
+        startDaemon();
     }
     void cleanup() {
         m_server.reset();
@@ -103,68 +103,68 @@ private slots:
         m_handle.reset();
     }
 
-    void itIsFound() {
-        QVERIFY(isDaemonRunning(m_folder.path()));
-        QVERIFY(isDaemonRunning(m_folder.path() + QStringLiteral("/../") + QDir(m_folder.path()).dirName()));
+    void detectsRunningDaemon() {
+        QVERIFY(isDaemonRunning(m_directory.path()));
+        QVERIFY(isDaemonRunning(m_directory.path() + QStringLiteral("/../") + QDir(m_directory.path()).dirName()));
         m_server.reset();
-        QVERIFY(!isDaemonRunning(m_folder.path()));
+        QVERIFY(!isDaemonRunning(m_directory.path()));
     }
     /// A killed process leaves its socket file behind; the next DaemonServer replaces the file.
-    void aDeadOneIsReplaced() {
+    void replacesStaleSocketFile() {
         m_server.reset();
-        QFile left(daemonSocketPath(m_folder.path()));
+        QFile left(daemonSocketPath(m_directory.path()));
         QVERIFY(left.open(QIODevice::WriteOnly));
-        QVERIFY(!isDaemonRunning(m_folder.path()));
-        keep();
-        QVERIFY(isDaemonRunning(m_folder.path()));
+        QVERIFY(!isDaemonRunning(m_directory.path()));
+        startDaemon();
+        QVERIFY(isDaemonRunning(m_directory.path()));
     }
     /// A frozen keeper accepts connections and says nothing. A window waits for it and reports that it is silent.
-    void aSilentOneIsSpokenOf() {
+    void reportsUnresponsiveDaemon() {
         m_server.reset();
         QLocalServer silent;
-        QVERIFY(silent.listen(daemonSocketPath(m_folder.path())));
-        Watcher watcher(m_options);
-        QSignalSpy said(&watcher.ensemble, &Backend::logged);
-        QSignalSpy failed(&watcher.ensemble, &Backend::failed);
-        QVERIFY(said.wait(10'000));
-        QVERIFY(english(said.first().first()).contains(QStringLiteral("is not responding")));
+        QVERIFY(silent.listen(daemonSocketPath(m_directory.path())));
+        DaemonClient client(m_options);
+        QSignalSpy logged(&client.backend, &Backend::logged);
+        QSignalSpy failed(&client.backend, &Backend::failed);
+        QVERIFY(logged.wait(10'000));
+        QVERIFY(english(logged.first().first()).contains(QStringLiteral("is not responding")));
         QCOMPARE(failed.count(), 0);
     }
     /// A window gives up a peer that sends malformed messages, and does not connect again.
-    void whoWasGivenUpStaysSo() {
+    void doesNotReconnectAfterMalformedMessage() {
         m_server.reset();
-        QLocalServer babbler;
-        QVERIFY(babbler.listen(daemonSocketPath(m_folder.path())));
+        QLocalServer malformedServer;
+        QVERIFY(malformedServer.listen(daemonSocketPath(m_directory.path())));
         int connections = 0;
-        connect(&babbler, &QLocalServer::newConnection, &babbler, [&] {
+        connect(&malformedServer, &QLocalServer::newConnection, &malformedServer, [&] {
             ++connections;
-            babbler.nextPendingConnection()->write(QByteArray(8, '\0'));
+            malformedServer.nextPendingConnection()->write(QByteArray(8, '\0'));
         });
-        Watcher watcher(m_options);
-        QSignalSpy failed(&watcher.ensemble, &Backend::failed);
+        DaemonClient client(m_options);
+        QSignalSpy failed(&client.backend, &Backend::failed);
         QVERIFY(failed.wait(10'000));
         QTest::qWait(200);
         QCOMPARE(failed.count(), 1);
         QCOMPARE(connections, 1);
     }
-    void nobodyElseMayConnect() {
-        QVERIFY(QFileInfo::exists(daemonSocketPath(m_folder.path())));
-        const auto rights = QFileInfo(daemonSocketPath(m_folder.path())).permissions();
-        QVERIFY(!(rights & (QFile::ReadGroup | QFile::WriteGroup | QFile::ReadOther | QFile::WriteOther)));
+    void socketIsAccessibleOnlyToOwner() {
+        QVERIFY(QFileInfo::exists(daemonSocketPath(m_directory.path())));
+        const auto permissions = QFileInfo(daemonSocketPath(m_directory.path())).permissions();
+        QVERIFY(!(permissions & (QFile::ReadGroup | QFile::WriteGroup | QFile::ReadOther | QFile::WriteOther)));
     }
 
     /// A window receives the records from before it connected, and all later ones.
-    void allIsTold() {
+    void sendsFullTraceToEveryClient() {
         m_server->feed({VirtualTime{}, {}, {"a text without records"}, {}, {}, {}, {}});
-        happens(3);
-        happens(10'000);
-        Watcher first(m_options);
+        feedRecords(3);
+        feedRecords(10'000);
+        DaemonClient first(m_options);
         QTRY_COMPARE(first.records.size(), std::size_t{10'003});
-        happens(2);
-        Watcher second(m_options);
+        feedRecords(2);
+        DaemonClient second(m_options);
         QTRY_COMPARE(first.records.size(), std::size_t{10'005});
         QTRY_COMPARE(second.records.size(), std::size_t{10'005});
-        for (const Watcher* each : {&first, &second}) {
+        for (const DaemonClient* each : {&first, &second}) {
             QCOMPARE(each->texts, std::size_t{1});
             for (std::size_t i = 0; i < each->records.size(); ++i)
                 QCOMPARE(each->records[i], std::uint64_t{i + 1});
@@ -177,80 +177,80 @@ private slots:
     }
 
     void routesResponsesToRequester() {
-        Watcher first(m_options);
-        Watcher second(m_options);
-        QSignalSpy ofFirst(&first.ensemble, &Backend::commandFinished);
-        QSignalSpy ofSecond(&second.ensemble, &Backend::commandFinished);
-        QSignalSpy status(&second.ensemble, &Backend::statusReported);
-        happens(1);
+        DaemonClient first(m_options);
+        DaemonClient second(m_options);
+        QSignalSpy firstResponses(&first.backend, &Backend::commandFinished);
+        QSignalSpy secondResponses(&second.backend, &Backend::commandFinished);
+        QSignalSpy status(&second.backend, &Backend::statusReported);
+        feedRecords(1);
         QTRY_COMPARE(first.records.size(), std::size_t{1});
         QTRY_COMPARE(second.records.size(), std::size_t{1});
-        first.ensemble.execute(command::parse("kill 1").value(), trace::CommandSource::User);
-        second.ensemble.execute(command::parse("kill 2").value(), trace::CommandSource::User);
-        second.ensemble.reportStatus();
-        first.ensemble.execute(command::parse("restart 3").value(), trace::CommandSource::User);
-        QTRY_COMPARE(ofFirst.size(), 2);
-        QTRY_COMPARE(ofSecond.size(), 1);
+        first.backend.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        second.backend.execute(command::parse("kill 2").value(), trace::CommandSource::User);
+        second.backend.reportStatus();
+        first.backend.execute(command::parse("restart 3").value(), trace::CommandSource::User);
+        QTRY_COMPARE(firstResponses.size(), 2);
+        QTRY_COMPARE(secondResponses.size(), 1);
         QTRY_COMPARE(status.size(), 1);
-        QCOMPARE(english(ofFirst.at(0).at(2)), QStringLiteral("done: kill 1"));
-        QCOMPARE(ofFirst.at(1).at(0).toString(), QStringLiteral("restart 3"));
-        QCOMPARE(english(ofSecond.at(0).at(2)), QStringLiteral("done: kill 2"));
+        QCOMPARE(english(firstResponses.at(0).at(2)), QStringLiteral("done: kill 1"));
+        QCOMPARE(firstResponses.at(1).at(0).toString(), QStringLiteral("restart 3"));
+        QCOMPARE(english(secondResponses.at(0).at(2)), QStringLiteral("done: kill 2"));
         QCOMPARE(status.at(0).at(0).toString(), QStringLiteral("idle"));
     }
     /// The servers need the password, and the logs of the window must not have it.
-    void aPasswordIsSentAndNotShown() {
-        Watcher watcher(m_options);
-        QSignalSpy answered(&watcher.ensemble, &Backend::commandFinished);
+    void forwardsPasswordButRedactsIt() {
+        DaemonClient client(m_options);
+        QSignalSpy answered(&client.backend, &Backend::commandFinished);
         // QSignalSpy would record the signal on the backend's thread.
         QStringList given;
-        connect(&m_handle->backend(), &Backend::commandFinished, &watcher.ensemble,
+        connect(&m_handle->backend(), &Backend::commandFinished, &client.backend,
                 [&given](const QString& command) { given.append(command); });
-        watcher.ensemble.execute(*command::parse("client a: auth digest a:secret"), trace::CommandSource::User);
+        client.backend.execute(*command::parse("client a: auth digest a:secret"), trace::CommandSource::User);
         QTRY_COMPARE(answered.count(), 1);
         QTRY_COMPARE(given.count(), 1);
         QVERIFY(given.first().contains(QStringLiteral("secret")));
         QVERIFY(answered.first().first().toString().startsWith(QStringLiteral("client a: auth hashed \"a:")));
     }
     void dropsResponseForDisconnectedClient() {
-        auto first = std::make_unique<Watcher>(m_options);
-        Watcher second(m_options);
-        QSignalSpy ofSecond(&second.ensemble, &Backend::commandFinished);
-        happens(1);
+        auto first = std::make_unique<DaemonClient>(m_options);
+        DaemonClient second(m_options);
+        QSignalSpy secondResponses(&second.backend, &Backend::commandFinished);
+        feedRecords(1);
         QTRY_COMPARE(first->records.size(), std::size_t{1});
         QTRY_COMPARE(second.records.size(), std::size_t{1});
-        first->ensemble.execute(command::parse("kill 1").value(), trace::CommandSource::User);
-        first->ensemble.stop();
+        first->backend.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        first->backend.stop();
         first.reset();
-        second.ensemble.execute(command::parse("kill 2").value(), trace::CommandSource::User);
-        QTRY_COMPARE(ofSecond.size(), 1);
-        QCOMPARE(english(ofSecond.at(0).at(2)), QStringLiteral("done: kill 2"));
-        QCOMPARE(static_cast<Idle&>(m_handle->backend()).executed.load(), 2);
+        second.backend.execute(command::parse("kill 2").value(), trace::CommandSource::User);
+        QTRY_COMPARE(secondResponses.size(), 1);
+        QCOMPARE(english(secondResponses.at(0).at(2)), QStringLiteral("done: kill 2"));
+        QCOMPARE(static_cast<IdleBackend&>(m_handle->backend()).executed.load(), 2);
     }
 
     /// A keeper that is about to end may accept a connection and close it. The next keeper gets the questions.
     void resendsRequestsToNextDaemon() {
         m_server.reset();
         QLocalServer leaving;
-        QVERIFY(leaving.listen(daemonSocketPath(m_folder.path())));
-        Watcher watcher(m_options);
-        QSignalSpy answered(&watcher.ensemble, &Backend::commandFinished);
-        watcher.ensemble.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        QVERIFY(leaving.listen(daemonSocketPath(m_directory.path())));
+        DaemonClient client(m_options);
+        QSignalSpy answered(&client.backend, &Backend::commandFinished);
+        client.backend.execute(command::parse("kill 1").value(), trace::CommandSource::User);
         QVERIFY(leaving.waitForNewConnection(10'000));
         leaving.nextPendingConnection()->abort();
         leaving.close();
-        keep();
-        watcher.ensemble.execute(command::parse("kill 2").value(), trace::CommandSource::User);
+        startDaemon();
+        client.backend.execute(command::parse("kill 2").value(), trace::CommandSource::User);
         QTRY_COMPARE(answered.size(), 2);
         QCOMPARE(english(answered.at(0).at(2)), QStringLiteral("done: kill 1"));
         QCOMPARE(english(answered.at(1).at(2)), QStringLiteral("done: kill 2"));
     }
     void stopFailsPendingCommands() {
-        Watcher watcher(m_options);
-        QSignalSpy answered(&watcher.ensemble, &Backend::commandFinished);
-        happens(1);
-        QTRY_COMPARE(watcher.records.size(), std::size_t{1});
-        watcher.ensemble.execute(command::parse("kill 1").value(), trace::CommandSource::User);
-        watcher.ensemble.stop();
+        DaemonClient client(m_options);
+        QSignalSpy answered(&client.backend, &Backend::commandFinished);
+        feedRecords(1);
+        QTRY_COMPARE(client.records.size(), std::size_t{1});
+        client.backend.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        client.backend.stop();
         QCOMPARE(answered.size(), 1);
         QCOMPARE(answered.at(0).at(0).toString(), QStringLiteral("kill 1"));
         QVERIFY(!answered.at(0).at(1).toBool());
@@ -258,25 +258,25 @@ private slots:
 
     void shutsDownOnRequest() {
         QSignalSpy stopRequests(m_server.get(), &DaemonServer::shutdownRequested);
-        Watcher watcher(m_options);
-        QSignalSpy ended(&watcher.ensemble, &Backend::failed);
-        happens(1);
-        QTRY_COMPARE(watcher.records.size(), std::size_t{1});
-        watcher.ensemble.stopCluster();
+        DaemonClient client(m_options);
+        QSignalSpy ended(&client.backend, &Backend::failed);
+        feedRecords(1);
+        QTRY_COMPARE(client.records.size(), std::size_t{1});
+        client.backend.stopCluster();
         QTRY_COMPARE(stopRequests.size(), 1);
         m_server.reset();
         QTRY_COMPARE(ended.size(), 1);
         QCOMPARE(english(ended.at(0).at(0)), QStringLiteral("the cluster was stopped on request"));
     }
-    void itsEndIsNoticed() {
-        Watcher watcher(m_options);
-        QSignalSpy ended(&watcher.ensemble, &Backend::failed);
-        QSignalSpy answered(&watcher.ensemble, &Backend::commandFinished);
-        happens(1);
-        QTRY_COMPARE(watcher.records.size(), std::size_t{1});
+    void clientDetectsDaemonExit() {
+        DaemonClient client(m_options);
+        QSignalSpy ended(&client.backend, &Backend::failed);
+        QSignalSpy answered(&client.backend, &Backend::commandFinished);
+        feedRecords(1);
+        QTRY_COMPARE(client.records.size(), std::size_t{1});
         m_server.reset();
         QTRY_COMPARE(ended.size(), 1);
-        watcher.ensemble.execute(command::parse("kill 1").value(), trace::CommandSource::User);
+        client.backend.execute(command::parse("kill 1").value(), trace::CommandSource::User);
         QCOMPARE(answered.size(), 1);
         QVERIFY(!answered.at(0).at(1).toBool());
     }
@@ -285,65 +285,65 @@ private slots:
     /// commands and can be ended.
     void stopsStoringTraceAtSizeLimit() {
         m_server.reset();
-        keep(20'000);
-        Watcher watcher(m_options);
-        QSignalSpy said(&watcher.ensemble, &Backend::logged);
-        QSignalSpy status(&watcher.ensemble, &Backend::statusReported);
-        happens(1);
-        QTRY_COMPARE(watcher.records.size(), std::size_t{1});
-        happens(10'000);
-        QTRY_COMPARE(said.size(), 1);
-        QVERIFY(english(said.at(0).at(0)).contains(QStringLiteral("is not shown")));
-        Watcher late(m_options);
-        QSignalSpy saidLate(&late.ensemble, &Backend::logged);
-        QTRY_COMPARE(saidLate.size(), 1);
-        happens(1);
-        watcher.ensemble.reportStatus();
+        startDaemon(20'000);
+        DaemonClient client(m_options);
+        QSignalSpy logged(&client.backend, &Backend::logged);
+        QSignalSpy status(&client.backend, &Backend::statusReported);
+        feedRecords(1);
+        QTRY_COMPARE(client.records.size(), std::size_t{1});
+        feedRecords(10'000);
+        QTRY_COMPARE(logged.size(), 1);
+        QVERIFY(english(logged.at(0).at(0)).contains(QStringLiteral("is not shown")));
+        DaemonClient late(m_options);
+        QSignalSpy loggedLate(&late.backend, &Backend::logged);
+        QTRY_COMPARE(loggedLate.size(), 1);
+        feedRecords(1);
+        client.backend.reportStatus();
         QTRY_COMPARE(status.size(), 1);
         QSignalSpy stopRequests(m_server.get(), &DaemonServer::shutdownRequested);
-        late.ensemble.stopCluster();
+        late.backend.stopCluster();
         QTRY_COMPARE(stopRequests.size(), 1);
-        QCOMPARE(watcher.records.size(), std::size_t{1});
+        QCOMPARE(client.records.size(), std::size_t{1});
     }
     /// The last records, which explain the end of an ensemble, reach a window before the message about the end.
-    void theLastRecordsArrive() {
-        Watcher watcher(m_options);
-        QSignalSpy over(&watcher.ensemble, &Backend::failed);
-        happens(1);
-        QTRY_COMPARE(watcher.records.size(), std::size_t{1});
-        happens(30'000);
+    void deliversLastRecordsBeforeFailure() {
+        DaemonClient client(m_options);
+        QSignalSpy over(&client.backend, &Backend::failed);
+        feedRecords(1);
+        QTRY_COMPARE(client.records.size(), std::size_t{1});
+        feedRecords(30'000);
         emit m_handle->backend().failed("why");
         QTRY_COMPARE(over.size(), 1);
         QCOMPARE(english(over.at(0).at(0)), QStringLiteral("why"));
-        QCOMPARE(watcher.records.size(), std::size_t{30'001});
+        QCOMPARE(client.records.size(), std::size_t{30'001});
     }
     void rejectsSecondDaemonForDirectory() {
-        happens(1);
-        DaemonServer another(m_folder.path(), settingOf(m_options), *m_handle, *m_dispatcher);
+        feedRecords(1);
+        DaemonServer another(m_directory.path(), settingOf(m_options), *m_handle, *m_dispatcher);
         QVERIFY(another.listen().phrase == Phrase::ClusterAlreadyRunning);
-        QVERIFY(isDaemonRunning(m_folder.path()));
+        QVERIFY(isDaemonRunning(m_directory.path()));
     }
 
-    void anotherMembershipIsRefused() {
-        happens(1);
+    void rejectsDifferentMembership() {
+        feedRecords(1);
         LocalBackendOptions other = m_options;
         std::get<ManagedServers>(other.servers).voters = 5;
-        Watcher watcher(other);
-        QSignalSpy refused(&watcher.ensemble, &Backend::failed);
+        DaemonClient client(other);
+        QSignalSpy refused(&client.backend, &Backend::failed);
         QTRY_COMPARE(refused.size(), 1);
         QVERIFY(english(refused.at(0).at(0)).contains(QStringLiteral("different members")));
     }
     /// A peer that sends malformed messages is disconnected. The windows stay connected.
-    void garbageIsCutOff() {
-        Watcher watcher(m_options);
-        QLocalSocket stranger;
-        stranger.connectToServer(daemonSocketPath(m_folder.path()));
-        QVERIFY(stranger.waitForConnected());
-        QSignalSpy gone(&stranger, &QLocalSocket::disconnected);
-        stranger.write("GET / HTTP/1.1\r\n\r\n");
+    void disconnectsClientThatSendsGarbage() {
+        DaemonClient client(m_options);
+        QLocalSocket malformedClient;
+        malformedClient.connectToServer(daemonSocketPath(m_directory.path()));
+        QVERIFY(malformedClient.waitForConnected());
+        QSignalSpy gone(&malformedClient, &QLocalSocket::disconnected);
+        malformedClient.write("GET / HTTP/1.1\r\n\r\n");
         QTRY_COMPARE(gone.size(), 1);
-        happens(1);
-        QTRY_COMPARE(watcher.records.size(), std::size_t{1});
+        feedRecords(1);
+        QTRY_COMPARE(client.records.size(), std::size_t{1});
     }
 };
 

@@ -10,10 +10,10 @@ using namespace qs::app;
 
 namespace {
 
-struct Bench {
-    std::set<qint64> ended;  ///< processes that do not run any more
+struct Fixture {
+    std::set<qint64> exited;  ///< processes that do not run any more
     std::map<std::string, command::ClientFault> faults;
-    ExternalClientNames names{ProgramNames([this](qint64 process) { return !ended.contains(process); })};
+    ExternalClientNames names{ProgramNames([this](qint64 process) { return !exited.contains(process); })};
     const ProgramNames::UseOf useOf = [this](const std::string& name) {
         return command::ClientNameStatus{false, names.has(name), faults[name]};
     };
@@ -28,10 +28,10 @@ struct Bench {
         names.update(batch, tables);
         return connection;
     }
-    std::string come(SessionId session, qint64 process, const QByteArray& start = {}) {
+    std::string connectProgram(SessionId session, qint64 process, const QByteArray& start = {}) {
         return names.assignName(open(session), {"python3", process, start}, useOf);
     }
-    void end(SessionId session) {
+    void closeSession(SessionId session) {
         trace::Batch batch;
         tree::Txn txn;
         txn.session = session;
@@ -63,96 +63,96 @@ struct Bench {
 class TstExternalClientNames : public QObject {
     Q_OBJECT
 private slots:
-    void twoProgramsHaveTwoNames() {
-        Bench b;
-        QCOMPARE(b.come(SessionId{1}, 100), std::string("python3"));
-        QCOMPARE(b.come(SessionId{2}, 200), std::string("python3-2"));
+    void assignsDistinctNames() {
+        Fixture b;
+        QCOMPARE(b.connectProgram(SessionId{1}, 100), std::string("python3"));
+        QCOMPARE(b.connectProgram(SessionId{2}, 200), std::string("python3-2"));
     }
 
     /// Its faults are kept by its name, so that a new session must not bring another one.
-    void aProgramKeepsItsNameWhenItsSessionEnds() {
-        Bench b;
-        b.come(SessionId{1}, 100);
-        b.come(SessionId{2}, 200);
-        b.end(SessionId{1});
-        b.end(SessionId{2});
-        QCOMPARE(b.come(SessionId{3}, 200), std::string("python3-2"));
-        QCOMPARE(b.come(SessionId{4}, 300), std::string("python3-3"));
-        QCOMPARE(b.come(SessionId{5}, 100), std::string("python3"));
+    void keepsNameAcrossSessions() {
+        Fixture b;
+        b.connectProgram(SessionId{1}, 100);
+        b.connectProgram(SessionId{2}, 200);
+        b.closeSession(SessionId{1});
+        b.closeSession(SessionId{2});
+        QCOMPARE(b.connectProgram(SessionId{3}, 200), std::string("python3-2"));
+        QCOMPARE(b.connectProgram(SessionId{4}, 300), std::string("python3-3"));
+        QCOMPARE(b.connectProgram(SessionId{5}, 100), std::string("python3"));
     }
 
-    void alsoANameThatTheUserGave() {
-        Bench b;
+    void keepsUserAssignedName() {
+        Fixture b;
         const ConnectionId connection = b.open(SessionId{1});
         b.names.assignName(connection, {"python3", 100}, b.useOf);
         b.names.rename(connection, "billing");
-        b.end(SessionId{1});
-        QCOMPARE(b.come(SessionId{2}, 100), std::string("billing"));
+        b.closeSession(SessionId{1});
+        QCOMPARE(b.connectProgram(SessionId{2}, 100), std::string("billing"));
     }
 
-    void aNameWithAFaultGoesToNoOtherProcess() {
-        Bench b;
-        b.come(SessionId{1}, 100);
+    void doesNotReuseNameWithActiveFault() {
+        Fixture b;
+        b.connectProgram(SessionId{1}, 100);
         b.faults["python3"].delay = VirtualTime::ofMs(1);
-        b.end(SessionId{1});
-        QCOMPARE(b.come(SessionId{2}, 200), std::string("python3-2"));
-        QCOMPARE(b.come(SessionId{3}, 100), std::string("python3"));
+        b.closeSession(SessionId{1});
+        QCOMPARE(b.connectProgram(SessionId{2}, 200), std::string("python3-2"));
+        QCOMPARE(b.connectProgram(SessionId{3}, 100), std::string("python3"));
     }
 
-    void aProgramThatIsStartedAnewHasItsName() {
-        Bench b;
-        b.come(SessionId{1}, 100);
-        b.ended.insert(100);
-        QCOMPARE(b.come(SessionId{2}, 200), std::string("python3"));
-        b.end(SessionId{1});
+    void restartedProgramKeepsName() {
+        Fixture b;
+        b.connectProgram(SessionId{1}, 100);
+        b.exited.insert(100);
+        QCOMPARE(b.connectProgram(SessionId{2}, 200), std::string("python3"));
+        b.closeSession(SessionId{1});
         QVERIFY(b.names.sessionOf("python3") == SessionId{2});
     }
 
-    void soHasTheSecondOneOfThatName() {
-        Bench b;
-        b.come(SessionId{1}, 100);
-        b.come(SessionId{2}, 200);
-        b.ended.insert(200);
-        QCOMPARE(b.come(SessionId{3}, 300), std::string("python3-2"));
-        b.end(SessionId{3});
-        QCOMPARE(b.come(SessionId{4}, 400), std::string("python3-3"));
-        QCOMPARE(b.come(SessionId{5}, 300), std::string("python3-2"));
+    void restartedProgramKeepsNumberedName() {
+        Fixture b;
+        b.connectProgram(SessionId{1}, 100);
+        b.connectProgram(SessionId{2}, 200);
+        b.exited.insert(200);
+        QCOMPARE(b.connectProgram(SessionId{3}, 300), std::string("python3-2"));
+        b.closeSession(SessionId{3});
+        QCOMPARE(b.connectProgram(SessionId{4}, 400), std::string("python3-3"));
+        QCOMPARE(b.connectProgram(SessionId{5}, 300), std::string("python3-2"));
     }
 
-    void programsThatAreStartedAnewInAnotherOrderHaveTheirOwnNames() {
-        Bench b;
-        b.come(SessionId{1}, 100, "a");
-        b.come(SessionId{2}, 200, "b");
+    void keepsNamesWhenRestartedInDifferentOrder() {
+        Fixture b;
+        b.connectProgram(SessionId{1}, 100, "a");
+        b.connectProgram(SessionId{2}, 200, "b");
         b.names.rename(ConnectionId{2}, "bob");
-        b.ended = {100, 200};
-        b.end(SessionId{1});
-        b.end(SessionId{2});
+        b.exited = {100, 200};
+        b.closeSession(SessionId{1});
+        b.closeSession(SessionId{2});
         QVERIFY(b.names.isReserved("python3") && b.names.isReserved("bob") && !b.names.isReserved("python3-2"));
-        QCOMPARE(b.come(SessionId{3}, 300, "c"), std::string("python3-3"));
-        QCOMPARE(b.come(SessionId{4}, 400, "b"), std::string("bob"));
-        QCOMPARE(b.come(SessionId{5}, 500, "b"), std::string("python3-4"));
-        QCOMPARE(b.come(SessionId{6}, 600, "a"), std::string("python3"));
+        QCOMPARE(b.connectProgram(SessionId{3}, 300, "c"), std::string("python3-3"));
+        QCOMPARE(b.connectProgram(SessionId{4}, 400, "b"), std::string("bob"));
+        QCOMPARE(b.connectProgram(SessionId{5}, 500, "b"), std::string("python3-4"));
+        QCOMPARE(b.connectProgram(SessionId{6}, 600, "a"), std::string("python3"));
     }
 
-    void aNewSessionIsNoWayAroundACut() {
-        Bench b;
-        b.come(SessionId{1}, 100);
-        QCOMPARE(b.come(SessionId{2}, 100), std::string("python3-2"));
-        b.end(SessionId{2});
+    void newSessionDoesNotBypassPartition() {
+        Fixture b;
+        b.connectProgram(SessionId{1}, 100);
+        QCOMPARE(b.connectProgram(SessionId{2}, 100), std::string("python3-2"));
+        b.closeSession(SessionId{2});
         const ConnectionId before = b.open(SessionId{3});
         b.cut("python3");
         QCOMPARE(b.names.assignName(before, {"python3", 100}, b.useOf), std::string("python3-2"));
-        QCOMPARE(b.come(SessionId{4}, 100), std::string("python3"));
+        QCOMPARE(b.connectProgram(SessionId{4}, 100), std::string("python3"));
     }
 
     /// Programs on other computers have no process here.
-    void unknownProcessesShareNothing() {
-        Bench b;
-        b.come(SessionId{1}, 0);
-        b.come(SessionId{2}, 0);
-        b.end(SessionId{1});
-        b.end(SessionId{2});
-        QCOMPARE(b.come(SessionId{3}, 0), std::string("python3"));
+    void doesNotRememberUnknownProcesses() {
+        Fixture b;
+        b.connectProgram(SessionId{1}, 0);
+        b.connectProgram(SessionId{2}, 0);
+        b.closeSession(SessionId{1});
+        b.closeSession(SessionId{2});
+        QCOMPARE(b.connectProgram(SessionId{3}, 0), std::string("python3"));
     }
 };
 

@@ -23,7 +23,7 @@ void burn(std::chrono::milliseconds time) {
 class TstProcessMonitor : public QObject {
     Q_OBJECT
 private slots:
-    void aNameMayHoldAnything() {
+    void parsesProcessNameWithParentheses() {
         const char* stat =
             "4711 (a) 1 2 (x) S 1 4711 4711 0 -1 4194560 2517 0 3 0 120 34 0 0 20 0 4 0 8841 23011328 2211 "
             "18446744073709551615 1 1 0 0 0 0 0 4096 17663 0 0 0 17 1 0 0 0 0 0\n";
@@ -32,14 +32,14 @@ private slots:
         QVERIFY(*read == (ProcessCounters{154, 2211}));
     }
 
-    void whatIsNoStatFileIsNone() {
+    void rejectsMalformedStatFile() {
         for (const char* text : {"", "4711 (a", "4711 (a)", "4711 (a) S 1 2 3",
                                  "4711 (a) S 1 4711 4711 0 -1 4194560 "
                                  "2517 0 3 0 many 34 0 0 20 0 4 0 8841 23011328 2211 1"})
             QVERIFY2(!ProcessCounters::parse(text), text);
     }
 
-    void itsOwnProcess() {
+    void measuresCurrentProcess() {
         ProcessMonitor monitor;
         const qint64 self = QCoreApplication::applicationPid();
         const auto first = monitor.sample(self);
@@ -49,12 +49,12 @@ private slots:
         burn(std::chrono::milliseconds(60));
         const auto second = monitor.sample(self);
         QVERIFY(second && second->cores > 0);
-        const QString said = QString::number(second->cores);
+        const QString coresText = QString::number(second->cores);
         // This thread used at most one core between the two calls. Other threads of the process may add some.
-        QVERIFY2(second->cores < 2, qPrintable(said));
+        QVERIFY2(second->cores < 2, qPrintable(coresText));
     }
 
-    void anotherProcessBeginsAnew() {
+    void resetsBaselineForDifferentProcess() {
         ProcessMonitor monitor;
         QVERIFY(monitor.sample(QCoreApplication::applicationPid()));
         const auto other = monitor.sample(1);
@@ -62,7 +62,7 @@ private slots:
         QCOMPARE(other->cores, 0.0);
     }
 
-    void thereIsNoSuchProcess() { QVERIFY(!ProcessMonitor().sample(0)); }
+    void returnsNothingForMissingProcess() { QVERIFY(!ProcessMonitor().sample(0)); }
 };
 
 QTEST_GUILESS_MAIN(TstProcessMonitor)

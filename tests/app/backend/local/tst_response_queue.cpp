@@ -14,17 +14,17 @@ namespace {
 
 using Texts = std::vector<std::string>;
 
-struct Bench {
+struct Fixture {
     ResponseQueue queue;
-    Texts said;
+    Texts responses;
 
-    explicit Bench(std::chrono::milliseconds timeout) : queue(timeout) {}
-    void say(const std::string& text) {
+    explicit Fixture(std::chrono::milliseconds timeout) : queue(timeout) {}
+    void respond(const std::string& text) {
         queue.enqueue(
-            [this, text] { said.push_back(text); },
-            [this, text](NodeId late) { said.push_back(text + ": " + std::to_string(late.value) + " is late"); });
+            [this, text] { responses.push_back(text); },
+            [this, text](NodeId late) { responses.push_back(text + ": " + std::to_string(late.value) + " is late"); });
     }
-    Texts taken() { return std::exchange(said, {}); }
+    Texts takeResponses() { return std::exchange(responses, {}); }
 };
 
 }  // namespace
@@ -32,81 +32,81 @@ struct Bench {
 class TstResponseQueue : public QObject {
     Q_OBJECT
 private slots:
-    void atOnceWhereNothingIsToBeDone() {
-        Bench b(1h);
-        b.say("a");
-        QCOMPARE(b.taken(), Texts{"a"});
+    void respondsImmediatelyWhenNothingIsPending() {
+        Fixture b(1h);
+        b.respond("a");
+        QCOMPARE(b.takeResponses(), Texts{"a"});
     }
 
-    void whenAllHaveObeyed() {
-        Bench b(1h);
+    void respondsAfterAllAcks() {
+        Fixture b(1h);
         b.queue.expectAck(NodeId{1}, 1);
         b.queue.expectAck(NodeId{1}, 2);
         b.queue.expectAck(NodeId{2}, 1);
-        b.say("a");
+        b.respond("a");
         b.queue.acknowledge(NodeId{1}, 1);
         b.queue.acknowledge(NodeId{2}, 1);
-        QCOMPARE(b.taken(), Texts());
+        QCOMPARE(b.takeResponses(), Texts());
         b.queue.acknowledge(NodeId{1}, 2);
-        QCOMPARE(b.taken(), Texts{"a"});
+        QCOMPARE(b.takeResponses(), Texts{"a"});
     }
 
-    void inTheOrderOfTheCommands() {
-        Bench b(1h);
+    void respondsInCommandOrder() {
+        Fixture b(1h);
         b.queue.expectAck(NodeId{1}, 1);
-        b.say("a");
+        b.respond("a");
         b.queue.expectAck(NodeId{2}, 1);
-        b.say("b");
-        b.say("c");
+        b.respond("b");
+        b.respond("c");
         b.queue.acknowledge(NodeId{2}, 1);
-        QCOMPARE(b.taken(), Texts());
+        QCOMPARE(b.takeResponses(), Texts());
         b.queue.acknowledge(NodeId{1}, 1);
-        QCOMPARE(b.taken(), (Texts{"a", "b", "c"}));
+        QCOMPARE(b.takeResponses(), (Texts{"a", "b", "c"}));
     }
 
-    void nothingIsAwaitedOfTheDead() {
-        Bench b(1h);
+    void doesNotWaitForDeadProcess() {
+        Fixture b(1h);
         b.queue.expectAck(NodeId{1}, 1);
         b.queue.expectAck(NodeId{2}, 1);
-        b.say("a");
+        b.respond("a");
         b.queue.stopWaitingFor(NodeId{1});
-        QCOMPARE(b.taken(), Texts());
+        QCOMPARE(b.takeResponses(), Texts());
         b.queue.stopWaitingFor(NodeId{2});
-        QCOMPARE(b.taken(), Texts{"a"});
+        QCOMPARE(b.takeResponses(), Texts{"a"});
     }
 
     /// Orders may go out between two commands. The next command does not wait for processes that have obeyed or died.
-    void nothingIsAwaitedThatWasDoneBefore() {
-        Bench b(0ms);
+    void doesNotWaitForCompletedControlCommands() {
+        Fixture b(0ms);
         b.queue.expectAck(NodeId{1}, 1);
         b.queue.expectAck(NodeId{2}, 1);
         b.queue.acknowledge(NodeId{1}, 1);
         b.queue.stopWaitingFor(NodeId{2});
-        b.say("a");
-        QCOMPARE(b.taken(), Texts{"a"});
+        b.respond("a");
+        QCOMPARE(b.takeResponses(), Texts{"a"});
     }
 
-    void whoIsLateIsNamed() {
-        Bench b(0ms);
+    void reportsServerThatTimedOut() {
+        Fixture b(0ms);
         b.queue.expectAck(NodeId{3}, 1);
-        b.say("a");
-        QCOMPARE(b.taken(), Texts{"a: 3 is late"});
+        b.respond("a");
+        QCOMPARE(b.takeResponses(), Texts{"a: 3 is late"});
         b.queue.acknowledge(NodeId{3}, 1);
-        b.say("b");
-        QCOMPARE(b.taken(), Texts{"b"});
+        b.respond("b");
+        QCOMPARE(b.takeResponses(), Texts{"b"});
     }
 
     /// The callback of an answer may call say() again. The new answer comes after those that wait already.
     void callbackCanEnqueueResponse() {
-        Bench b(1h);
+        Fixture b(1h);
         b.queue.expectAck(NodeId{1}, 1);
         b.queue.enqueue([&b] {
-            b.said.push_back("a");
-            b.say("c");
+            b.responses.push_back("a");
+            b.respond("c");
         });
-        b.say("b");
+        b.respond("b");
         b.queue.acknowledge(NodeId{1}, 1);
-        QCOMPARE(b.taken(), (Texts{"a", "b", "c"}));
+        QCOMPARE(b.takeResponses(), (Texts{"a", "b", "c"}));
     }
 };
 

@@ -34,53 +34,53 @@ QString textOf(const QString& path) {
 class TstServerFiles : public QObject {
     Q_OBJECT
 private slots:
-    void aFolderSaysWhoBelongsToIt() {
+    void readsMembershipFromDirectory() {
         const QTemporaryDir home;
-        const QString folder = home.filePath(u"e"_s);
-        auto members = ServerFiles::readClusterInfo(folder);
+        const QString directory = home.filePath(u"e"_s);
+        auto members = ServerFiles::readClusterInfo(directory);
         QVERIFY(members.ok() && !*members);
         {
-            const auto files = ServerFiles::open(folder, plan(3, 1));
+            const auto files = ServerFiles::open(directory, plan(3, 1));
             QVERIFY(files.ok());
         }
-        members = ServerFiles::readClusterInfo(folder);
+        members = ServerFiles::readClusterInfo(directory);
         QVERIFY(members.ok() && *members);
         QCOMPARE((*members)->membership.voters.size(), 3);
         QCOMPARE((*members)->membership.observers.size(), 1);
-        QFile config(folder + u"/1/zoo.cfg"_s);
+        QFile config(directory + u"/1/zoo.cfg"_s);
         QVERIFY(config.open(QIODevice::WriteOnly));
         config.write("tickTime=soon\n");
         config.close();
-        members = ServerFiles::readClusterInfo(folder);
+        members = ServerFiles::readClusterInfo(directory);
         QVERIFY(!members.ok());
         QVERIFY2(members.error().message().starts_with(config.fileName().toStdString() + ":1"),
                  members.error().message().c_str());
     }
 
-    void eachServerGetsItsConfiguration() {
+    void writesConfigForEachServer() {
         const QTemporaryDir home;
-        const QString folder = home.filePath(u"my ensemble"_s);
-        const auto files = ServerFiles::open(folder, plan(3, 1));
+        const QString directory = home.filePath(u"my ensemble"_s);
+        const auto files = ServerFiles::open(directory, plan(3, 1));
         QVERIFY2(files.ok(), files.ok() ? "" : files.error().message().c_str());
         for (int id = 1; id <= 4; ++id) {
             const QString path = files->servers().at(NodeId{static_cast<std::uint8_t>(id)}).config;
-            QCOMPARE(path, u"%1/%2/zoo.cfg"_s.arg(folder).arg(id));
+            QCOMPARE(path, u"%1/%2/zoo.cfg"_s.arg(directory).arg(id));
             const auto config = config::parseZooConfig(textOf(path).toStdString(), path.toStdString());
             QVERIFY2(config.ok(), config.ok() ? "" : config.error().message().c_str());
             QCOMPARE(config->ensemble.membership().voters.size(), 3);
             QVERIFY(config->ensemble.membership().observers.contains(NodeId{4}));
             QCOMPARE(int(config->client->port), 2180 + id);
-            QCOMPARE(QString::fromStdString(config->dataDir), u"%1/%2/data"_s.arg(folder).arg(id));
+            QCOMPARE(QString::fromStdString(config->dataDir), u"%1/%2/data"_s.arg(directory).arg(id));
             QCOMPARE(textOf(QString::fromStdString(config->dataDir) + u"/myid"_s), u"%1\n"_s.arg(id));
         }
     }
 
-    void aServerAloneHasNoPeers() {
+    void standaloneServerHasNoPeers() {
         const QString text = zooConfigText(NodeId{1}, u"/d"_s, plan(1, 0));
         QVERIFY(!config::parseZooConfig(text.toStdString(), "zoo.cfg")->isEnsemble());
     }
 
-    void ownLinesAreTheLast() {
+    void extraConfigOverridesDefaults() {
         const QTemporaryDir home;
         ServerPlan withLines = plan(3, 0);
         withLines.extraConfig = u"tickTime=200\n# mine\nsnapCount=77"_s;
@@ -100,7 +100,7 @@ private slots:
         QCOMPARE((*ServerFiles::readClusterInfo(home.path()))->extraConfig, QString());
     }
 
-    void oneWindowAtATime() {
+    void locksDirectory() {
         const QTemporaryDir home;
         {
             const auto first = ServerFiles::open(home.path(), plan(3, 0));
@@ -113,7 +113,7 @@ private slots:
         QVERIFY(ServerFiles::open(home.path(), plan(3, 0)).ok());
     }
 
-    void whatIsThereIsTakenUpOrRefused() {
+    void reusesDataOnlyWithSameMembership() {
         const QTemporaryDir home;
         const QString logFile = home.filePath(u"1/data/version-2/log.100000001"_s);
         {
@@ -140,7 +140,7 @@ private slots:
 
     /// ServerFiles refuses a folder with a zoo.cfg that this program did not write, because it would overwrite that
     /// file.
-    void whatOthersHaveConfiguredIsLeftAlone() {
+    void rejectsDirectoryWithExternalConfig() {
         const QTemporaryDir home;
         const QString config = home.filePath(u"2/zoo.cfg"_s);
         QVERIFY(QDir().mkpath(home.filePath(u"2"_s)));
@@ -180,7 +180,7 @@ private slots:
         QCOMPARE(config->dataDir, directory.toStdString());
     }
 
-    void whatCannotBeWrittenIsNamed() {
+    void reportsUnwritablePath() {
         const auto files = ServerFiles::open(u"/proc/nowhere"_s, plan(3, 0));
         QVERIFY(!files.ok());
         QCOMPARE(files.error().message(),

@@ -28,7 +28,7 @@ private slots:
     void init() { m_home = std::make_unique<QTemporaryDir>(); }
 
     /// Both usual layouts are found: all files in conf/ (zoo1.cfg, zoo2.cfg), and a folder for each server.
-    void threeServers() {
+    void findsThreeServers() {
         server(u"conf/zoo1.cfg"_s, 1, Three, "clientPort=2181\n");
         server(u"conf/zoo2.cfg"_s, 2, Three, "clientPort=2182\n");
         server(u"seven/conf/mine.cfg"_s, 7, Three, "clientPort=2183\npeerType=observer\n");
@@ -53,7 +53,7 @@ private slots:
         QCOMPARE(int(seven.ports.election), 3890);
     }
 
-    void aServerAlone() {
+    void findsStandaloneServer() {
         file(u"zoo.cfg"_s, "dataDir=" + m_home->path().toUtf8() + "/data\nclientPort=2181\n");
         const auto found = findServerSet(m_home->path());
         QVERIFY(found.ok() && found->has_value());
@@ -61,7 +61,7 @@ private slots:
         QCOMPARE((*found)->membership.voters.size(), 1);
     }
 
-    void theClientPortBehindTheServer() {
+    void readsClientPortFromServerLine() {
         const char* servers = "server.1=127.0.0.1:2888:3888;127.0.0.1:2181\nserver.2=127.0.0.1:2889:3889;2182\n";
         server(u"1/zoo.cfg"_s, 1, servers, "");
         server(u"2/zoo.cfg"_s, 2, servers, "");
@@ -70,7 +70,7 @@ private slots:
         QCOMPARE(int((*found)->servers.at(NodeId{2}).ports.client), 2182);
     }
 
-    void weightsAndGroups() {
+    void readsWeightsAndGroups() {
         const QByteArray servers = QByteArray(Three).replace(":observer", "") + "group.1=1:2\ngroup.2=7\nweight.2=0\n";
         for (int id : {1, 2, 7})
             server(u"%1/zoo.cfg"_s.arg(id), id, servers, "clientPort=" + QByteArray::number(2180 + id) + '\n');
@@ -80,14 +80,14 @@ private slots:
         QCOMPARE((*found)->membership.weightOf(NodeId{2}), std::uint64_t{0});
     }
 
-    void nothingThere() {
+    void returnsNothingWithoutConfigFiles() {
         file(u"a/b/c/d/zoo.cfg"_s, "too deep\n");
         const auto found = findServerSet(m_home->path());
         QVERIFY(found.ok() && !found->has_value());
         QVERIFY(findServerSet(m_home->filePath(u"nowhere"_s)).ok());
     }
 
-    void whatMakesNoEnsemble_data() {
+    void rejectsInconsistentConfigs_data() {
         QTest::addColumn<QByteArray>("second");
         QTest::addColumn<int>("secondId");
         QTest::addColumn<QString>("expectedError");
@@ -112,21 +112,21 @@ private slots:
             << 2 << u"2/zoo.cfg: the server listens only on 10.1.2.3 and is not reachable at 127.0.0.1"_s;
         QTest::newRow("invalid value") << good + "syncLimit=soon\n" << 2 << u"2/zoo.cfg:9: "_s;
     }
-    void whatMakesNoEnsemble() {
+    void rejectsInconsistentConfigs() {
         QFETCH(QByteArray, second);
         QFETCH(int, secondId);
-        QFETCH(QString, says);
+        QFETCH(QString, expectedError);
         server(u"1/zoo.cfg"_s, 1, Three, "clientPort=2181\n");
         server(u"2/zoo.cfg"_s, secondId, second, "");
         server(u"7/zoo.cfg"_s, 7, Three, "clientPort=2187\npeerType=observer\n");
         const auto found = findServerSet(m_home->path());
         QVERIFY(!found.ok());
         const QString message = QString::fromStdString(found.error().message());
-        QVERIFY2(message.startsWith(m_home->path() + u'/' + says.replace(u"HOME"_s, m_home->path())),
+        QVERIFY2(message.startsWith(m_home->path() + u'/' + expectedError.replace(u"HOME"_s, m_home->path())),
                  qPrintable(message));
     }
 
-    void oneIsMissing() {
+    void reportsMissingServerConfig() {
         server(u"1/zoo.cfg"_s, 1, Three, "clientPort=2181\n");
         server(u"7/zoo.cfg"_s, 7, Three, "clientPort=2187\npeerType=observer\n");
         const auto found = findServerSet(m_home->path());
@@ -135,7 +135,7 @@ private slots:
                  m_home->path() + u": no configuration file found for server 2"_s);
     }
 
-    void noMyId() {
+    void reportsMissingMyId() {
         server(u"1/zoo.cfg"_s, 1, Three, "clientPort=2181\n");
         QVERIFY(QFile::remove(m_home->filePath(u"data1/myid"_s)));
         const auto found = findServerSet(m_home->path());

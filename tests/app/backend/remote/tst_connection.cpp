@@ -3,7 +3,7 @@
 #include <QTest>
 
 #include "app/backend/remote/connection.h"
-#include "tests/support/own_settings.h"
+#include "tests/support/temporary_settings.h"
 
 namespace tst_connection {
 
@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 class TstConnection : public QObject {
     Q_OBJECT
 private slots:
-    void theLatestComesFirstAndNamedOnesStay() {
+    void listsMostRecentFirstAndKeepsNamedEntries() {
         const TlsFiles tls{true, u"ca.pem"_s, u"own.pem"_s, u"own.key"_s, false};
         saveConnection({u"a:1"_s, u"Production"_s, Connection::Color::Red, tls});
         for (int i = 0; i < 20; ++i)
@@ -34,7 +34,7 @@ private slots:
     }
 
 private:
-    test::OwnSettings m_settings;
+    test::TemporarySettings m_settings;
 };
 
 QTEST_GUILESS_MAIN(TstConnection)

@@ -36,7 +36,7 @@ private slots:
         QCOMPARE(report->znodes, qint64{1004});
     }
 
-    void theLatencySinceTheReportBefore() {
+    void computesLatencyBetweenReports() {
         ServerReport before;
         before.received = 1000;
         before.latencyMs = 2;

@@ -32,7 +32,7 @@ private slots:
         QCOMPARE(owners.at(SessionId{0x200019db9ea0000}), (QStringList{u"/app/x1"_s, u"/app/s1"_s}));
     }
 
-    void adminServer() {
+    void parsesAdminServerResponses() {
         const auto clients = parseAdminConnections(
             R"({"connections": [{"remote_socket_address": "127.0.0.1:37604", "packets_received": 22,
                 "session_id": 144116965016469504, "last_operation": "SETD", "avg_latency": 8}],

@@ -38,7 +38,7 @@ lgCgb4FF8Z36KlO3S4hz/fMHZOCdQ+J6Cg==
 -----END EC PRIVATE KEY-----
 )";
 
-constexpr const char* LockedKey = R"(-----BEGIN ENCRYPTED PRIVATE KEY-----
+constexpr const char* EncryptedKey = R"(-----BEGIN ENCRYPTED PRIVATE KEY-----
 MIHsMFcGCSqGSIb3DQEFDTBKMCkGCSqGSIb3DQEFDDAcBAgyjRCqqacU0wICCAAw
 DAYIKoZIhvcNAgkFADAdBglghkgBZQMEASoEEDvdjX75JYXq7VoQWAw3TZ8EgZD6
 9DrOUgGOQAsHEsubAlp78BZO/6Zzua7QGZoIgcYyeADTy+mS3YrxgfZAuJUIe07P
@@ -55,28 +55,28 @@ private slots:
     void initTestCase() {
         write(u"t.pem"_s, Certificate);
         write(u"t.key"_s, Key);
-        write(u"locked.key"_s, LockedKey);
+        write(u"locked.key"_s, EncryptedKey);
         write(u"both.pem"_s, QByteArray(Certificate) + Key);
     }
 
-    void certificatesAndKeys() {
-        QCOMPARE(problemWith(u"t.pem"_s, u"t.key"_s), QString());
-        QCOMPARE(problemWith(u"both.pem"_s, {}), QString());
-        QCOMPARE(problemWith(u"t.pem"_s, u"locked.key"_s, u"open"_s), QString());
+    void loadsCertificatesAndKeys() {
+        QCOMPARE(loadError(u"t.pem"_s, u"t.key"_s), QString());
+        QCOMPARE(loadError(u"both.pem"_s, {}), QString());
+        QCOMPARE(loadError(u"t.pem"_s, u"locked.key"_s, u"open"_s), QString());
     }
 
     /// Each problem names the file.
-    void problems() {
-        QVERIFY(problemWith(u"t.pem"_s, u"locked.key"_s).startsWith(pathOf(u"locked.key"_s)));
-        QVERIFY(problemWith(u"t.pem"_s, u"locked.key"_s, u"shut"_s).startsWith(pathOf(u"locked.key"_s)));
-        QVERIFY(problemWith(u"t.key"_s, u"t.key"_s).startsWith(pathOf(u"t.key"_s)));
-        QVERIFY(problemWith(u"none.pem"_s, {}).startsWith(pathOf(u"none.pem"_s)));
-        QVERIFY(problemWith(u"t.pem"_s, {}).startsWith(pathOf(u"t.pem"_s)));  // there is no key in it
+    void errorsIncludeFileName() {
+        QVERIFY(loadError(u"t.pem"_s, u"locked.key"_s).startsWith(pathOf(u"locked.key"_s)));
+        QVERIFY(loadError(u"t.pem"_s, u"locked.key"_s, u"shut"_s).startsWith(pathOf(u"locked.key"_s)));
+        QVERIFY(loadError(u"t.key"_s, u"t.key"_s).startsWith(pathOf(u"t.key"_s)));
+        QVERIFY(loadError(u"none.pem"_s, {}).startsWith(pathOf(u"none.pem"_s)));
+        QVERIFY(loadError(u"t.pem"_s, {}).startsWith(pathOf(u"t.pem"_s)));  // there is no key in it
         QVERIFY(loadTls({true, pathOf(u"t.key"_s), {}, {}}, {}).error.startsWith(pathOf(u"t.key"_s)));
     }
 
     /// A server whose certificate has another host name is refused, unless names do not count.
-    void aWordOverTls() {
+    void sendsFourLetterWordOverTls() {
         TlsFiles files{true, pathOf(u"t.pem"_s), pathOf(u"t.pem"_s), pathOf(u"t.key"_s)};
         QSslServer server;
         server.setSslConfiguration(loadTls(files, {}).tls.configuration);
@@ -90,31 +90,31 @@ private slots:
         QVERIFY(server.listen(QHostAddress::LocalHost));
         const ServerEndpoint at{u"127.0.0.1"_s, server.serverPort()};
         QByteArray response;
-        QString problem;
-        const auto take = [&](const QByteArray& said, const QString& why) {
-            response = said;
-            problem = why;
+        QString error;
+        const auto take = [&](const QByteArray& received, const QString& why) {
+            response = received;
+            error = why;
         };
         sendFourLetterWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
-        QTRY_VERIFY_WITH_TIMEOUT(!problem.isEmpty(), WaitTimeoutMs);
-        QVERIFY2(problem.contains(u"host name"_s), qPrintable(problem));
+        QTRY_VERIFY_WITH_TIMEOUT(!error.isEmpty(), WaitTimeoutMs);
+        QVERIFY2(error.contains(u"host name"_s), qPrintable(error));
         files.verifyHostname = false;
         sendFourLetterWord(at, loadTls(files, {}).tls, "srvr", MaxListingBytes, this, take);
         QTRY_COMPARE_WITH_TIMEOUT(response, QByteArray("received srvr"), WaitTimeoutMs);
     }
 
 private:
-    QString pathOf(const QString& name) const { return m_folder.filePath(name); }
+    QString pathOf(const QString& name) const { return m_directory.filePath(name); }
     void write(const QString& name, const QByteArray& content) const {
         QFile file(pathOf(name));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(content);
     }
-    QString problemWith(const QString& certificate, const QString& key, const QString& passphrase = {}) const {
+    QString loadError(const QString& certificate, const QString& key, const QString& passphrase = {}) const {
         return loadTls({true, {}, pathOf(certificate), key.isEmpty() ? QString() : pathOf(key)}, passphrase).error;
     }
 
-    QTemporaryDir m_folder;
+    QTemporaryDir m_directory;
 };
 
 QTEST_GUILESS_MAIN(TstTlsFiles)

@@ -13,12 +13,12 @@ using namespace qs::app;
 namespace {
 
 /// A run with its whole trace as one batch.
-struct Live {
+struct LiveRun {
     SimulatorRun run;
     trace::Batch all;
 
-    explicit Live(SimulatorRun begun) : run(std::move(begun)) {}
-    void user(const std::string& text) {
+    explicit LiveRun(SimulatorRun initial) : run(std::move(initial)) {}
+    void executeAsUser(const std::string& text) {
         const auto command = command::parse(text);
         if (!command) qFatal("%s", text.c_str());
         const auto response = run.execute(*command, trace::CommandSource::User, false);
@@ -35,7 +35,7 @@ struct Live {
     }
 };
 
-sim::SimulatorConfig someConfig() {
+sim::SimulatorConfig testConfig() {
     sim::SimulatorConfig config;
     config.voters = 5;
     config.observers = 1;
@@ -50,7 +50,7 @@ scenario::Scenario read(const std::string& text) {
 }
 
 /// Plays the saved text of `live`, and checks that trace, number of events and virtual time are the same.
-void playsToTheSame(Live& live) {
+void verifyReplay(LiveRun& live) {
     const std::string text = live.text();
     const scenario::Scenario saved = read(text);
     QCOMPARE(QString::fromStdString(scenario::format(read(scenario::format(saved)))),
@@ -72,42 +72,42 @@ class TstCommandLog : public QObject {
 
 private slots:
     /// A sentence for the audience is in the saved text, at its place, and changes nothing of the run.
-    void whatWasSaidIsSaidAgain() {
-        Live live{SimulatorRun(someConfig())};
+    void savesNarration() {
+        LiveRun live{SimulatorRun(testConfig())};
         live.pass(3000);
-        live.user("kill leader");
+        live.executeAsUser("kill leader");
         live.run.logCaption("Who \"leads\" now?");
         live.pass(2000);
         QVERIFY2(live.text().find("say \"Who \\\"leads\\\" now?\"\n") != std::string::npos, live.text().c_str());
-        playsToTheSame(live);
+        verifyReplay(live);
     }
 
-    void anUntouchedRun() {
-        Live live{SimulatorRun(someConfig())};
-        playsToTheSame(live);
+    void replaysRunWithoutCommands() {
+        LiveRun live{SimulatorRun(testConfig())};
+        verifyReplay(live);
         live.pass(2500);
-        playsToTheSame(live);
+        verifyReplay(live);
     }
 
-    void commandsAtSpeed() {
-        Live live{SimulatorRun(someConfig())};
+    void replaysCommandsIssuedWhileRunning() {
+        LiveRun live{SimulatorRun(testConfig())};
         live.pass(3000);
-        live.user("kill leader");
+        live.executeAsUser("kill leader");
         live.pass(123);
-        live.user("client x at all");
-        live.user("client x: create /a \"two words\"");
+        live.executeAsUser("client x at all");
+        live.executeAsUser("client x: create /a \"two words\"");
         live.pass(4000);
-        live.user("restart all");
-        live.user("cut 1,2<->3");
+        live.executeAsUser("restart all");
+        live.executeAsUser("cut 1,2<->3");
         live.pass(1);
-        playsToTheSame(live);
+        verifyReplay(live);
         QVERIFY(live.text().find("by user\nkill leader\n") != std::string::npos);
     }
 
-    void commandsAmidstEventsOfTheSameInstant() {
-        Live live{SimulatorRun(someConfig())};
-        live.user("hold all<->all");
-        live.user("hold timers all");
+    void replaysCommandsBetweenSimultaneousEvents() {
+        LiveRun live{SimulatorRun(testConfig())};
+        live.executeAsUser("hold all<->all");
+        live.executeAsUser("hold timers all");
         live.pass(50);
         for (int i = 0; i < 40; ++i) {
             for (int from = 1; from <= 5; ++from) {
@@ -119,22 +119,22 @@ private slots:
             }
             if (i % 7 == 0) live.pass(3);
         }
-        playsToTheSame(live);
+        verifyReplay(live);
         QVERIFY(live.text().find("\nstep") != std::string::npos);
     }
 
-    void aRefusedCommandIsNoPartOfIt() {
-        Live live{SimulatorRun(someConfig())};
+    void omitsRejectedCommand() {
+        LiveRun live{SimulatorRun(testConfig())};
         live.pass(3000);
         live.run.log().setRecording(true);
         QVERIFY(!live.run.execute(command::parse("thaw 1").value(), trace::CommandSource::User, false));
         QVERIFY(live.text().find("thaw") == std::string::npos);
         QVERIFY(live.text().find("recording") == std::string::npos);
-        playsToTheSame(live);
+        verifyReplay(live);
     }
 
     void replaysExternalClientBytesAndKeepAlives() {
-        Live live{SimulatorRun(someConfig())};
+        LiveRun live{SimulatorRun(testConfig())};
         live.pass(3000);
         const ConnectionId c{1};
         const auto executeExternal = [&](const command::Command& command, bool keepAlive) {
@@ -145,31 +145,31 @@ private slots:
         executeExternal(command::ConnectionSend{c, "ruok"}, false);
         live.pass(200);
         executeExternal(command::ConnectionClose{c}, true);
-        live.user("kill 1");
-        playsToTheSame(live);
+        live.executeAsUser("kill 1");
+        verifyReplay(live);
         QVERIFY(live.text().find("close  # keep-alive\n") != std::string::npos);
     }
 
     /// A run that is played again starts the window's client; the user may have done so before.
-    void aRunPlaysOnWhenTheUserHasStartedItsClient() {
-        Live live{
+    void replayContinuesIfGuiClientAlreadyExists() {
+        LiveRun live{
             SimulatorRun(read("after 5s client you at all\nclient you: create /run 1\nexpect response you ok\n"))};
         live.pass(3000);
-        live.user("client you at all");
+        live.executeAsUser("client you at all");
         live.pass(5000);
         QVERIFY(live.run.simulator().treeOf(live.run.simulator().leader())->find("/run"));
     }
 
     /// Its window and its menu entry are called after the file.
-    void aRunWithoutANameStaysWithout() {
+    void unnamedRunStaysUnnamed() {
         const CommandLog log{sim::SimulatorConfig{}};
         const auto saved = scenario::parse(log.text({}, {}), "f");
         QVERIFY(saved.ok());
         QVERIFY(saved->name.text.empty());
     }
 
-    void aScenarioWithCommandsOfTheUserBesideIt() {
-        Live live{
+    void replaysScenarioMixedWithUserCommands() {
+        LiveRun live{
             SimulatorRun(read("scenario \"s\"\n"
                               "expect leader as A\n"
                               "client x at A\n"
@@ -183,39 +183,39 @@ private slots:
         QVERIFY(live.run.playing());
         for (int i = 0; i < 300; ++i)
             live.run.step();
-        live.user("client y at 2");
+        live.executeAsUser("client y at 2");
         live.pass(20'000);
         QVERIFY(!live.run.playing());
         live.collect();
-        const auto& sayings = live.all.narrations;
-        QCOMPARE(sayings.size(), std::size_t{1});
-        QCOMPARE(sayings[0].message.text, std::string("Only A has it."));
-        live.user("kill 2");
+        const auto& narrations = live.all.narrations;
+        QCOMPARE(narrations.size(), std::size_t{1});
+        QCOMPARE(narrations[0].message.text, std::string("Only A has it."));
+        live.executeAsUser("kill 2");
         live.pass(700);
-        playsToTheSame(live);
+        verifyReplay(live);
         QVERIFY(live.text().find("by scenario\n") != std::string::npos);
     }
 
-    void aFailedExpectationIsSaidAndTheRunGoesOn() {
-        Live live{SimulatorRun(read("at 2s kill 1\nexpect role 1 leading within 1s\nkill 2\n"))};
+    void reportsFailedExpectationAndKeepsRunning() {
+        LiveRun live{SimulatorRun(read("at 2s kill 1\nexpect role 1 leading within 1s\nkill 2\n"))};
         live.pass(10'000);
         QVERIFY(!live.run.playing());
         live.collect();
-        const auto& sayings = live.all.narrations;
-        QCOMPARE(sayings.size(), std::size_t{1});
-        QVERIFY2(sayings[0].message.text.find("saved.scenario:2") != std::string::npos,
-                 sayings[0].message.text.c_str());
+        const auto& narrations = live.all.narrations;
+        QCOMPARE(narrations.size(), std::size_t{1});
+        QVERIFY2(narrations[0].message.text.find("saved.scenario:2") != std::string::npos,
+                 narrations[0].message.text.c_str());
         QVERIFY(live.run.simulator().alive(NodeId{2}));
         QCOMPARE(live.run.simulator().now().ms(), 10'000);
     }
 
-    void whatWasRecordedIsMarked() {
-        Live live{SimulatorRun(someConfig())};
+    void marksStartOfRecording() {
+        LiveRun live{SimulatorRun(testConfig())};
         live.pass(2000);
-        live.user("freeze 1");
+        live.executeAsUser("freeze 1");
         live.pass(2000);
         live.run.log().setRecording(true);
-        live.user("thaw 1");
+        live.executeAsUser("thaw 1");
         QVERIFY(live.text().find("freeze 1\n# recording starts here\nat 4s\nthaw 1\n") != std::string::npos);
         live.run.log().setRecording(false);
         QVERIFY(live.text().find("recording") == std::string::npos);
@@ -223,8 +223,8 @@ private slots:
 
     /// The saved run asks what the scenario asked, and says what it said, in both languages; so does one that is saved
     /// again.
-    void theTextsOfAScenarioAreSavedWithTheRun() {
-        Live live{
+    void savesScenarioTextWithRun() {
+        LiveRun live{
             SimulatorRun(read("question \"Who leads?\" zh_CN \"谁是领导者？\"\n"
                               "expect leader as A\nsay \"One leads.\" zh_CN \"有一个领导者。\"\n"
                               "on A looking within 1s\n  kill 1\n"))};
@@ -237,14 +237,14 @@ private slots:
             QCOMPARE(saved.question.chinese, std::string("谁是领导者？"));
             SimulatorRun again(saved);
             again.runUntil(VirtualTime::ofMs(9000));
-            const auto sayings = again.takeBatch().narrations;
-            QCOMPARE(sayings.size(), std::size_t{2});
-            QVERIFY2(sayings[0].message == live.all.narrations[0].message, std::to_string(times).c_str());
-            QCOMPARE(sayings[1].message.text, live.all.narrations[1].message.text);
-            QCOMPARE(sayings[1].at.us, live.all.narrations[1].at.us);
+            const auto narrations = again.takeBatch().narrations;
+            QCOMPARE(narrations.size(), std::size_t{2});
+            QVERIFY2(narrations[0].message == live.all.narrations[0].message, std::to_string(times).c_str());
+            QCOMPARE(narrations[1].message.text, live.all.narrations[1].message.text);
+            QCOMPARE(narrations[1].at.us, live.all.narrations[1].at.us);
             text = again.log().text({"again", "再来"}, again.end());
         }
-        playsToTheSame(live);
+        verifyReplay(live);
     }
 
     /// Texts move to a file when they are long, and a refused command can still be taken back.

@@ -17,17 +17,17 @@ constexpr NodeId Node{2};
 constexpr WallMs Start = 1000;
 constexpr std::int32_t TimeoutMs = 6000;
 
-std::string big(std::uint64_t value, int bytes) {
+std::string bigEndian(std::uint64_t value, int bytes) {
     std::string out;
     for (int shift = 8 * (bytes - 1); shift >= 0; shift -= 8)
         out.push_back(static_cast<char>(value >> shift));
     return out;
 }
 std::string int32(std::int32_t v) {
-    return big(static_cast<std::uint32_t>(v), 4);
+    return bigEndian(static_cast<std::uint32_t>(v), 4);
 }
 std::string int64(std::int64_t v) {
-    return big(static_cast<std::uint64_t>(v), 8);
+    return bigEndian(static_cast<std::uint64_t>(v), 8);
 }
 std::string frame(const std::string& payload) {
     return int32(static_cast<std::int32_t>(payload.size())) + payload;
@@ -51,7 +51,7 @@ std::string reply(std::int32_t xid, std::int64_t zxid) {
 
 /// Takes the waiting commands of the connection as text: "<open>", "<close>", "<ping>" for a keep-alive ping, and the
 /// bytes of any other send.
-std::string passed(ExternalConnection& connection) {
+std::string forwarded(ExternalConnection& connection) {
     std::string out;
     for (const ExternalCommand& each : connection.takeCommands()) {
         if (std::holds_alternative<command::ConnectionOpen>(each.command)) out += "<open>";
@@ -77,7 +77,7 @@ ExternalConnection established() {
 class ExternalConnectionTest : public QObject {
     Q_OBJECT
 private slots:
-    void opensWithTheFirstWholeFrame() {
+    void opensAfterFirstCompleteFrame() {
         ExternalConnection c(Id, Node, Start);
         for (const char byte : ConnectRequest) {
             QVERIFY(!c.hasCommands());
@@ -93,7 +93,7 @@ private slots:
     void fourLetterWordPassesAsFourBytes() {
         ExternalConnection c(Id, Node, Start);
         c.fromClient("ruok\n", Start);
-        QVERIFY(passed(c) == "<open>ruok");
+        QVERIFY(forwarded(c) == "<open>ruok");
         c.fromReplica("imok", false, Start, {});
         c.fromReplica("", true, Start, {});
         QVERIFY(c.takeOutput() == "imok");
@@ -103,37 +103,37 @@ private slots:
     }
 
     /// The Lab keeps every byte in its run, and takes a hash in place of the password.
-    void aPasswordBecomesItsHash() {
+    void replacesPasswordWithHash() {
         const auto auth = [](const std::string& scheme, const std::string& who) {
             const auto text = [](const std::string& t) { return int32(static_cast<std::int32_t>(t.size())) + t; };
             return frame(int32(-4) + int32(100) + int32(0) + text(scheme) + text(who));
         };
         ExternalConnection c = established();
         c.fromClient(auth("digest", "ada:secret") + request(1), Start);
-        QVERIFY(passed(c) == auth("hashed", tree::digestIdentity("ada:secret")) + request(1));
+        QVERIFY(forwarded(c) == auth("hashed", tree::digestIdentity("ada:secret")) + request(1));
         c.fromClient(auth("ip", "10.0.0.1"), Start);
-        QVERIFY(passed(c) == auth("ip", "10.0.0.1"));
+        QVERIFY(forwarded(c) == auth("ip", "10.0.0.1"));
         c.fromClient(auth("ldap", "ada:secret"), Start);
-        QVERIFY(passed(c) == auth("ldap", ""));
+        QVERIFY(forwarded(c) == auth("ldap", ""));
         c.fromClient(auth("hashed", tree::digestIdentity("ada:secret")), Start);
-        QVERIFY(passed(c) == auth("unknown", ""));
+        QVERIFY(forwarded(c) == auth("unknown", ""));
         c.fromClient(frame(int32(2) + int32(102) + int32(6) + "secret"), Start);  // SASL
-        QVERIFY(passed(c) == frame(int32(2) + int32(102) + int32(0)));
+        QVERIFY(forwarded(c) == frame(int32(2) + int32(102) + int32(0)));
         c.fromClient(frame(int32(3) + int32(102) + int32(7) + "secret"), Start);
-        QVERIFY(passed(c) == frame(int32(3) + int32(102)));
+        QVERIFY(forwarded(c) == frame(int32(3) + int32(102)));
     }
 
-    void requestsBeforeTheSessionWait() {
+    void queuesRequestsUntilSessionOpens() {
         ExternalConnection c(Id, Node, Start);
         c.fromClient(ConnectRequest + request(1) + request(2), Start);
-        QVERIFY(passed(c) == "<open>" + ConnectRequest);
+        QVERIFY(forwarded(c) == "<open>" + ConnectRequest);
         c.fromReplica(connectResponse(TimeoutMs, 5), false, Start, {});
-        QVERIFY(passed(c) == request(1) + request(2));
+        QVERIFY(forwarded(c) == request(1) + request(2));
         QVERIFY(c.session() == SessionId{5});
         QCOMPARE(c.timeoutMs(), TimeoutMs);
     }
 
-    void refusedSessionIsHandedOn() {
+    void forwardsSessionRejection() {
         ExternalConnection c(Id, Node, Start);
         c.fromClient(ConnectRequest, Start);
         c.takeCommands();
@@ -162,7 +162,7 @@ private slots:
         QVERIFY(c.takeOutput() == pingReply(0));
     }
 
-    void frozenReplicaOwesThePings() {
+    void defersPingRepliesWhileReplicaIsFrozen() {
         ExternalConnection c = established();
         c.setFrozen(true);
         c.fromClient(Ping + Ping, Start);
@@ -175,12 +175,12 @@ private slots:
         ExternalConnection c = established();
         QCOMPARE(c.nextPing().ms(), std::int64_t{0});  // at once: the reply to this ping tells the server's last zxid
         c.tick(Start, {});
-        QVERIFY(passed(c) == "<ping>");
+        QVERIFY(forwarded(c) == "<ping>");
         QCOMPARE(c.nextPing().ms(), std::int64_t{2000});
         c.tick(Start, VirtualTime::ofMs(1999));
         QVERIFY(!c.hasCommands());
         c.tick(Start, VirtualTime::ofMs(2000));
-        QVERIFY(passed(c) == "<ping>");
+        QVERIFY(forwarded(c) == "<ping>");
         QCOMPARE(c.nextPing().ms(), std::int64_t{4000});
     }
 
@@ -191,7 +191,7 @@ private slots:
         c.tick(Start, VirtualTime::ofMs(2000));
         QVERIFY(!c.hasCommands());
         c.tick(Start, VirtualTime::ofMs(4000));
-        QVERIFY(passed(c) == "<ping>");
+        QVERIFY(forwarded(c) == "<ping>");
     }
 
     void discardsRepliesToInjectedPings() {
@@ -200,7 +200,7 @@ private slots:
         QVERIFY(c.takeOutput() == reply(3, 9));
     }
 
-    void repliesArriveInPieces() {
+    void reassemblesFragmentedReplies() {
         ExternalConnection c = established();
         const std::string bytes = reply(1, 2);
         c.fromReplica(bytes.substr(0, 3), false, Start, {});
@@ -209,7 +209,7 @@ private slots:
         QVERIFY(c.takeOutput() == bytes);
     }
 
-    void silenceOfTheTimeoutIsTheEnd() {
+    void closesAfterSessionTimeout() {
         ExternalConnection c = established();
         c.tick(Start + TimeoutMs, {});
         QVERIFY(!c.finished());
@@ -217,7 +217,7 @@ private slots:
         c.tick(Start + TimeoutMs + 1, {});
         QVERIFY(c.finished());
         QVERIFY(c.abortive());
-        QVERIFY(passed(c) == "<close>");
+        QVERIFY(forwarded(c) == "<close>");
         QVERIFY(c.closeReason().english.find("no data received") != std::string::npos);
     }
 
@@ -230,7 +230,7 @@ private slots:
         QVERIFY(!c.finished());
     }
 
-    void waitingForASessionIsNoSilence() {
+    void doesNotTimeOutWhileWaitingForSession() {
         ExternalConnection c(Id, Node, Start);
         c.fromClient(ConnectRequest, Start);
         c.takeCommands();
@@ -241,17 +241,17 @@ private slots:
         QVERIFY(!c.finished());
     }
 
-    void ownStallIsForgiven() {
+    void gatewayStallDoesNotCountTowardTimeout() {
         ExternalConnection c = established();
         c.extendTimeout(10 * TimeoutMs);
         c.tick(Start + 10 * TimeoutMs, {});
         QVERIFY(!c.finished());
     }
 
-    void leavingBecomesAClose() {
+    void disconnectSendsClose() {
         ExternalConnection c = established();
         c.tcpClosed();
-        QVERIFY(passed(c) == "<close>");
+        QVERIFY(forwarded(c) == "<close>");
         QVERIFY(c.closeReason().empty());
     }
 
@@ -262,12 +262,12 @@ private slots:
         QVERIFY(!c.hasCommands());
     }
 
-    void leavingInsideAFrameIsNamed() {
+    void reportsDisconnectInMiddleOfFrame() {
         ExternalConnection c = established();
         c.fromClient(request(1).substr(0, 9), Start);
         c.tcpClosed();
         QVERIFY(c.closeReason().english.find("middle of a frame") != std::string::npos);
-        QVERIFY(passed(c) == "<close>");
+        QVERIFY(forwarded(c) == "<close>");
     }
 
     void rejectsInvalidFirstBytes_data() {
@@ -288,18 +288,18 @@ private slots:
         QVERIFY(!c.closeReason().empty());
     }
 
-    void impossibleLengthInASession_data() {
+    void rejectsInvalidFrameLengthInSession_data() {
         QTest::addColumn<int>("length");
         QTest::newRow("negative") << -1;
         QTest::newRow("shorter than a header") << 7;
         QTest::newRow("one byte too long") << 1048576;
     }
-    void impossibleLengthInASession() {
+    void rejectsInvalidFrameLengthInSession() {
         QFETCH(int, length);
         ExternalConnection c = established();
         c.fromClient(request(1) + int32(length) + std::string(7, 'x'), Start);
         QVERIFY(c.finished());
-        QVERIFY(passed(c) == request(1) + "<close>");
+        QVERIFY(forwarded(c) == request(1) + "<close>");
     }
 
     void acceptsMaxSizeFrame() {
@@ -307,10 +307,10 @@ private slots:
         const std::string longest = frame(int32(1) + int32(1) + std::string(codec::MaxFrame - 8, 'x'));
         c.fromClient(longest, Start);
         QVERIFY(!c.finished());
-        QVERIFY(passed(c) == longest);
+        QVERIFY(forwarded(c) == longest);
     }
 
-    void greetingHasALimit() {
+    void handshakeTimesOut() {
         ExternalConnection c(Id, Node, Start);
         c.fromClient(ConnectRequest.substr(0, 20), Start + 9000);
         c.tick(Start + ExternalConnection::HandshakeTimeoutMs, {});
@@ -320,11 +320,11 @@ private slots:
         QVERIFY(!c.hasCommands());
     }
 
-    void unansweredRequestsHoldBackTheNext() {
+    void limitsOutstandingRequests() {
         ExternalConnection c = established();
         for (int i = 1; i <= 100; ++i) {  // with short replies, only MaxOutstanding limits the requests in flight
             c.fromClient(request(i), Start);
-            passed(c);
+            forwarded(c);
             c.fromReplica(reply(i, 1), false, Start, {});
         }
         constexpr int Limit = ExternalConnection::MaxOutstanding;
@@ -335,11 +335,11 @@ private slots:
             if (i < Limit) expected += request(i + 1);
         }
         c.fromClient(sent, Start);
-        QVERIFY(passed(c) == expected);
+        QVERIFY(forwarded(c) == expected);
         c.tick(Start + 10 * TimeoutMs, {});
         QVERIFY(!c.finished());  // the client's input is held back, so the client does not count as silent
         c.fromReplica(reply(1, 1), false, Start, {});
-        QVERIFY(passed(c) == request(Limit + 1));
+        QVERIFY(forwarded(c) == request(Limit + 1));
     }
 
     void throttlesRequestsAfterLargeReplies() {
@@ -351,7 +351,8 @@ private slots:
         std::string first;
         for (int i = 1; i <= 16; ++i)
             first += request(i);
-        QVERIFY(passed(c) == first);  // each reply is assumed to take 1/16 of ResponseBudget until the first one comes
+        QVERIFY(forwarded(c) ==
+                first);  // each reply is assumed to take 1/16 of ResponseBudget until the first one comes
         const std::string longReply =
             frame(int32(1) + int64(1) + int32(0) + std::string(ExternalConnection::ResponseBudget - 100, 'x'));
         for (int i = 1; i < 16; ++i) {
@@ -360,17 +361,17 @@ private slots:
         }
         for (int i = 17; i <= 20; ++i) {
             c.fromReplica(longReply, false, Start, {});
-            QVERIFY(passed(c) == request(i));
+            QVERIFY(forwarded(c) == request(i));
         }
     }
 
-    void clientThatDoesNotReadIsNotServedFurther() {
+    void throttlesClientThatDoesNotRead() {
         ExternalConnection c = established();
         c.setOutputFull(true);
         c.fromClient(request(1), Start);
         QVERIFY(!c.hasCommands());
         c.setOutputFull(false);
-        QVERIFY(passed(c) == request(1));
+        QVERIFY(forwarded(c) == request(1));
     }
 
     void readingStopsAtTheByteLimit() {
@@ -383,7 +384,7 @@ private slots:
         QVERIFY(c.wantsInput());
     }
 
-    void deadReplicaTakesTheConnectionWithIt() {
+    void replicaCrashAbortsConnection() {
         ExternalConnection c = established();
         c.fromClient(request(1), Start);
         c.abort({});

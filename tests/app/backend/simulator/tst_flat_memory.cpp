@@ -16,10 +16,10 @@ namespace {
 
 /// Calls `act`, which does something `count` times, twice. Returns the bytes that each time of the second call leaves.
 template <class Act>
-double bytesLeft(int count, const Act& act) {
-    act(count);
+double retainedBytes(int count, const Act& action) {
+    action(count);
     const std::size_t before = mallinfo2().uordblks;
-    act(count);
+    action(count);
     return (static_cast<double>(mallinfo2().uordblks) - static_cast<double>(before)) / count;
 }
 
@@ -28,7 +28,7 @@ double bytesLeft(int count, const Act& act) {
 class TestFlatMemory : public QObject {
     Q_OBJECT
 private slots:
-    void aWriteLeavesNothingInMemory() {
+    void writesRetainNoMemory() {
         SimulatorRun run{sim::SimulatorConfig{}};
         const auto command = [&run](const std::string& text) {
             const auto parsed = command::parse(text);
@@ -48,13 +48,13 @@ private slots:
         run.runUntil(VirtualTime::ofMs(3000));
         command("client a at all");
         command("client a: create /x 1");
-        const double each = bytesLeft(15'000, write);
+        const double each = retainedBytes(15'000, write);
         QVERIFY2(each < 20, qPrintable(QStringLiteral("%1 bytes per write").arg(each)));
     }
 
     /// Programs that come, ask nothing and leave, as health checks do.
-    void aSessionLeavesNothingInMemory() {
-        const std::string closeSession = test::frame(test::big(1, 4) + test::big(0xfffffff5, 4));
+    void sessionsRetainNoMemory() {
+        const std::string closeSession = test::frame(test::bigEndian(1, 4) + test::bigEndian(0xfffffff5, 4));
         SimulatorRun run{sim::SimulatorConfig{}};
         run.runUntil(VirtualTime::ofMs(3000));
         const ConnectionId connection{1};
@@ -77,7 +77,7 @@ private slots:
             }
         };
         // Two transactions a session: the tables forget old ones in portions of 4096, and the counts end alike.
-        const double each = bytesLeft(6'144, visit);
+        const double each = retainedBytes(6'144, visit);
         QVERIFY2(each < 40, qPrintable(QStringLiteral("%1 bytes per session").arg(each)));
     }
 };

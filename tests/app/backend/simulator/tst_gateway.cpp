@@ -32,7 +32,7 @@ void connectTo(QTcpSocket& socket, quint16 port) {
 class GatewayTest : public QObject {
     Q_OBJECT
 private slots:
-    void listensOnABlock() {
+    void listensOnConsecutivePorts() {
         Gateway gateway(Replicas);
         QSignalSpy announced(&gateway, &Gateway::endpointsChanged);
         const quint16 first = listening(gateway);
@@ -45,7 +45,7 @@ private slots:
     }
 
     /// 127.0.0.2 is another address of this computer, as that in a network is.
-    void otherAddressesAreOpenOnlyIfSaid() {
+    void listensOnOtherAddressesOnlyIfRequested() {
         for (const auto address : {QHostAddress::LocalHost, QHostAddress::AnyIPv4}) {
             Gateway gateway(Replicas, QHostAddress(address));
             const quint16 port = listening(gateway);
@@ -57,12 +57,12 @@ private slots:
         }
     }
 
-    void busyPortOfTheBlock_data() {
+    void handlesBusyPortInRange_data() {
         QTest::addColumn<int>("whenBusy");
         QTest::newRow("refuse") << static_cast<int>(BusyPortPolicy::Fail);
         QTest::newRow("next block") << static_cast<int>(BusyPortPolicy::NextBlock);
     }
-    void busyPortOfTheBlock() {
+    void handlesBusyPortInRange() {
         QFETCH(int, whenBusy);
         QTcpServer other;
         quint16 first = 0;
@@ -80,7 +80,7 @@ private slots:
     }
 
     /// Port numbers end. A Lab whose block would go beyond them opens no port at all.
-    void aBlockEndsWithTheLastPort() {
+    void rejectsRangeBeyondLastPort() {
         QVERIFY(portRangeError(MaxPort - 2, 3).empty());
         SimulatorBackendOptions options;
         options.simulator.voters = 9;
@@ -88,16 +88,16 @@ private slots:
         for (const BusyPortPolicy whenBusy : {BusyPortPolicy::Fail, BusyPortPolicy::NextBlock}) {
             options.busyPortPolicy = whenBusy;
             SimulatorBackend ensemble(options);
-            QStringList told;
-            const auto tell = [&told](const Text& text) { told << QString::fromStdString(text.english); };
-            connect(&ensemble, &Backend::startFailed, this, tell);
-            connect(&ensemble, &Backend::logged, this, tell);
+            QStringList messages;
+            const auto collect = [&messages](const Text& text) { messages << QString::fromStdString(text.english); };
+            connect(&ensemble, &Backend::startFailed, this, collect);
+            connect(&ensemble, &Backend::logged, this, collect);
             QSignalSpy announced(&ensemble, &Backend::endpointsChanged);
             ensemble.start();
             QVERIFY(announced.isEmpty());
-            QCOMPARE(told.size(), 1);
-            QVERIFY2(told[0].startsWith(QLatin1String("client port 65531 is too high for 9 nodes")),
-                     qPrintable(told[0]));
+            QCOMPARE(messages.size(), 1);
+            QVERIFY2(messages[0].startsWith(QLatin1String("client port 65531 is too high for 9 nodes")),
+                     qPrintable(messages[0]));
             ensemble.stop();
         }
     }
@@ -148,7 +148,7 @@ private slots:
         connectTo(late, port);
     }
 
-    void aComputerThatIsOffResetsNobody() {
+    void poweredOffNodeSendsNoReset() {
         Gateway gateway(Replicas);
         QTcpSocket socket;
         connectTo(socket, listening(gateway));
@@ -159,7 +159,7 @@ private slots:
         QTRY_COMPARE(socket.state(), QAbstractSocket::UnconnectedState);
     }
 
-    void garbageHarmsOnlyItsOwnConnection() {
+    void garbageClosesOnlySendersConnection() {
         Gateway gateway(Replicas);
         QSignalSpy logged(&gateway, &Gateway::logged);
         const quint16 port = listening(gateway);

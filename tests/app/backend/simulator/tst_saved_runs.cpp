@@ -17,12 +17,12 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// The run with its whole trace as one batch.
-struct Live {
+struct LiveRun {
     test::RandomRun random;
     trace::Batch all;
 
-    explicit Live(std::uint64_t seed) : random(seed) {
-        while (auto batch = random.goOn())
+    explicit LiveRun(std::uint64_t seed) : random(seed) {
+        while (auto batch = random.advance())
             append(all, std::move(*batch));
     }
 };
@@ -43,8 +43,8 @@ class TstSavedRuns : public QObject {
     Q_OBJECT
 
     /// Saves the run, opens the file and plays it. Returns how it differs; empty: it does not.
-    QString playsToTheSame(SimulatorRun& run, const QString& live) {
-        const QString file = m_folder.filePath(u"run.scenario"_s);
+    QString replayDifference(SimulatorRun& run, const QString& live) {
+        const QString file = m_directory.filePath(u"run.scenario"_s);
         const QString saved = QString::fromStdString(run.log().text({"run"}, run.end()));
         if (const auto problem = writeScenario(file, saved)) return QString::fromStdString(problem->message());
         const auto opened = readScenario(file);
@@ -57,11 +57,11 @@ class TstSavedRuns : public QObject {
         return u"trace mismatch: got %1, expected %2\n"_s.arg(played, live) + saved;
     }
 
-    QTemporaryDir m_folder;
+    QTemporaryDir m_directory;
 
 private slots:
     /// Each call takes back a command of the user, or the time that has run since the last one.
-    void movesAreTakenBackOneByOne() {
+    void undoesMovesOneAtATime() {
         const auto run =
             scenario::parse("settle\nby user\nkill 1\nsettle\nrestart 1\nsettle\nat 2s\nkill 2\nat 3s\n", "f");
         QVERIFY(run.ok());
@@ -74,7 +74,7 @@ private slots:
 
     /// A client that has given its password may read again in the played run, and neither the trace nor the file holds
     /// the password.
-    void aSavedRunHoldsNoPassword() {
+    void savedRunContainsNoPassword() {
         SimulatorRun run{sim::SimulatorConfig()};
         for (const char* line : {"client ada at all", "client eve at all", "client ada: auth digest ada:secret",
                                  "client ada: create /diary Monday auth::cdrwa", "client eve: get /diary",
@@ -92,26 +92,26 @@ private slots:
         QVERIFY((reads == std::vector{tree::ErrorCode::NoAuth, tree::ErrorCode::Ok}));
         for (const Text& text : all.texts)
             QVERIFY2(text.english.find("secret") == std::string::npos, text.english.c_str());
-        const QString difference = playsToTheSame(run, digest(all, run.simulator().setting()));
+        const QString difference = replayDifference(run, digest(all, run.simulator().setting()));
         QVERIFY2(difference.isEmpty(), qPrintable(difference));
-        QFile saved(m_folder.filePath(u"run.scenario"_s));
+        QFile saved(m_directory.filePath(u"run.scenario"_s));
         QVERIFY(saved.open(QIODevice::ReadOnly));
         const QByteArray text = saved.readAll();
         QVERIFY(text.contains("auth hashed") && !text.contains("secret"));
     }
 
-    void aSavedRunGivesTheSameTrace() {
+    void replayProducesSameTrace() {
         const auto first = static_cast<std::uint64_t>(std::max(qEnvironmentVariableIntValue("QS_RUN_SEED"), 1));
         const int runs = qEnvironmentVariableIsSet("QS_RUNS") ? qEnvironmentVariableIntValue("QS_RUNS") : 300;
         for (std::uint64_t seed = first; seed < first + static_cast<std::uint64_t>(runs); ++seed) {
-            Live live(seed);
+            LiveRun live(seed);
             const QString trace = digest(live.all, live.random.run.simulator().setting());
-            QString difference = playsToTheSame(live.random.run, trace);
+            QString difference = replayDifference(live.random.run, trace);
             QVERIFY2(difference.isEmpty(), qPrintable(u"QS_RUN_SEED=%1 QS_RUNS=1: %2"_s.arg(seed).arg(difference)));
-            SimulatorRun again(*readScenario(m_folder.filePath(u"run.scenario"_s)));
+            SimulatorRun again(*readScenario(m_directory.filePath(u"run.scenario"_s)));
             while (again.playing())
                 again.step();
-            difference = playsToTheSame(again, trace);
+            difference = replayDifference(again, trace);
             QVERIFY2(difference.isEmpty(),
                      qPrintable(u"QS_RUN_SEED=%1 QS_RUNS=1, saved again: %2"_s.arg(seed).arg(difference)));
         }

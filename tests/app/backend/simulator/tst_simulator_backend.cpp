@@ -42,30 +42,30 @@ QString english(const Text& text) {
 class Consumer : public QObject {
 public:
     explicit Consumer(const SimulatorBackendOptions& options) : handle(std::make_unique<SimulatorBackend>(options)) {
-        Backend* ensemble = &handle.backend();
-        connect(ensemble, &Backend::batchReady, this, [this](const trace::BatchPtr& batch) {
+        Backend* backend = &handle.backend();
+        connect(backend, &Backend::batchReady, this, [this](const trace::BatchPtr& batch) {
             batches.push_back(batch);
-            for (const trace::Narration& saying : batch->narrations)
-                sayings.append(QString::fromStdString(saying.message.text));
+            for (const trace::Narration& narration : batch->narrations)
+                narrations.append(QString::fromStdString(narration.message.text));
             if (acknowledging) handle.backend().acknowledge();
         });
-        connect(ensemble, &Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
+        connect(backend, &Backend::commandFinished, this, [this](const QString& command, bool ok, const Text& text) {
             responses.append(command + (ok ? QStringLiteral(" ok ") : QStringLiteral(" error ")) + english(text));
         });
-        connect(ensemble, &Backend::leaderChanged, this, [this](NodeId now) { leader = now; });
-        connect(ensemble, &Backend::speedChanged, this,
-                [this](double, const Text& why) { paces.append(english(why)); });
-        connect(ensemble, &Backend::endpointsChanged, this, [this](const QList<Endpoint>& now) { endpoints = now; });
-        connect(ensemble, &Backend::clientsChanged, this, [this](const QList<ExternalClient>& now) { clients = now; });
-        connect(ensemble, &Backend::failed, this, [this](const Text& text) { failures.append(english(text)); });
-        connect(ensemble, &Backend::startFailed, this, [this](const Text& text) { busy.append(english(text)); });
-        connect(ensemble, &Backend::logged, this, [this](const Text& line) { log.append(english(line)); });
-        connect(ensemble, &Backend::statusReported, this, [this](const QString& text) { statuses.append(text); });
-        connect(ensemble, &Backend::goalReached, this, [this](quint64 record) { goals.append(record); });
-        connect(ensemble, &Backend::runReported, this, [this](const QString& text) { runs.append(text); });
-        connect(ensemble, &Backend::rateMeasured, this, [this](double records, double) { rates.append(records); });
-        connect(ensemble, &Backend::lessonAdvanced, this, [this](const LessonPosition& now) { lesson = now; });
-        connect(ensemble, &Backend::externalClientDelayed, this, [this](bool on) { waits.append(on); });
+        connect(backend, &Backend::leaderChanged, this, [this](NodeId now) { leader = now; });
+        connect(backend, &Backend::speedChanged, this,
+                [this](double, const Text& why) { speeds.append(english(why)); });
+        connect(backend, &Backend::endpointsChanged, this, [this](const QList<Endpoint>& now) { endpoints = now; });
+        connect(backend, &Backend::clientsChanged, this, [this](const QList<ExternalClient>& now) { clients = now; });
+        connect(backend, &Backend::failed, this, [this](const Text& text) { failures.append(english(text)); });
+        connect(backend, &Backend::startFailed, this, [this](const Text& text) { busy.append(english(text)); });
+        connect(backend, &Backend::logged, this, [this](const Text& line) { log.append(english(line)); });
+        connect(backend, &Backend::statusReported, this, [this](const QString& text) { statuses.append(text); });
+        connect(backend, &Backend::goalReached, this, [this](quint64 record) { goals.append(record); });
+        connect(backend, &Backend::runReported, this, [this](const QString& text) { runs.append(text); });
+        connect(backend, &Backend::rateMeasured, this, [this](double records, double) { rates.append(records); });
+        connect(backend, &Backend::lessonAdvanced, this, [this](const LessonPosition& now) { lesson = now; });
+        connect(backend, &Backend::externalClientDelayed, this, [this](bool on) { waits.append(on); });
         handle.start();
     }
 
@@ -96,19 +96,19 @@ public:
     }
     /// The command that delivers the message sent first of those under way; empty: only heartbeats are.
     std::string nextDelivery() const {
-        std::map<std::uint64_t, std::string> underWay;
+        std::map<std::uint64_t, std::string> inFlight;
         for (const auto& batch : batches) {
             for (const trace::Record& r : batch->records) {
                 if (const auto* sent = trace::as<trace::MessageSent>(r); sent && !trace::isHeartbeat(sent->kind))
-                    underWay[r.seq] =
+                    inFlight[r.seq] =
                         "deliver " + toString(r.node) + "->" + toString(sent->to) + " sent=" + std::to_string(r.seq);
-                if (const auto* received = trace::as<trace::MessageReceived>(r)) underWay.erase(received->sent);
-                if (const auto* dropped = trace::as<trace::MessageDropped>(r)) underWay.erase(dropped->sent);
+                if (const auto* received = trace::as<trace::MessageReceived>(r)) inFlight.erase(received->sent);
+                if (const auto* dropped = trace::as<trace::MessageDropped>(r)) inFlight.erase(dropped->sent);
             }
         }
-        return underWay.empty() ? std::string() : underWay.begin()->second;
+        return inFlight.empty() ? std::string() : inFlight.begin()->second;
     }
-    void user(const char* text) { handle.execute(command::parse(text).value(), trace::CommandSource::User); }
+    void executeAsUser(const char* text) { handle.execute(command::parse(text).value(), trace::CommandSource::User); }
     /// Waits until the ensemble's thread has finished its current work, and receives everything that it has emitted.
     void catchUp() {
         QMetaObject::invokeMethod(
@@ -120,14 +120,14 @@ public:
     std::vector<trace::BatchPtr> batches;
     bool acknowledging = true;
     QStringList responses;
-    QStringList paces;
+    QStringList speeds;
     QStringList failures;
     QStringList busy;
     QStringList log;
     QStringList statuses;
     QList<quint64> goals;
     QStringList runs;
-    QStringList sayings;
+    QStringList narrations;
     QList<double> rates;
     QList<bool> waits;
     LessonPosition lesson;
@@ -157,7 +157,7 @@ private slots:
         QVERIFY(seq > 50);
     }
 
-    void batchesCarryTheLamps() {
+    void batchesIncludeInvariantStatus() {
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         QVERIFY(std::any_of(consumer.batches.begin(), consumer.batches.end(),
@@ -173,13 +173,13 @@ private slots:
         QTest::qWait(300);
         QCOMPARE(consumer.batches.size(), received);
         QVERIFY(received <= Backend::MaxUnackedBatches + 2);
-        const VirtualTime stood = consumer.upTo();
+        const VirtualTime stoppedAt = consumer.upTo();
         consumer.acknowledging = true;
         for (std::size_t i = 0; i < received; ++i)
             consumer.handle.backend().acknowledge();
         QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > received + 1, WaitTimeoutMs);
         // The ensemble does not catch up on the 300 ms in which it waited. At 20x they would be 6 s of virtual time.
-        QVERIFY(consumer.batches[received]->endTime - stood < VirtualTime::ofMs(3000));
+        QVERIFY(consumer.batches[received]->endTime - stoppedAt < VirtualTime::ofMs(3000));
     }
 
     void pauseStopsTime() {
@@ -188,14 +188,14 @@ private slots:
         QTest::qWait(200);
         QCOMPARE(consumer.batches.size(), std::size_t{1});
         QCOMPARE(consumer.upTo().us, std::int64_t{0});
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces, QStringList{QStringLiteral("paused")}, WaitTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds, QStringList{QStringLiteral("paused")}, WaitTimeoutMs);
         consumer.handle.call(&TimeControl::setSpeed, app::Speed{false, false, 2.0});
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("2x"), WaitTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds.last(), QStringLiteral("2x"), WaitTimeoutMs);
     }
 
     /// The window sees a crash before time brings what follows from it, and so can pause between the two.
-    void timeWaitsUntilTheNewsAreRead() {
+    void waitsForGuiAfterNotableEvent() {
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         connect(&consumer.handle.backend(), &Backend::batchReady, &consumer, [&](const trace::BatchPtr& batch) {
@@ -207,7 +207,7 @@ private slots:
         consumer.handle.call(&TimeControl::setSpeed, app::Speed{false, false, 20.0, false, true});
         const VirtualTime before = consumer.upTo();
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() - before > VirtualTime::ofMs(2000), WaitTimeoutMs);  // time goes on
-        consumer.user("kill leader");
+        consumer.executeAsUser("kill leader");
         QTRY_COMPARE_WITH_TIMEOUT(consumer.count<trace::NodeKilled>(), 1, WaitTimeoutMs);
         QTest::qWait(200);
         std::vector<trace::Record> records;
@@ -222,13 +222,13 @@ private slots:
         SimulatorBackendOptions options = quick();
         options.speed = app::Speed{};
         Consumer consumer(options);
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.paces.contains(QStringLiteral("slow motion: messages in flight")),
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.speeds.contains(QStringLiteral("slow motion: messages in flight")),
                                  WaitTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, 2 * WaitTimeoutMs);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("1x"), WaitTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds.last(), QStringLiteral("1x"), WaitTimeoutMs);
     }
 
-    void stepEventHandlesOne() {
+    void stepEventHandlesOneEvent() {
         Consumer consumer(paused());
         QTRY_COMPARE_WITH_TIMEOUT(consumer.batches.size(), std::size_t{1}, WaitTimeoutMs);
         for (std::size_t i = 2; i < 20; ++i) {
@@ -254,7 +254,7 @@ private slots:
         }
     }
 
-    void withoutAMessageUnderWayStepMessageSaysSo() {
+    void stepMessageReportsNoMessagesInFlight() {
         Consumer consumer(paused());
         RunGoal settled;
         settled.time = VirtualTime::ofMs(10'000);
@@ -265,20 +265,20 @@ private slots:
                                   WaitTimeoutMs);
         consumer.catchUp();
         QCOMPARE(consumer.upTo().us, settled.time.us);
-        consumer.user("kill leader");
+        consumer.executeAsUser("kill leader");
         consumer.handle.call(&TimeControl::stepMessage);  // the next message belongs to an election
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > settled.time, WaitTimeoutMs);
         QCOMPARE(consumer.log.size(), 1);
     }
 
     /// So it is while a scenario plays, and where the next message is far away.
-    void aStepNeverJumps_data() {
+    void stepNeverSkipsAhead_data() {
         QTest::addColumn<QByteArray>("scenario");
         QTest::addRow("scenario is waiting") << QByteArray("expect leader\nwait 2s\nwait 30s\nkill leader\n");
         QTest::addRow("two of five nodes are LOOKING")
             << QByteArray("expect leader\nkill 1,2,3\nwait 40s\nwait 100s\nheal all\n");
     }
-    void aStepNeverJumps() {
+    void stepNeverSkipsAhead() {
         QFETCH(QByteArray, scenario);
         SimulatorBackendOptions options = paused();
         const std::string text = "ensemble zab replicas=5 seed=3\n" + scenario.toStdString();
@@ -304,7 +304,7 @@ private slots:
     }
 
     /// By hand a write goes from message to message, and no time passes. Nobody misses a heartbeat afterwards.
-    void byHandTimeStandsAndMessagesArriveOneByOne() {
+    void manualDeliveryDoesNotAdvanceTime() {
         SimulatorBackendOptions options = paused();
         Consumer consumer(options);
         RunGoal settled;
@@ -312,15 +312,15 @@ private slots:
         consumer.handle.call(&TimeControl::runUntil, settled);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
         consumer.handle.call(&TimeControl::setSpeed, app::Speed{true, true, 1.0, true});
-        consumer.user("client x at all");
-        consumer.user("client x: create /x");
+        consumer.executeAsUser("client x at all");
+        consumer.executeAsUser("client x: create /x");
         int delivered = 0;
         for (; delivered < 100; ++delivered) {
             consumer.handle.call(&Backend::reportStatus);
             QTRY_COMPARE_WITH_TIMEOUT(consumer.statuses.size(), delivered + 1, WaitTimeoutMs);
             const std::string next = consumer.nextDelivery();
             if (next.empty()) break;
-            consumer.user(next.c_str());
+            consumer.executeAsUser(next.c_str());
             QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), delivered + 3, WaitTimeoutMs);
             QVERIFY2(consumer.responses.last().contains(QStringLiteral(" ok ")), qPrintable(consumer.responses.last()));
         }
@@ -358,11 +358,11 @@ private slots:
     }
 
     /// While only heartbeats are under way, a few batches a second are enough.
-    void aQuietEnsembleSendsFewBatches() {
+    void idleEnsembleSendsFewBatches() {
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         consumer.handle.call(&TimeControl::setSpeed, app::Speed{});
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("1x"), WaitTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds.last(), QStringLiteral("1x"), WaitTimeoutMs);
         const VirtualTime quiet = consumer.upTo() + VirtualTime::ofMs(300);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > quiet, WaitTimeoutMs);
         QElapsedTimer wall;
@@ -373,18 +373,18 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() >= end, WaitTimeoutMs);
         const auto sent = static_cast<qint64>(consumer.batches.size() - before);
         QVERIFY2(sent >= 2 && sent <= 1 + 5 * wall.elapsed() / 1000, qPrintable(QString::number(sent)));
-        consumer.user("client x at all");
+        consumer.executeAsUser("client x at all");
         QTRY_VERIFY_WITH_TIMEOUT(consumer.count<trace::SessionOpened>() == 1, WaitTimeoutMs);
     }
 
     void respondsToCommandsInOrder() {
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
-        consumer.user("kill 2");
-        consumer.user("kill 2");
+        consumer.executeAsUser("kill 2");
+        consumer.executeAsUser("kill 2");
         consumer.handle.call(&Backend::reportStatus);
-        consumer.user("restart 2");
-        consumer.user("conn 5 open 1");
+        consumer.executeAsUser("restart 2");
+        consumer.executeAsUser("conn 5 open 1");
         QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), 4, WaitTimeoutMs);
         QVERIFY(consumer.responses[0].startsWith(QStringLiteral("kill 2 ok")));
         QVERIFY(consumer.responses[1].startsWith(QStringLiteral("kill 2 error")));
@@ -411,7 +411,7 @@ private slots:
         QCOMPARE(socket.readAll(), QByteArray("imok"));
     }
 
-    void theConnectionOfAProgramIsBroken() {
+    void closesExternalConnectionOnCommand() {
         SimulatorBackendOptions options = quick();
         options.clientPort = 24415;
         Consumer consumer(options);
@@ -420,11 +420,12 @@ private slots:
         socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
         QTRY_COMPARE_WITH_TIMEOUT(socket.state(), QAbstractSocket::ConnectedState, WaitTimeoutMs);
         QTRY_VERIFY_WITH_TIMEOUT(!consumer.clients.isEmpty(), WaitTimeoutMs);
-        consumer.user(("conn " + std::to_string(consumer.clients.first().connection.value) + " close").c_str());
+        consumer.executeAsUser(
+            ("conn " + std::to_string(consumer.clients.first().connection.value) + " close").c_str());
         QTRY_COMPARE_WITH_TIMEOUT(socket.state(), QAbstractSocket::UnconnectedState, WaitTimeoutMs);
         QCOMPARE(socket.error(), QAbstractSocket::RemoteHostClosedError);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.clients.isEmpty(), WaitTimeoutMs);
-        consumer.user("conn 999 close");
+        consumer.executeAsUser("conn 999 close");
         QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), 2, WaitTimeoutMs);
         QVERIFY(consumer.responses.last().contains(QStringLiteral("error that connection does not exist")));
     }
@@ -436,21 +437,21 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
         const quint16 port = consumer.endpoints[1].port;
         QVERIFY(port != 0);
-        consumer.user("kill 2");
+        consumer.executeAsUser("kill 2");
         QTRY_COMPARE_WITH_TIMEOUT(consumer.endpoints[1].port, quint16{0}, WaitTimeoutMs);
-        consumer.user("restart 2");
+        consumer.executeAsUser("restart 2");
         QTRY_COMPARE_WITH_TIMEOUT(consumer.endpoints[1].port, port, WaitTimeoutMs);
     }
 
-    void busyPortEndsOrMovesOn() {
+    void busyPortFailsOrUsesNextRange() {
         QTcpServer other;
         QVERIFY(other.listen(QHostAddress(QHostAddress::LocalHost)));
         SimulatorBackendOptions options = quick();
         options.clientPort = other.serverPort();
-        Consumer window(options);
-        QTRY_VERIFY_WITH_TIMEOUT(window.leader, WaitTimeoutMs);
-        QVERIFY(window.endpoints[0].port > other.serverPort());
-        QVERIFY(window.log.first().startsWith(QStringLiteral("port %1 is in use").arg(other.serverPort())));
+        Consumer gui(options);
+        QTRY_VERIFY_WITH_TIMEOUT(gui.leader, WaitTimeoutMs);
+        QVERIFY(gui.endpoints[0].port > other.serverPort());
+        QVERIFY(gui.log.first().startsWith(QStringLiteral("port %1 is in use").arg(other.serverPort())));
         options.busyPortPolicy = BusyPortPolicy::Fail;
         Consumer headless(options);
         QTRY_COMPARE_WITH_TIMEOUT(headless.busy.size(), 1, WaitTimeoutMs);
@@ -458,7 +459,7 @@ private slots:
         QVERIFY(headless.batches.empty());
     }
 
-    void failedCheckEndsThisEnsembleAndNamesAReport() {
+    void failedCheckStopsOnlyThisBackendAndWritesReport() {
         SimulatorBackendOptions impossible = quick();
         impossible.simulator.voters = 12;  // the engine takes at most 9
         impossible.simulator.seed = 4711;
@@ -472,7 +473,7 @@ private slots:
         QVERIFY(report.open(QIODevice::ReadOnly));
         QVERIFY(report.readAll().contains("seed=4711"));
         report.remove();
-        consumer.user("kill 1");
+        consumer.executeAsUser("kill 1");
         QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), 1, WaitTimeoutMs);
         QVERIFY(consumer.responses[0].contains(QStringLiteral(" error ")));
         QTRY_VERIFY_WITH_TIMEOUT(healthy.leader, WaitTimeoutMs);
@@ -486,7 +487,7 @@ private slots:
         goal.event = trace::Event(trace::EpochEstablished{}).index();
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
-        QCOMPARE(consumer.paces.last(), QStringLiteral("paused"));
+        QCOMPARE(consumer.speeds.last(), QStringLiteral("paused"));
         std::size_t found = 0;
         const trace::Record* met = nullptr;
         for (const auto& batch : consumer.batches) {
@@ -515,21 +516,21 @@ private slots:
         consumer.handle.call(&TimeControl::runUntil, goal);  // this moment has passed already
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 2, WaitTimeoutMs);
         QCOMPARE(consumer.upTo().us, std::int64_t{40'123'000});
-        consumer.user("client x at all");
-        consumer.user("client x: create /x");
+        consumer.executeAsUser("client x at all");
+        consumer.executeAsUser("client x: create /x");
         goal.kind = RunGoal::Kind::Committed;
         goal.zxid = Zxid::of(Epoch{1}, 2);
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 3, WaitTimeoutMs);
         QVERIFY(consumer.goals.last() != 0);
-        consumer.user("kill leader");
+        consumer.executeAsUser("kill leader");
         goal.kind = RunGoal::Kind::RoleChange;
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 4, WaitTimeoutMs);
         QVERIFY(consumer.goals.last() > consumer.goals.at(2));
     }
 
-    void aChangeOfPhaseIsNoChangeOfRole() {
+    void phaseChangeIsNotRoleChange() {
         const auto meets = [](trace::Role role, trace::Phase phase) {
             const trace::RoleChanged changed{role, phase, NodeId{1}, Epoch{1}, {}};
             return RunGoal{RunGoal::Kind::RoleChange}.metBy({1, {}, 0, NodeId{1}, trace::Event{changed}});
@@ -554,7 +555,7 @@ private slots:
             socket.connectToHost(QHostAddress(QHostAddress::LocalHost), consumer.endpoints[0].port);
             socket.write("ruok");
             QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), i, WaitTimeoutMs);
-            QCOMPARE(consumer.paces.last(), QStringLiteral("paused"));
+            QCOMPARE(consumer.speeds.last(), QStringLiteral("paused"));
         }
     }
 
@@ -565,7 +566,7 @@ private slots:
         goal.time = VirtualTime::ofMs(1);
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
-        QCOMPARE(consumer.paces.last(), QStringLiteral("paused"));
+        QCOMPARE(consumer.speeds.last(), QStringLiteral("paused"));
     }
 
     void speedChangeCancelsGoal() {
@@ -576,20 +577,20 @@ private slots:
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, WaitTimeoutMs);
         consumer.handle.call(&TimeControl::setSpeed, app::Speed{true, true, 1.0});
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.paces.last(), QStringLiteral("paused"), WaitTimeoutMs);
-        const VirtualTime stood = consumer.upTo();
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds.last(), QStringLiteral("paused"), WaitTimeoutMs);
+        const VirtualTime stoppedAt = consumer.upTo();
         QTest::qWait(150);
-        QCOMPARE(consumer.upTo().us, stood.us);
+        QCOMPARE(consumer.upTo().us, stoppedAt.us);
         QVERIFY(consumer.goals.isEmpty());
     }
 
-    void saysHowMuchHappens() {
+    void reportsRecordRate() {
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(!consumer.rates.isEmpty() && consumer.rates.first() > 0, WaitTimeoutMs);
     }
 
     /// Time stands while the lesson waits. The task is done by a command of the user.
-    void aLessonWaitsForItsPupil() {
+    void lessonWaitsForStudent() {
         using Stage = LessonPosition::Stage;
         SimulatorBackendOptions options = quick();
         options.scenario = *scenario::parse(
@@ -605,7 +606,7 @@ private slots:
         QVERIFY(consumer.upTo() == asked);
         consumer.handle.call(&LessonControl::continueLesson);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Task, {"kill 3"}}), WaitTimeoutMs);
-        consumer.user("kill 3");
+        consumer.executeAsUser("kill 3");
         QTRY_VERIFY_WITH_TIMEOUT(consumer.lesson == (LessonPosition{1, Stage::Explanation}), WaitTimeoutMs);
         QVERIFY(consumer.upTo() > asked);
         consumer.handle.call(&LessonControl::continueLesson);
@@ -633,25 +634,25 @@ private slots:
 
     /// The saved text of a live run gives the same trace again, in a scenario::Runner and in an ensemble that repeats
     /// the run.
-    void aSavedRunIsTheSameRun() {
+    void savedRunReproducesTrace() {
         SimulatorBackendOptions options = quick();
         options.simulator.seed = 5;
         Consumer live(options);
         QTRY_VERIFY_WITH_TIMEOUT(live.leader, WaitTimeoutMs);
-        live.user("kill leader");
-        live.user("client x at all");
-        live.user("client x: create /x \"1\"");
-        live.user("kill 9");  // refused: there is no node 9
+        live.executeAsUser("kill leader");
+        live.executeAsUser("client x at all");
+        live.executeAsUser("client x: create /x \"1\"");
+        live.executeAsUser("kill 9");  // refused: there is no node 9
         QTRY_COMPARE_WITH_TIMEOUT(live.responses.size(), 4, WaitTimeoutMs);
         const VirtualTime then = live.upTo();
         QTRY_VERIFY_WITH_TIMEOUT(live.upTo() > then + VirtualTime::ofMs(3000), WaitTimeoutMs);
         live.handle.call(&TimeControl::setSpeed, app::Speed{true, true, 1.0});
         live.handle.call(&RunRecorder::setRecording, true);
-        live.user("hold all<->all");
+        live.executeAsUser("hold all<->all");
         live.handle.call(&TimeControl::stepEvent);
-        live.user("hold timers all");
+        live.executeAsUser("hold timers all");
         live.handle.call(&TimeControl::stepMessage);
-        live.user("restart all");
+        live.executeAsUser("restart all");
         live.handle.call(&RunRecorder::reportRun, {"saved \"here\""});
         live.handle.stop();
         QCoreApplication::sendPostedEvents();
@@ -673,10 +674,10 @@ private slots:
         again.scenario = *saved;
         again.replay = true;
         Consumer repeated(again);
-        repeated.user("kill 1");  // refused while a saved run is repeated
+        repeated.executeAsUser("kill 1");  // refused while a saved run is repeated
         QTRY_COMPARE_WITH_TIMEOUT(repeated.goals.size(), 1, WaitTimeoutMs);
         QCOMPARE(repeated.upTo().us, live.upTo().us);
-        QCOMPARE(repeated.paces.last(), QStringLiteral("paused"));
+        QCOMPARE(repeated.speeds.last(), QStringLiteral("paused"));
         QCOMPARE(repeated.hash(again), live.hash(options));
         QTRY_COMPARE_WITH_TIMEOUT(repeated.responses.size(), 1, WaitTimeoutMs);
     }
@@ -692,7 +693,7 @@ private slots:
         QVERIFY2(consumer.log.isEmpty(), qPrintable(consumer.log.join(u'\n')));
     }
 
-    void playsAScenarioAlongItsOwnTimeline() {
+    void playsScenarioOnItsTimeline() {
         SimulatorBackendOptions options = quick();
         const auto scenario = scenario::parse(
             "scenario \"s\"\nensemble zab replicas=5 seed=3\nexpect leader as A\nsay \"There is one.\"\n"
@@ -700,14 +701,14 @@ private slots:
             "s");
         options.scenario = *scenario;
         Consumer consumer(options);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.sayings,
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.narrations,
                                   (QStringList{QStringLiteral("There is one."), QStringLiteral("It is dead.")}),
                                   WaitTimeoutMs);
         QVERIFY(consumer.upTo() >= VirtualTime::ofMs(4000));
     }
 
     /// At the calm pace an election takes some ten seconds.
-    void theFirstElectionIsShownOnlyIfTheScenarioSpeaksOfIt() {
+    void skipsFirstElectionUnlessNarrated() {
         SimulatorBackendOptions options;
         options.clientPort = 0;
         options.scenario = *scenario::parse("expect leader\nwait 1s\nsay \"There is one.\"\n", "s");
@@ -716,30 +717,30 @@ private slots:
         QVERIFY(late.batches.front()->endTime > VirtualTime::ofMs(100));
         options.scenario = *scenario::parse("say \"Three nodes start.\"\nexpect leader\n", "s");
         Consumer early(options);
-        QTRY_COMPARE_WITH_TIMEOUT(early.sayings, QStringList{QStringLiteral("Three nodes start.")}, WaitTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(early.narrations, QStringList{QStringLiteral("Three nodes start.")}, WaitTimeoutMs);
         QVERIFY(early.batches.front()->endTime == VirtualTime{});
         QVERIFY(!early.leader);
     }
 
     /// The story keeps its last sentence: a failure is told beside it.
-    void aStepThatFailsIsNoSentenceOfTheStory() {
+    void failedStepDoesNotReplaceNarration() {
         SimulatorBackendOptions options = quick();
         options.scenario = *scenario::parse("say \"Three nodes.\"\nkill 1\nexpect role 1 leading within 1s\n", "s");
         Consumer consumer(options);
         QTRY_VERIFY_WITH_TIMEOUT(!consumer.log.filter(QStringLiteral("s:3")).isEmpty(), WaitTimeoutMs);
-        QCOMPARE(consumer.sayings, QStringList{QStringLiteral("Three nodes.")});
+        QCOMPARE(consumer.narrations, QStringList{QStringLiteral("Three nodes.")});
     }
 
     /// A fault by hand ends the scenario, whose steps no longer fit. After a write by hand it goes on, and ends in the
     /// same quiet way if a step fails.
-    void aScenarioEndsWhenTheUserTakesOver_data() {
+    void scenarioEndsWhenUserTakesOver_data() {
         QTest::addColumn<QString>("command");
         QTest::addColumn<QString>("scenario");
         QTest::newRow("fault") << QStringLiteral("kill 1") << QStringLiteral("wait 600s\nsay late\n");
         QTest::newRow("write followed by a failing step")
             << QStringLiteral("client ada at 1") << QStringLiteral("expect role 1 leading within 4s\n");
     }
-    void aScenarioEndsWhenTheUserTakesOver() {
+    void scenarioEndsWhenUserTakesOver() {
         QFETCH(QString, command);
         QFETCH(QString, scenario);
         SimulatorBackendOptions options = quick();
@@ -747,15 +748,15 @@ private slots:
         Consumer consumer(options);
         int ends = 0;
         connect(&consumer.handle.backend(), &Backend::scenarioInterrupted, &consumer, [&ends] { ++ends; });
-        consumer.user(qPrintable(command));
+        consumer.executeAsUser(qPrintable(command));
         QTRY_COMPARE_WITH_TIMEOUT(ends, 1, WaitTimeoutMs);
-        QVERIFY(consumer.sayings.isEmpty());
+        QVERIFY(consumer.narrations.isEmpty());
         QVERIFY(consumer.log.filter(QStringLiteral("s:")).isEmpty());
     }
 
     /// At the calm pace, each sentence stands until it can be read. Who gives a command, pauses and continues, or makes
     /// a step, need not wait.
-    void aSentenceStandsUntilItCanBeRead() {
+    void showsCaptionLongEnoughToRead() {
         SimulatorBackendOptions options = quick();
         options.speed = app::Speed{};
         std::string text;
@@ -768,14 +769,14 @@ private slots:
         const qint64 readingMs = SimulatorClock::readingTimeUs({"A", {}}) / 1000;
         Consumer consumer(options);
         const auto reaches = [&](int number) {
-            const auto said = [&] { return consumer.sayings.size() >= number; };
-            return QTest::qWaitFor(said, WaitTimeoutMs) && consumer.sayings.size() == number;
+            const auto hasEnough = [&] { return consumer.narrations.size() >= number; };
+            return QTest::qWaitFor(hasEnough, WaitTimeoutMs) && consumer.narrations.size() == number;
         };
         QVERIFY(reaches(1));
         QVERIFY(reaches(2));
         QVERIFY(since.elapsed() >= readingMs);
-        QVERIFY(consumer.paces.contains(QStringLiteral("pausing so that you can read the caption")));
-        consumer.user("client ada at 1");
+        QVERIFY(consumer.speeds.contains(QStringLiteral("pausing so that you can read the caption")));
+        consumer.executeAsUser("client ada at 1");
         QVERIFY(reaches(3));
         since.start();
         consumer.handle.call(&TimeControl::setSpeed, app::Speed{true, true, 1.0});
@@ -785,10 +786,10 @@ private slots:
         QVERIFY(since.elapsed() >= readingMs);
         consumer.handle.call(&TimeControl::setSpeed, app::Speed{true, true, 1.0});
         consumer.handle.call(&TimeControl::stepEvent);
-        QTRY_COMPARE_WITH_TIMEOUT(consumer.sayings.size(), 7, WaitTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(consumer.narrations.size(), 7, WaitTimeoutMs);
     }
 
-    void aScenarioWaitsAtItsStartWhenPaused() {
+    void pausedScenarioWaitsAtStart() {
         SimulatorBackendOptions options = paused();
         options.scenario = *scenario::parse("kill 1\n", "s");
         Consumer consumer(options);

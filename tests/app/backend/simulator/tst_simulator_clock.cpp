@@ -48,7 +48,7 @@ double secondsUntil(sim::Simulator& simulator, Done done) {
 class SimulatorClockTest : public QObject {
     Q_OBJECT
 private slots:
-    void fixedSpeed() {
+    void runsAtFixedSpeed() {
         SimulatorClock clock;
         clock.setSpeed(app::Speed{false, false, 2.5});
         clock.grant(4000);
@@ -70,12 +70,12 @@ private slots:
     }
 
     /// What a class is shown first, in an ensemble of three and of five: the write at a follower, then at the leader.
-    void aWriteTakesFiveSeconds_data() {
+    void writeTakesFiveSeconds_data() {
         QTest::addColumn<int>("voters");
         QTest::addRow("3") << 3;
         QTest::addRow("5") << 5;
     }
-    void aWriteTakesFiveSeconds() {
+    void writeTakesFiveSeconds() {
         QFETCH(int, voters);
         sim::Simulator simulator = settled(voters);
         execute(simulator, "client you at all");  // its session opens within the first write
@@ -87,8 +87,8 @@ private slots:
         }
     }
 
-    void anElectionTakesFifteenSeconds_data() { aWriteTakesFiveSeconds_data(); }
-    void anElectionTakesFifteenSeconds() {
+    void electionTakesFifteenSeconds_data() { writeTakesFiveSeconds_data(); }
+    void electionTakesFifteenSeconds() {
         QFETCH(int, voters);
         sim::Simulator simulator = settled(voters);
         execute(simulator, "kill leader");
@@ -97,7 +97,7 @@ private slots:
     }
 
     /// A minority that goes on looking sends its votes again and again. That slows nothing down.
-    void votesOfALonelyMinorityDoNotSlowTime() {
+    void minorityVotesDoNotTriggerSlowMotion() {
         sim::Simulator simulator = settled(5);
         execute(simulator, "cut 1,2<->3,4,5");
         simulator.runUntil(simulator.now() + VirtualTime::ofMs(10'000));
@@ -108,7 +108,7 @@ private slots:
     }
 
     /// A link that is 50 times as slow takes a few seconds more, not 40; and its message never jumps.
-    void aLateMessageIsHurriedSmoothly() {
+    void speedsUpSmoothlyForDelayedMessage() {
         sim::Simulator simulator = settled(3);
         execute(simulator, "delay leader->all 500ms");
         execute(simulator, "client x at leader");
@@ -126,14 +126,14 @@ private slots:
     }
 
     /// A line takes 4 to 6 s to read, in English as in Chinese.
-    void aLineCanBeRead_data() {
+    void allowsTimeToReadCaption_data() {
         QTest::addColumn<QString>("english");
         QTest::addColumn<QString>("chinese");
         QTest::addRow("English") << QStringLiteral("A quorum has it on disk: it is committed, and can never be lost.")
                                  << QString();
         QTest::addRow("Chinese") << QString() << QStringLiteral("法定人数的节点已将它落盘：它已提交，再也不会丢失了。");
     }
-    void aLineCanBeRead() {
+    void allowsTimeToReadCaption() {
         QFETCH(QString, english);
         QFETCH(QString, chinese);
         const qint64 us = SimulatorClock::readingTimeUs({english.toStdString(), chinese.toStdString()});
@@ -141,7 +141,7 @@ private slots:
     }
 
     /// A busy ensemble would hardly get on if time stood at each of its commits. At other paces it never stands.
-    void timeStandsAtACommitNowAndThen() {
+    void rateLimitsPausesAtCommits() {
         const trace::Record commit{1, {}, 0, NodeId{3}, trace::Committed{{}, {}, 0b1010}};
         SimulatorClock clock = slowMotionClock();
         clock.updateSpeed(Write, {});
@@ -163,23 +163,23 @@ private slots:
     }
 
     /// The messages that follow at once would push away the sentence that explains Paxos.
-    void timeStandsWhereAValueIsTakenOver() {
+    void pausesWhenProposerAdoptsValue() {
         trace::ValueProposed proposed;
         const trace::Record own{1, {}, 0, NodeId{2}, proposed};
         proposed.reporter = NodeId{4};
-        const trace::Record takenOver{2, {}, 0, NodeId{2}, proposed};
+        const trace::Record adopted{2, {}, 0, NodeId{2}, proposed};
         SimulatorClock clock = slowMotionClock();
         clock.observe({&own, 1});
         clock.grant(4000);
         QCOMPARE(clock.reachableTime({}).us, std::int64_t{4000});
-        clock.observe({&takenOver, 1});
+        clock.observe({&adopted, 1});
         clock.grant(slow_motion::ValueAdoptedUs);
         QCOMPARE(clock.reachableTime({}).us, std::int64_t{0});
         clock.grant(4000);
         QCOMPARE(clock.reachableTime({}).us, std::int64_t{4000});
     }
 
-    void spendingAtTwoSpeeds() {
+    void spendsBudgetAcrossSpeedChange() {
         SimulatorClock clock = slowMotionClock();
         clock.grant(4000);
         clock.updateSpeed(Write, {});
@@ -209,7 +209,7 @@ private slots:
         QCOMPARE(clock.reachableTime({}).us, std::int64_t{0});
     }
 
-    void reports() {
+    void reportsSpeedAndReason() {
         SimulatorClock clock = slowMotionClock();
         QCOMPARE(clock.report(16'000).reason.english, std::string("1x"));
         clock.updateSpeed(Write, {});

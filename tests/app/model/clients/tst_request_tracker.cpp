@@ -12,13 +12,13 @@ using namespace qs::app;
 
 namespace {
 
-struct Bench {
+struct Fixture {
     test::SmallEnsemble ensemble;
     ClientInfo clients{ensemble.index};
     const RequestTracker& tracker = clients.requests;
     std::vector<RequestOutcome> responses;
 
-    Bench() {
+    Fixture() {
         ensemble.observer = [this](const trace::Batch&) { clients.finishBatch(); };
         QObject::connect(&clients, &ClientInfo::responseReceived,
                          [this](const RequestOutcome& each) { responses.push_back(each); });
@@ -35,8 +35,8 @@ class TstRequestTracker : public QObject {
     Q_OBJECT
 
 private slots:
-    void a_refusal_finds_its_request() {
-        Bench b;
+    void matchesErrorToRequest() {
+        Fixture b;
         b.run("client ada: create /a x");
         b.run("client ada: create /a x");
         QCOMPARE(b.responses.size(), std::size_t{2});
@@ -46,8 +46,8 @@ private slots:
         QCOMPARE(b.responses[1].request.path, std::string("/a"));
     }
 
-    void a_session_gets_the_name_of_the_only_client_that_can_be_it() {
-        Bench b;
+    void mapsSessionToOnlyPossibleClient() {
+        Fixture b;
         b.ensemble.responds = false;
         b.ensemble.run("client ada: create /a x");
         b.run("client bob: create /b x");
@@ -57,8 +57,8 @@ private slots:
     }
 
     /// A client that only stays at its node has its name, too, so that no view has to call it by its session.
-    void a_session_has_a_name_before_its_first_request() {
-        Bench b;
+    void namesSessionBeforeFirstRequest() {
+        Fixture b;
         const auto open = [&b](std::uint32_t connection, std::int64_t session) {
             b.ensemble.record(b.ensemble.Leader, trace::ClientConnected{ConnectionId{connection}, false});
             b.ensemble.record(b.ensemble.Leader,
@@ -76,8 +76,8 @@ private slots:
         QCOMPARE(b.tracker.clientOf(SessionId{0x73}), std::string());
     }
 
-    void equal_requests_at_once_find_their_clients() {
-        Bench b;
+    void distinguishesIdenticalConcurrentRequests() {
+        Fixture b;
         b.ensemble.responds = false;
         for (const char* text :
              {"client bob at 1", "client ada at 1", "client bob: create /a x", "client ada: create /a x"})
@@ -88,8 +88,8 @@ private slots:
     }
 
     /// The program of ada opens a second session, while a request of the first one still waits.
-    void a_new_session_is_that_of_a_client_without_one() {
-        Bench b;
+    void assignsNewSessionToClientWithoutSession() {
+        Fixture b;
         b.run("client ada: create /a x");
         b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});
         for (const char* command : {"client ada: get /a", "client ada-2 at 1", "client ada-2: get /a"})
@@ -106,8 +106,8 @@ private slots:
     }
 
     /// A store without a leader has no history: a client reads what its node has on disk, siblings beside each other.
-    void a_client_of_a_store_reads_what_its_node_has() {
-        Bench b;
+    void apStoreClientReadsLocalVersions() {
+        Fixture b;
         std::vector<trace::TxnRef> writes;
         for (const char* data : {"1", "2", "3"})
             writes.push_back(b.ensemble.apply(tree::SetDataTxn{"/a", tree::Data(data), 0}));
@@ -120,8 +120,8 @@ private slots:
         QCOMPARE(b.responses.back().read->data, std::optional<std::string>("2\n1"));
     }
 
-    void a_refused_multi_says_what_refused_it() {
-        Bench b;
+    void reportsErrorOfFailedMulti() {
+        Fixture b;
         b.run("client ada: create /a x");
         b.run("client ada: multi set /a y 0; create /a z");
         QVERIFY(b.responses.back().error == tree::ErrorCode::NodeExists);
@@ -129,8 +129,8 @@ private slots:
         QVERIFY(b.responses.back().error == tree::ErrorCode::Ok);
     }
 
-    void a_lost_connection_leaves_the_outcome_unknown() {
-        Bench b;
+    void connectionLossLeavesOutcomeUnknown() {
+        Fixture b;
         b.ensemble.responds = false;
         b.run("client ada: set /a x");
         QVERIFY(b.responses.empty());
@@ -140,8 +140,8 @@ private slots:
         QVERIFY(!b.responses[0].isOutcomeKnown);
     }
 
-    void so_does_a_server_that_is_killed() {
-        Bench b;
+    void serverCrashLeavesOutcomeUnknown() {
+        Fixture b;
         b.ensemble.responds = false;
         b.run("client ada: set /a x");
         b.ensemble.record(b.ensemble.Leader, trace::NodeKilled{1});
@@ -151,8 +151,8 @@ private slots:
     }
 
     /// The session of a program that was killed lives on for a while, and must not pass for that of the new one.
-    void a_program_started_anew_takes_its_name_over() {
-        Bench b;
+    void restartedProgramTakesOverName() {
+        Fixture b;
         const SessionId killed{0x77};
         const SessionId fresh{0x78};
         const auto open = [&b](std::uint32_t number, SessionId session, bool resumed) {
@@ -178,7 +178,7 @@ private slots:
     }
 
     void renamedExternalClientKeepsRequests() {
-        Bench b;
+        Fixture b;
         const ConnectionId connection{51};
         const SessionId session{0x77};
         b.ensemble.record(b.ensemble.Leader, trace::ClientConnected{connection, true});
@@ -198,7 +198,7 @@ private slots:
     }
 
     void historyReportsRequestsPendingAtGivenTime() {
-        Bench b;
+        Fixture b;
         b.ensemble.responds = false;
         b.run("client ada: set /a x");
         b.ensemble.pass(1000);

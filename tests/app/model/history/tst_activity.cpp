@@ -45,7 +45,7 @@ class TstActivity : public QObject {
     Q_OBJECT
 
 private slots:
-    void quantiles_are_near_those_of_all_samples() {
+    void quantilesApproximateExactValues() {
         LatencyHistogram histogram;
         LatencyHistogram second;
         std::vector<std::int64_t> samples;
@@ -66,7 +66,7 @@ private slots:
         QCOMPARE(histogram.maxUs(), samples.back());
     }
 
-    void equal_samples_have_that_quantile() {
+    void quantilesOfEqualSamplesAreExact() {
         LatencyHistogram histogram;
         for (int i = 0; i < 3; ++i)
             histogram.add(20'000);
@@ -74,7 +74,7 @@ private slots:
         QCOMPARE(histogram.quantileUs(99), std::int64_t{20'000});
     }
 
-    void commits_fall_into_their_bucket() {
+    void countsCommitsPerBucket() {
         Fixture f;
         for (std::uint32_t i = 1; i <= 3; ++i) {
             const auto txn = f.b.create(zxid(i), "/n");
@@ -98,7 +98,7 @@ private slots:
         QCOMPARE(buckets[0].writes.quantileUs(99), std::int64_t{30'000});
     }
 
-    void a_reconfiguration_is_a_write() {
+    void countsReconfigAsWrite() {
         Fixture f;
         f.b.add(ms(0), 2, trace::ClientCall{ConnectionId{1}, {}, 1, 16, {}});
         f.b.add(ms(30), 2, trace::ClientReturn{ConnectionId{1}, {}, 1, 16, {}, {}, 0});
@@ -116,7 +116,7 @@ private slots:
         QCOMPARE(everything(f.activity())[0].writes.count(), std::int64_t{0});
     }
 
-    void lag_is_what_was_decided_and_not_applied() {
+    void lagCountsCommittedButUnappliedTxns() {
         Fixture f;
         for (std::uint32_t i = 1; i <= 5; ++i) {
             const auto txn = f.b.create(zxid(i), "/n" + std::to_string(i));
@@ -133,7 +133,7 @@ private slots:
         QCOMPARE(buckets[6].nodes[2].lag, 5);  // a bucket keeps the largest lag within it
     }
 
-    void who_stands_at_what_nobody_decided_is_not_behind() {
+    void nodeAtUncommittedTxnHasNoLag() {
         Fixture f;
         const auto first = f.b.create(zxid(1), "/a");
         const auto second = f.b.create(zxid(2), "/b");
@@ -143,7 +143,7 @@ private slots:
         QCOMPARE(everything(f.activity()).back().nodes[1].lag, 0);
     }
 
-    void messages_under_way_and_open_proposals_are_levels() {
+    void inFlightMessagesAndOpenProposalsAreGauges() {
         Fixture f;
         const auto sent = f.b.add(ms(0), 1, f.b.message(2, trace::MessageKind::Proposal, zxid(1), ms(700)));
         const auto lost = f.b.add(ms(0), 1, f.b.message(2, trace::MessageKind::Commit, zxid(1), ms(700)));
@@ -161,7 +161,7 @@ private slots:
         QCOMPARE(buckets.back().outstanding, 0);
     }
 
-    void a_long_run_stays_bounded_and_loses_nothing() {
+    void longRunStaysBoundedAndKeepsTotals() {
         Fixture f;
         constexpr std::uint32_t Seconds = 5000;
         for (std::uint32_t i = 1; i <= Seconds; ++i) {
@@ -187,7 +187,7 @@ private slots:
                  std::int64_t{Seconds});
     }
 
-    void a_moving_span_cuts_the_same_buckets() {
+    void slidingWindowKeepsBucketBoundaries() {
         Fixture f;
         f.upTo(ms(100'000));
         const Activity& activity = f.activity();
@@ -198,7 +198,7 @@ private slots:
         QCOMPARE(first.front().width.us, ms(1000).us);
     }
 
-    void faults_and_outages_have_begin_and_end() {
+    void tracksFaultAndOutageIntervals() {
         Fixture f;
         for (int n = 1; n <= 3; ++n) {
             f.b.add(ms(0), n, trace::NodeStarted{1});
@@ -233,7 +233,7 @@ private slots:
                                        text(Service::Down, 1400), text(Service::NotServing, 2100)}));
     }
 
-    void many_short_faults_become_few_long_ones_of_the_far_past() {
+    void mergesOldShortFaults() {
         BandList<FaultKind> bands;
         const BandKey<FaultKind> key{FaultKind::Cut, NodeId{1}, NodeId{2}};
         constexpr int Count = 20'000;

@@ -32,7 +32,7 @@ QString sentence(const TraceIndex& index) {
 std::vector<trace::Batch> longRun(int transactions) {
     std::vector<trace::Batch> out;
     test::Batches b;
-    std::deque<std::uint64_t> onTheWay;
+    std::deque<std::uint64_t> inFlight;
     VirtualTime at;
     b.add(at, 1, trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{1}, Epoch{1}, {}});
     for (int i = 1; i <= transactions; ++i) {
@@ -40,7 +40,7 @@ std::vector<trace::Batch> longRun(int transactions) {
         const auto zxid = Zxid::of(Epoch{1}, static_cast<std::uint32_t>(i));
         const auto txn = b.create(zxid, "/n" + std::to_string(i));
         b.add(at, 1, trace::Proposed{txn, zxid});
-        onTheWay.push_back(b.add(at, 1, b.message(2, trace::MessageKind::Proposal, zxid, at + VirtualTime::ofMs(10))));
+        inFlight.push_back(b.add(at, 1, b.message(2, trace::MessageKind::Proposal, zxid, at + VirtualTime::ofMs(10))));
         b.add(at, 2 + i % 2, trace::TimerSet{trace::TimerKind::LeaderTick, at + VirtualTime::ofMs(500)});
         b.add(at, 2, trace::TxnLogged{txn, zxid});
         b.add(at, 1, trace::ProposalAcked{NodeId{2}, zxid});
@@ -49,10 +49,10 @@ std::vector<trace::Batch> longRun(int transactions) {
         if (i % 11 == 0) b.add(at, 3, trace::TreeReset{{txn.index / 2}, {}});
         const auto state = i % 2 == 0 ? trace::LinkState::Cut : trace::LinkState::Up;
         if (i % 13 < 2) b.add(at, 0, trace::LinkChanged{NodeId{1}, NodeId{3}, state});
-        if (i % 3 == 0) b.add(at, 1, trace::MessageHeld{onTheWay.back()});
-        if (onTheWay.size() > 4) {
-            b.add(at, 2, trace::MessageReceived{onTheWay.front(), NodeId{1}, trace::MessageKind::Proposal, {}});
-            onTheWay.pop_front();
+        if (i % 3 == 0) b.add(at, 1, trace::MessageHeld{inFlight.back()});
+        if (inFlight.size() > 4) {
+            b.add(at, 2, trace::MessageReceived{inFlight.front(), NodeId{1}, trace::MessageKind::Proposal, {}});
+            inFlight.pop_front();
         }
         if (i % 97 == 0) b.add(at, 3, trace::NodeKilled{1});
         if (i % 97 == 1) b.add(at, 3, trace::NodeStarted{2});
@@ -66,7 +66,7 @@ class TestTraceIndex : public QObject {
     Q_OBJECT
 private slots:
     /// A replica in read-only mode expires the sessions of its own clients, as a leader does those of the ensemble.
-    void sessionsAreTimedInReadOnlyModeToo() {
+    void sessionTimerRunsInReadOnlyMode() {
         TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
         test::Batches b;
         const auto runsAfter = [&](const trace::Event& event) {
@@ -79,7 +79,7 @@ private slots:
         QVERIFY(!runsAfter(trace::ReadOnlyChanged{false, {}}));
     }
 
-    void messagesLiveBetweenSendAndReceipt() {
+    void tracksMessagesFromSendToReceive() {
         TraceIndex index({Membership::ofSize(3, 0)});
         test::Batches b;
         const auto sent =
@@ -119,7 +119,7 @@ private slots:
         QVERIFY(index.node(NodeId{2}).tree.find("/b"));
     }
 
-    void proposalFillsAndFades() {
+    void tracksProposalUntilSuperseded() {
         TraceIndex index({Membership::ofSize(3, 0)});
         test::Batches b;
         const auto txn = b.create(Z1, "/a");
@@ -151,7 +151,7 @@ private slots:
         QCOMPARE(index.activity().between({}, VirtualTime::ofMs(250), {}, 10).front().committed, 1);
     }
 
-    void statusSaysWhatIsGoingOn() {
+    void statusDescribesWriteAvailability() {
         TraceIndex index({Membership::ofSize(3, 0)});
         QCOMPARE(sentence(index), QStringLiteral("Writes are unavailable with only 0 of 3 nodes (quorum is 2)."));
         test::Batches b;
@@ -171,13 +171,13 @@ private slots:
         QCOMPARE(sentence(index), QStringLiteral("Node 3 is the leader. Nodes 1 and 3 accept writes."));
     }
 
-    void thePastIsWhatThePresentWas() {
+    void historyMatchesEarlierLiveState() {
         const auto run = longRun(1500);
         TraceIndex index({Membership::ofSize(3, 0)});
-        std::map<std::uint64_t, QString> was;  // summary after each batch, by the seq of its last record
+        std::map<std::uint64_t, QString> summaries;  // summary after each batch, by the seq of its last record
         for (const trace::Batch& batch : run) {
             index.append(batch);
-            was.emplace(index.shown().seq(), test::summaryOf(index.shown()));
+            summaries.emplace(index.shown().seq(), test::summaryOf(index.shown()));
         }
         QVERIFY(index.records().size() > 3 * 4096);
         QVERIFY(index.isLive());
@@ -185,7 +185,7 @@ private slots:
         std::uint64_t jump = 1;
         for (int i = 0; i < 300; ++i) {
             jump = jump * 6364136223846793005u + 1442695040888963407u;
-            const auto it = std::next(was.begin(), static_cast<std::ptrdiff_t>((jump >> 33) % was.size()));
+            const auto it = std::next(summaries.begin(), static_cast<std::ptrdiff_t>((jump >> 33) % summaries.size()));
             const VirtualTime time = index.records().at(it->first).at;
             if (it->first == index.records().size()) continue;
             if (i % 2 == 0) {
@@ -198,10 +198,10 @@ private slots:
         }
         QVERIFY(moved.count() > 200);
         index.goLive();
-        QCOMPARE(test::summaryOf(index.shown()), std::prev(was.end())->second);
+        QCOMPARE(test::summaryOf(index.shown()), std::prev(summaries.end())->second);
     }
 
-    void recordsKnowTheirEffects() {
+    void findsRecordsByCauseAndTime() {
         RecordStore records;
         trace::Batch batch;
         batch.records = {{1, {}, 0, NodeId{1}, trace::NodeFrozen{}},
@@ -216,48 +216,48 @@ private slots:
         QCOMPARE(records.lastAt(VirtualTime::ofMs(-1)), std::uint64_t{0});
     }
 
-    void thePastTakesNoCommands() {
+    void rejectsCommandsWhileViewingHistory() {
         struct Sink : CommandSink {
-            void submit(const command::Command&) override { ++taken; }
-            int taken = 0;
-        } behind;
+            void submit(const command::Command&) override { ++received; }
+            int received = 0;
+        } target;
         TraceIndex index({Membership::ofSize(3, 0)});
         for (const trace::Batch& batch : longRun(3))
             index.append(batch);
-        LiveCommandSink sink(behind, index);
+        LiveCommandSink sink(target, index);
         QSignalSpy refused(&sink, &LiveCommandSink::rejected);
         index.seekToRecord(5);
         sink.submit(command::HealAll{});
-        QCOMPARE(behind.taken, 0);
+        QCOMPARE(target.received, 0);
         QCOMPARE(refused.count(), 1);
         index.goLive();
         sink.submit(command::HealAll{});
-        QCOMPARE(behind.taken, 1);
+        QCOMPARE(target.received, 1);
     }
 
     /// After the first click of a double click another node may lead.
-    void aDoubleClickBreaksOneLeader() {
+    void doubleClickCrashesOnlyOneLeader() {
         struct Sink : CommandSink {
-            void submit(const command::Command& command) override { taken << commandText(command); }
-            QStringList taken;
-        } behind;
+            void submit(const command::Command& command) override { received << commandText(command); }
+            QStringList received;
+        } target;
         TraceIndex index({Membership::ofSize(3, 0)});
-        LiveCommandSink sink(behind, index);
+        LiveCommandSink sink(target, index);
         const command::Command kill = command::Kill{{command::NodeSelector::leader()}};
         const command::Command cut = command::parse("cut minority<->majority").value();
         for (int i = 0; i < 2; ++i) {
             sink.submit(kill);
             sink.submit(command::HealAll{});
         }
-        QCOMPARE(behind.taken.join(u','), QStringLiteral("kill leader,heal all,heal all"));
-        behind.taken.clear();
+        QCOMPARE(target.received.join(u','), QStringLiteral("kill leader,heal all,heal all"));
+        target.received.clear();
         sink.submitAll({cut});
         sink.submitAll({command::HealAll{}, cut});
-        QCOMPARE(behind.taken.join(u','), QStringLiteral("cut minority<->majority"));
+        QCOMPARE(target.received.join(u','), QStringLiteral("cut minority<->majority"));
         sink.submit(kill);
         QTest::qWait(3 * QApplication::doubleClickInterval());
         sink.submit(kill);
-        QCOMPARE(behind.taken.join(u','), QStringLiteral("cut minority<->majority,kill leader,kill leader"));
+        QCOMPARE(target.received.join(u','), QStringLiteral("cut minority<->majority,kill leader,kill leader"));
     }
 
     void eventListHidesRoutineEventsByDefault() {
@@ -305,7 +305,7 @@ private slots:
     }
 
     /// A client that gets no session tries for minutes. Whatever else happens keeps its row.
-    void vainConnectionsShareARow() {
+    void collapsesFailedConnectionsIntoOneRow() {
         RecordStore records;
         EventLogModel model(records);
         QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
@@ -342,15 +342,15 @@ private slots:
     }
 
     /// One cut is one fault, and one Heal is one row.
-    void linksOfOneCommandShareARow() {
+    void collapsesLinksOfOneCommandIntoOneRow() {
         RecordStore records;
         EventLogModel model(records);
         test::Batches b;
-        const auto change = [&](bool ordered, trace::LinkState state) {
+        const auto change = [&](bool hasCause, trace::LinkState state) {
             const std::uint64_t command = b.add({}, 1, trace::TimerFired{trace::TimerKind::LeaderTick});
             for (const auto& [from, to] : {std::pair(1, 3), std::pair(3, 1), std::pair(2, 3), std::pair(3, 2)})
                 b.add({}, 0, trace::LinkChanged{NodeId{std::uint8_t(from)}, NodeId{std::uint8_t(to)}, state},
-                      ordered ? command : 0);
+                      hasCause ? command : 0);
             records.append(b.take());
             model.readNewRecords();
             test::finishSlicedWork();

@@ -16,12 +16,12 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// A lock whose znodes belong to clients of other programs.
-struct Bench {
+struct Fixture {
     test::SmallEnsemble ensemble;
     ClientInfo clients{ensemble.index};
     std::uint32_t connections = 900;
 
-    Bench() {
+    Fixture() {
         ensemble.observer = [this](const trace::Batch&) { clients.finishBatch(); };
         ensemble.create("/lock");
     }
@@ -41,7 +41,7 @@ struct Bench {
         ensemble.apply(tree::CloseSessionTxn{}, session);
     }
     /// A program connects as one does to a server process, and gets its name after its session.
-    SessionId program(const std::string& name) {
+    SessionId connectProgram(const std::string& name) {
         const ConnectionId connection{++connections};
         const SessionId session{connections};
         ensemble.apply(tree::CreateSessionTxn{6000}, session);
@@ -52,31 +52,32 @@ struct Bench {
         return session;
     }
     SessionId joinAsProgram(const std::string& name, int number) {
-        const SessionId session = program(name);
+        const SessionId session = connectProgram(name);
         ensemble.create("/lock/x__lock__000000000" + std::to_string(number), name, tree::ZnodeKind::Ephemeral, session);
         return session;
     }
     /// A server tells a program that its session has expired.
-    void refuse() {
+    void notifyExpired() {
         const ConnectionId connection{++connections};
         ensemble.record(test::SmallEnsemble::Leader, trace::ClientConnected{connection, true});
-        ensemble.record(test::SmallEnsemble::Leader,
-                        trace::ClientDisconnected{connection, {}, ensemble.said(makeText<Phrase::SessionExpired>())});
+        ensemble.record(
+            test::SmallEnsemble::Leader,
+            trace::ClientDisconnected{connection, {}, ensemble.phraseText(makeText<Phrase::SessionExpired>())});
     }
     /// The program of the session closes its connection, as the system does for a process that ends.
-    void leave(SessionId session) {
+    void closeConnection(SessionId session) {
         const ConnectionId connection{static_cast<std::uint32_t>(session.value)};
         ensemble.record(
             test::SmallEnsemble::Leader,
-            trace::ClientDisconnected{connection, session, ensemble.said(makeText<Phrase::ClientClosed>())});
+            trace::ClientDisconnected{connection, session, ensemble.phraseText(makeText<Phrase::ClientClosed>())});
     }
     void sendRequest(SessionId session, std::int32_t opcode, const std::string& path) {
         const ConnectionId connection{static_cast<std::uint32_t>(session.value)};
         ensemble.record(test::SmallEnsemble::Leader,
                         trace::ClientCall{connection, session, 1, opcode, ensemble.text(path)});
     }
-    QString story() { return describeLoss(look().lost.at(0)); }
-    LockState look() {
+    QString lossSummary() { return describeLoss(lockState().lost.at(0)); }
+    LockState lockState() {
         ensemble.flush();
         return lockStateOf("/lock", ensemble.index, clients);
     }
@@ -95,16 +96,16 @@ class TstLockState : public QObject {
 
 private slots:
     /// The names of kazoo begin with a random number, so the order of the names is not that of the queue.
-    void the_lowest_number_holds() {
-        Bench b;
+    void lowestSequenceNumberHoldsLock() {
+        Fixture b;
         b.join("c", "0aa__lock__0000000002", "cem");
         b.join("a", "ffe__lock__0000000000", "ada");
         b.join("b", "7bd__lock__0000000001", "bob");
         b.watch("b", "/lock/ffe__lock__0000000000");
         b.watch("c", "/lock/7bd__lock__0000000001");
-        const LockState lock = b.look();
+        const LockState lock = b.lockState();
         QVERIFY(lock.isLock);
-        QCOMPARE(Bench::holders(lock), QStringList{u"ada"_s});
+        QCOMPARE(Fixture::holders(lock), QStringList{u"ada"_s});
         QCOMPARE(lock.queue[1].clientLabel, u"bob"_s);
         QCOMPARE(lock.queue[1].watchedEntry, std::optional<std::size_t>(0));
         QCOMPARE(lock.queue[2].watchedEntry, std::optional<std::size_t>(1));
@@ -113,157 +114,157 @@ private slots:
         QVERIFY(lock.queue[0].token == b.ensemble.tree().find("/lock/ffe__lock__0000000000")->czxid);
     }
 
-    void the_herd_watches_the_holder_or_the_parent() {
-        Bench b;
+    void countsWatchersOfHolderAndParentAsHerd() {
+        Fixture b;
         for (const char* client : {"a", "b", "c", "d"})
             b.join(client, std::string(client) + "-lock-000000000" + std::to_string(client[0] - 'a'));
         b.watch("b", "/lock/a-lock-0000000000");
         b.watch("c", "/lock/a-lock-0000000000");
         b.watch("d", "/lock", tree::WatchKind::ChildWatch);
-        QCOMPARE(b.look().wakeupCount, 3);
+        QCOMPARE(b.lockState().wakeupCount, 3);
         b.ensemble.record(
             test::SmallEnsemble::Leader,
             trace::WatchFired{b.ensemble.connectionOf("c"), b.ensemble.sessionOf("c"),
                               tree::WatchEventType::NodeDeleted, b.ensemble.text("/lock/a-lock-0000000000")});
-        QCOMPARE(b.look().wakeupCount, 2);
+        QCOMPARE(b.lockState().wakeupCount, 2);
     }
 
-    void readers_hold_together_until_a_writer_waits() {
-        Bench b;
+    void readersShareLockUpToFirstWriter() {
+        Fixture b;
         b.join("a", "_c_1-__READ__0000000000", "ada");
         b.join("b", "_c_2-__READ__0000000001", "bob");
         b.join("c", "_c_3-__WRIT__0000000002", "cem");
         b.join("d", "_c_4-__READ__0000000003", "dan");
-        const LockState lock = b.look();
-        QCOMPARE(Bench::holders(lock), (QStringList{u"ada"_s, u"bob"_s}));
+        const LockState lock = b.lockState();
+        QCOMPARE(Fixture::holders(lock), (QStringList{u"ada"_s, u"bob"_s}));
         QVERIFY(lock.queue[0].isReader && !lock.queue[2].isReader);
     }
 
     /// Readers behind a writer all watch it, and may all go on together when it goes.
-    void woken_readers_are_no_herd() {
-        Bench b;
+    void wokenReadersAreNotHerd() {
+        Fixture b;
         b.join("a", "a__lock__0000000000");
         for (const char* client : {"b", "c"}) {
             b.join(client, std::string(client) + "__rlock__000000000" + std::to_string(client[0] - 'a'));
             b.watch(client, "/lock/a__lock__0000000000");
         }
-        const LockState lock = b.look();
+        const LockState lock = b.lockState();
         QCOMPARE(lock.wakeupCount, 2);
         QVERIFY(!lock.isHerd);
     }
 
     /// Two threads of a program share its session, and each has a place and a watch.
     /// Each library looks at the names that it gives itself.
-    void kazoo_and_curator_do_not_wait_for_each_other() {
-        Bench b;
+    void kazooAndCuratorDoNotExcludeEachOther() {
+        Fixture b;
         b.join("a", "7bd__lock__0000000000", "ada");
         b.join("b", "_c_1-lock-0000000001", "bob");
         b.join("c", "0aa__lock__0000000002", "cem");
-        const LockState lock = b.look();
+        const LockState lock = b.lockState();
         QVERIFY(lock.isSplit);
-        QCOMPARE(Bench::holders(lock), (QStringList{u"ada"_s, u"bob"_s}));
-        QStringList tenures;
+        QCOMPARE(Fixture::holders(lock), (QStringList{u"ada"_s, u"bob"_s}));
+        QStringList lockHolders;
         for (const LockHold& each : b.clients.locks.lockHolds())
-            tenures << holderOf(each, b.clients.requests);
-        QCOMPARE(tenures, Bench::holders(lock));
+            lockHolders << holderOf(each, b.clients.requests);
+        QCOMPARE(lockHolders, Fixture::holders(lock));
     }
 
     void sessionCanHaveSeveralQueueEntries() {
-        Bench b;
+        Fixture b;
         b.join("x", "0__lock__0000000000");
         b.join("a", "1__lock__0000000001");
         b.join("a", "2__lock__0000000002");
         b.watch("a", "/lock/0__lock__0000000000");
         b.watch("a", "/lock/1__lock__0000000001");
-        const LockState lock = b.look();
+        const LockState lock = b.lockState();
         QCOMPARE(lock.queue[1].watchedEntry, std::optional<std::size_t>(0));
         QCOMPARE(lock.queue[2].watchedEntry, std::optional<std::size_t>(1));
         QCOMPARE(lock.wakeupCount, 1);
     }
 
     /// Ephemeral sequential znodes of unknown names are a lock once one client watches the znode of another.
-    void other_locks_are_known_by_their_shape() {
-        Bench b;
+    void detectsUnknownLocksByStructure() {
+        Fixture b;
         b.join("a", "member-0000000000");
         b.join("b", "member-0000000001");
-        QVERIFY(!b.look().isLock);
+        QVERIFY(!b.lockState().isLock);
         b.watch("b", "/lock/member-0000000000");
-        QVERIFY(b.look().isLock);
+        QVERIFY(b.lockState().isLock);
     }
 
-    void a_holder_without_a_name_has_its_session() {
-        Bench b;
+    void showsSessionIdForUnnamedHolder() {
+        Fixture b;
         b.join("a", "x__lock__0000000000");
-        QCOMPARE(b.look().queue[0].clientLabel, u"0x1001"_s);
+        QCOMPARE(b.lockState().queue[0].clientLabel, u"0x1001"_s);
     }
 
-    void the_text_in_a_znode_is_data() {
-        Bench b;
+    void showsZnodeTextAsData() {
+        Fixture b;
         b.join("a", "x__lock__0000000000", "java");
         b.joinAsProgram("ada", 1);
         b.ensemble.create("/lock/x__lock__0000000002", std::string("\0\1", 2), tree::ZnodeKind::Ephemeral,
-                          b.program("c"));
-        const LockState lock = b.look();
+                          b.connectProgram("c"));
+        const LockState lock = b.lockState();
         QCOMPARE(lock.queue[0].clientLabel, u"java"_s);
         QCOMPARE(lock.queue[0].data, u"data \"10.0.0.7\""_s);
         QVERIFY(lock.queue[1].data.isEmpty() && lock.queue[2].data.isEmpty());
     }
 
-    void a_long_queue_is_counted_whole() {
-        Bench b;
+    void countsFullLengthOfLongQueue() {
+        Fixture b;
         for (int i = 0; i < 250; ++i)
             b.join("a", "x__lock__" + QString::number(i).rightJustified(10, u'0').toStdString());
-        const LockState lock = b.look();
+        const LockState lock = b.lockState();
         QCOMPARE(lock.length, std::size_t{250});
         QCOMPARE(lock.queue.size(), LockState::MaxEntries);
     }
 
     /// A client that waited has lost no lock, though its session is over, too.
-    void a_holder_whose_session_expired_is_remembered() {
-        Bench b;
+    void remembersHolderWhoseSessionExpired() {
+        Fixture b;
         for (const char* client : {"a", "b", "c"})
             b.join(client, std::string(client) + "__lock__000000000" + std::to_string(client[0] - 'a'), client);
         b.expire(b.ensemble.sessionOf("b"));
-        QVERIFY(b.look().lost.empty());
+        QVERIFY(b.lockState().lost.empty());
         b.expire(b.ensemble.sessionOf("a"));
-        const LockState lock = b.look();
+        const LockState lock = b.lockState();
         QCOMPARE(lock.queue.size(), std::size_t{1});
         QCOMPARE(lock.lost.at(0).clientLabel, u"a"_s);
         QVERIFY(lock.lost.at(0).token < lock.queue.front().token);
         b.join("d", "a__lock__0000000003", "a");  // the program has come back, and its story stays
-        QCOMPARE(b.look().lost.size(), std::size_t{1});
+        QCOMPARE(b.lockState().lost.size(), std::size_t{1});
     }
 
-    void a_program_that_lost_the_lock_is_told_late() {
-        Bench b;
+    void reportsLateExpiryNotification() {
+        Fixture b;
         const SessionId first = b.joinAsProgram("a", 0);
         b.joinAsProgram("b", 1);
         b.ensemble.pass(3000);
         b.expire(first);
-        const QString untold =
+        const QString notNotified =
             u"The client's session expired at 3.0 s. It has not been notified and may still be "
             u"working. Meanwhile, b acquired the lock."_s;
-        QCOMPARE(describeLoss(b.look().lost.at(0)), untold);
+        QCOMPARE(describeLoss(b.lockState().lost.at(0)), notNotified);
         b.ensemble.pass(12'000);
-        b.refuse();
-        QCOMPARE(describeLoss(b.look().lost.at(0)),
+        b.notifyExpired();
+        QCOMPARE(describeLoss(b.lockState().lost.at(0)),
                  u"The client's session expired at 3.0 s. It was notified at 15.0 s and must stop on "
                  u"its own. It may have kept working for 12.0 s after b acquired the lock."_s);
         b.ensemble.index.seekToTime(VirtualTime::ofMs(9000));
-        QCOMPARE(describeLoss(b.look().lost.at(0)), untold);
+        QCOMPARE(describeLoss(b.lockState().lost.at(0)), notNotified);
     }
 
-    void a_holder_may_work_until_there_is_a_sign_data() {
+    void expiredHolderMayWorkUntilShownOtherwise_data() {
         QTest::addColumn<QString>("sign");
         QTest::addColumn<QString>("expected");
         QTest::newRow("releases the lock") << u"delete"_s << u"It may have kept working until 5.0 s."_s;
         QTest::newRow("is notified") << u"notified"_s << u"It was notified at 5.0 s and must stop on its own."_s;
         QTest::newRow("queues again") << u"queue"_s << u"It reconnected with a new session at 5.0 s."_s;
     }
-    void a_holder_may_work_until_there_is_a_sign() {
+    void expiredHolderMayWorkUntilShownOtherwise() {
         QFETCH(QString, sign);
         QFETCH(QString, expected);
-        Bench b;
+        Fixture b;
         const SessionId first = b.joinAsProgram("a", 0);
         const SessionId next = b.joinAsProgram("b", 1);
         b.ensemble.pass(1000);
@@ -271,107 +272,107 @@ private slots:
         b.sendRequest(next, 2, "/lock/another");
         b.ensemble.pass(4000);
         const QString open = u"may still be working. Meanwhile, b acquired the lock."_s;
-        QVERIFY2(b.story().endsWith(open), qPrintable(b.story()));
+        QVERIFY2(b.lossSummary().endsWith(open), qPrintable(b.lossSummary()));
         if (sign == u"delete") b.sendRequest(first, 2, "/lock/x__lock__0000000000");
-        if (sign == u"notified") b.refuse();
+        if (sign == u"notified") b.notifyExpired();
         if (sign == u"queue") b.joinAsProgram("a", 2);
         b.ensemble.pass(60'000);
-        QCOMPARE(b.story(),
+        QCOMPARE(b.lossSummary(),
                  u"The client's session expired at 1.0 s. %1 It may have kept working for 4.0 s after b"
                  u" acquired the lock."_s.arg(expected));
         b.ensemble.index.seekToTime(VirtualTime::ofMs(3000));
-        QVERIFY2(b.story().endsWith(open), qPrintable(b.story()));
+        QVERIFY2(b.lossSummary().endsWith(open), qPrintable(b.lossSummary()));
     }
 
-    void a_holder_that_was_killed_does_not_work_on() {
-        Bench b;
+    void killedHolderIsNotReportedAsWorking() {
+        Fixture b;
         const SessionId killed = b.joinAsProgram("a", 0);
         const SessionId next = b.joinAsProgram("b", 1);
         b.ensemble.pass(1000);
-        b.leave(killed);
+        b.closeConnection(killed);
         b.ensemble.pass(6000);
         b.expire(killed);
-        QCOMPARE(b.story(),
+        QCOMPARE(b.lossSummary(),
                  u"The client's session expired at 7.0 s. It disconnected at 1.0 s and has probably "
                  u"exited. Meanwhile, b acquired the lock."_s);
         b.ensemble.pass(1000);
         b.expire(next);
-        b.refuse();  // only b can have asked
-        b.refuse();  // its other attempt
-        const LockState lock = b.look();
+        b.notifyExpired();  // only b can have asked
+        b.notifyExpired();  // its other attempt
+        const LockState lock = b.lockState();
         QVERIFY(lock.lost.at(0).notice.kind == ExpiryNotice::Kind::Notified);
         QVERIFY(b.clients.expiries.rejectedSession(b.ensemble.index.records().size()) == next);
         QVERIFY(describeLoss(lock.lost.at(1)).contains(u"probably exited"_s));
     }
 
-    void a_program_that_ended_while_it_waited_has_lost_no_lock() {
-        Bench b;
+    void waiterThatExitedHasNotLostLock() {
+        Fixture b;
         const SessionId holder = b.joinAsProgram("a", 0);
         const SessionId waiter = b.joinAsProgram("b", 1);
         b.ensemble.pass(1000);
-        b.leave(holder);
-        b.leave(waiter);
+        b.closeConnection(holder);
+        b.closeConnection(waiter);
         b.ensemble.pass(6000);
         b.expire(holder);
         b.ensemble.pass(500);
         b.expire(waiter);
-        const LockState lock = b.look();
+        const LockState lock = b.lockState();
         QCOMPARE(lock.lost.size(), std::size_t{1});
         QCOMPARE(lock.lost[0].clientLabel, u"a"_s);
         QVERIFY(lock.lost[0].next.isEmpty());
     }
 
     /// A library closes a connection over which nothing comes.
-    void a_closed_connection_is_no_end_under_a_fault_or_if_the_program_asks_again() {
+    void disconnectIsNotExitDuringFaultOrAfterReconnect() {
         for (const bool isCut : {true, false}) {
-            Bench b;
+            Fixture b;
             const SessionId session = b.joinAsProgram("a", 0);
             if (isCut) b.ensemble.record({}, trace::ClientLinkChanged{b.ensemble.text("a"), 0b1110, {}});
-            b.leave(session);
+            b.closeConnection(session);
             b.ensemble.pass(6000);
             b.expire(session);
-            if (!isCut) b.refuse();
-            QVERIFY2(b.story().endsWith(isCut ? u"may still be working."_s : u"must stop on its own."_s),
-                     qPrintable(b.story()));
+            if (!isCut) b.notifyExpired();
+            QVERIFY2(b.lossSummary().endsWith(isCut ? u"may still be working."_s : u"must stop on its own."_s),
+                     qPrintable(b.lossSummary()));
         }
     }
 
     /// The record of a refusal names no session.
-    void of_two_programs_the_one_that_comes_back_was_told() {
+    void attributesNotificationToProgramThatReconnects() {
         using enum ExpiryNotice::Kind;
-        Bench b;
+        Fixture b;
         const SessionId first = b.joinAsProgram("a", 0);
         const SessionId second = b.joinAsProgram("b", 1);
         for (const SessionId session : {first, second}) {
             b.ensemble.pass(1000);
             b.expire(session);
         }
-        const auto news = [&b] {
-            const LockState lock = b.look();
+        const auto notices = [&b] {
+            const LockState lock = b.lockState();
             return std::pair(lock.lost.at(1).notice.kind, lock.lost.at(0).notice.kind);
         };
-        QVERIFY(b.look().isLock && b.look().queue.empty());
-        QVERIFY(news() == std::pair(None, None));
-        b.refuse();
-        QVERIFY(news() == std::pair(Unknown, Unknown));
-        b.program("a");
-        QVERIFY(news() == std::pair(Notified, None));
-        b.program("b");
-        QVERIFY(news() == std::pair(Notified, NewSession));
+        QVERIFY(b.lockState().isLock && b.lockState().queue.empty());
+        QVERIFY(notices() == std::pair(None, None));
+        b.notifyExpired();
+        QVERIFY(notices() == std::pair(Unknown, Unknown));
+        b.connectProgram("a");
+        QVERIFY(notices() == std::pair(Notified, None));
+        b.connectProgram("b");
+        QVERIFY(notices() == std::pair(Notified, NewSession));
     }
 
-    void the_session_of_a_program_runs_out_from_its_cut() {
-        Bench b;
+    void externalSessionCountsDownFromIsolation() {
+        Fixture b;
         b.joinAsProgram("a", 0);
-        QVERIFY(b.look().queue.at(0).lifetime.isExternal);
+        QVERIFY(b.lockState().queue.at(0).lifetime.isExternal);
         b.ensemble.pass(10'000);
         b.ensemble.record({}, trace::ClientLinkChanged{b.ensemble.text("a"), 0b1110, {}});
         b.ensemble.pass(2000);
-        QCOMPARE(lifetimeText(b.look().queue.at(0).lifetime), u"isolated, ~4 s left"_s);
+        QCOMPARE(lifetimeText(b.lockState().queue.at(0).lifetime), u"isolated, ~4 s left"_s);
     }
 
     void boundsHolderHistoryOfBusyLock() {
-        Bench b;
+        Fixture b;
         for (int i = 0; i < 10'000; ++i) {
             const std::string name = "x__lock__" + QString::number(i).rightJustified(10, u'0').toStdString();
             b.join("a", name);
@@ -381,8 +382,8 @@ private slots:
         QVERIFY(b.clients.locks.lockHolds().size() <= LockTracker::MaxLockHolds);
     }
 
-    void the_newest_path_comes_first() {
-        Bench b;
+    void listsMostRecentPathFirst() {
+        Fixture b;
         b.ensemble.create("/other");
         b.join("a", "x__lock__0000000000");
         b.ensemble.create("/other/y__lock__0000000000", {}, tree::ZnodeKind::Ephemeral, b.ensemble.sessionOf("a"));

@@ -12,7 +12,7 @@ using namespace qs::app;
 class TstRun : public QObject {
     Q_OBJECT
 private slots:
-    void a_program_that_only_connects_does_nothing() {
+    void connectingAloneLeavesRunSaved() {
         test::SmallEnsemble ensemble;
         Run run(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         ensemble.observer = [&run](const trace::Batch& batch) { run.append(batch); };
@@ -38,7 +38,7 @@ private slots:
     }
 
     /// The commands of a file that is played are saved already, and so is what its programs outside wrote.
-    void a_played_file_is_no_loss() {
+    void replayedFileCountsAsSaved() {
         test::SmallEnsemble ensemble;
         Run run(trace::EnsembleSettings{Membership::ofSize(3, 0)});
         run.markAsReplay(ConnectionId{51});

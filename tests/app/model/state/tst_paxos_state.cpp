@@ -16,8 +16,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// A scenario that was played to its end.
-struct Played {
-    explicit Played(const std::string& steps, const std::string& settings = "backoff=none")
+struct PlayedScenario {
+    explicit PlayedScenario(const std::string& steps, const std::string& settings = "backoff=none")
         : runner(
               scenario::expandBranches(
                   scenario::parse("scenario \"x\"\nensemble paxos " + settings + "\n" + steps + "\n", "test").value())
@@ -73,8 +73,8 @@ constexpr const char* TwoValuesAreAccepted =
 class TstPaxosState : public QObject {
     Q_OBJECT
 private slots:
-    void theHeadlineIsTrueAtEachRecord() {
-        Played run("propose P1 tea\nexpect learned tea on L1\nwait 1s");
+    void headlineIsAccurateAtEveryRecord() {
+        PlayedScenario run("propose P1 tea\nexpect learned tea on L1\nwait 1s");
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const QStringList headlines = run.headlines();
         QCOMPARE(headlines.first(4),
@@ -86,8 +86,8 @@ private slots:
         QVERIFY(headlines.last().contains(u"know"_s));
     }
 
-    void aProposerHasToProposeTheValueOfItsRival() {
-        Played run("propose P1 tea\nexpect chosen tea\nkill P1\npropose P2 coffee\nexpect learned tea on P2");
+    void proposerAdoptsRivalsValue() {
+        PlayedScenario run("propose P1 tea\nexpect chosen tea\nkill P1\npropose P2 coffee\nexpect learned tea on P2");
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const QString captions = run.captions().join(u'\n');
         for (const char* sentence : {"Chosen: A1 and A2 accepted tea in ballot 1.1, forming a quorum (2 of 3).",
@@ -137,30 +137,30 @@ private slots:
     void captionsFollowWhatTheNodeKnows() {
         QFETCH(QString, settings);
         QFETCH(QString, steps);
-        QFETCH(QString, said);
-        QFETCH(QString, notSaid);
-        Played run(steps.toStdString() + "\nwait 500ms", "backoff=none " + settings.toStdString());
+        QFETCH(QString, expected);
+        QFETCH(QString, forbidden);
+        PlayedScenario run(steps.toStdString() + "\nwait 500ms", "backoff=none " + settings.toStdString());
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const QString captions = run.captions().join(u'\n');
-        QVERIFY2(captions.contains(said) && !captions.contains(notSaid), qPrintable(captions));
+        QVERIFY2(captions.contains(expected) && !captions.contains(forbidden), qPrintable(captions));
     }
 
-    void thePromiseThatToldOfAValueIsTheCauseOfProposingIt() {
+    void adoptedValueIsCausedByReportingPromise() {
         const std::string steps = "propose P1 tea\nexpect chosen tea\nkill P1\n";
-        Played run(steps + "propose P2 coffee\nexpect learned tea on P2");
+        PlayedScenario run(steps + "propose P2 coffee\nexpect learned tea on P2");
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const auto* promised = trace::as<trace::BallotPromised>(run.causeOfForcedValue());
         QVERIFY(promised && promised->ballot == Ballot::of(1, NodeId{2}));
         // The sentence on the promises also tells of a later one: the message is the cause.
-        Played late(steps + "delay P2->A3 20ms\npropose P2 coffee\nexpect learned tea on P2\nwait 100ms");
+        PlayedScenario late(steps + "delay P2->A3 20ms\npropose P2 coffee\nexpect learned tea on P2\nwait 100ms");
         QVERIFY2(!late.runner.failure(), late.runner.transcript().c_str());
         const auto* sent = trace::as<trace::MessageSent>(late.causeOfForcedValue());
         QVERIFY(sent && sent->kind == MessageKind::Promise && sent->ballot()->value.index != 0);
     }
 
     /// From the end of a ballot to the command that began it, sentence by sentence.
-    void eachStepLeadsToTheOneBefore() {
-        Played run("propose P1 tea\nwait 2s\npropose P2 coffee\nexpect learned tea on P2\nwait 1s");
+    void eachCaptionLinksToItsCause() {
+        PlayedScenario run("propose P1 tea\nwait 2s\npropose P2 coffee\nexpect learned tea on P2\nwait 1s");
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const CaptionLog& log = run.index.captions();
         const auto isLearned = [](const Caption& each) {
@@ -180,18 +180,18 @@ private slots:
     }
 
     /// A sentence may tell that nodes learned a value of two ballots. It names the last one, and leads to that.
-    void whatIsKnownLeadsToTheBallotThatIsNamed() {
-        Played run("propose P1 tea\nwait 15ms\npropose P2 coffee\nwait 3s");
+    void learnedCaptionLinksToNamedBallot() {
+        PlayedScenario run("propose P1 tea\nwait 15ms\npropose P2 coffee\nwait 3s");
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const CaptionLog& log = run.index.captions();
         const auto ballotOf = [&](std::uint64_t seq) {
             const auto* learned = trace::as<trace::ValueLearned>(run.index.records().at(seq));
             return learned ? learned->ballot : Ballot{};
         };
-        const auto isOfTwo = [&](const Caption& each) {
+        const auto spansTwoBallots = [&](const Caption& each) {
             return ballotOf(each.record.seq) && ballotOf(each.first) != ballotOf(each.record.seq);
         };
-        const auto learned = std::ranges::find_if(log.captions(), isOfTwo);
+        const auto learned = std::ranges::find_if(log.captions(), spansTwoBallots);
         QVERIFY2(learned != log.captions().end(), qPrintable(run.captions().join(u'\n')));
         QStringList titles;
         for (const Caption* caption = &*learned; caption && titles.size() < 3;) {
@@ -203,24 +203,25 @@ private slots:
     }
 
     /// A check says at the same time that a rule is broken.
-    void halfOfThePromisesAreNotCalledEnough() {
+    void halfQuorumIsAttributedToBug() {
         const std::string half = "acceptors=4 variant=half";
-        const QString few = Played("cut P1<->A3\ncut P1<->A4\npropose P1 tea\nwait 100ms", half).captions().join(u'\n');
+        const QString few =
+            PlayedScenario("cut P1<->A3\ncut P1<->A4\npropose P1 tea\nwait 100ms", half).captions().join(u'\n');
         QVERIFY2(few.contains(u"P1 proposes tea: The injected bug treats half"_s), qPrintable(few));
     }
 
-    void anAcceptorThatForgetsItsPromiseSaysSo() {
+    void reportsForgottenPromise() {
         const std::string steps =
             "propose P1 tea\nhold ACCEPT P1->A2\nwait 100ms\nkill A2\nwait 10ms\nrestart A2\nwait 10ms";
-        const QString forgetful = Played(steps, "variant=forgetful").captions().join(u'\n');
+        const QString forgetful = PlayedScenario(steps, "variant=forgetful").captions().join(u'\n');
         QVERIFY2(forgetful.contains(u"A2 restarted: It forgot its promise for ballot 1.1, so it may accept a lower"_s),
                  qPrintable(forgetful));
-        const QString sound = Played(steps).captions().join(u'\n');
+        const QString sound = PlayedScenario(steps).captions().join(u'\n');
         QVERIFY2(sound.contains(u"A2 restarted: It restores its promises and votes from disk"_s), qPrintable(sound));
     }
 
-    void ofSeveralAcceptedValuesTheHighestBallotCounts() {
-        Played run(TwoValuesAreAccepted);
+    void adoptsValueOfHighestBallot() {
+        PlayedScenario run(TwoValuesAreAccepted);
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const QString captions = run.captions().join(u'\n');
         QVERIFY2(
@@ -228,16 +229,16 @@ private slots:
             qPrintable(captions));
     }
 
-    void anAcceptorSaysThatItRefusesAValue() {
-        Played run(TwoValuesAreAccepted);
+    void reportsRejectedValue() {
+        PlayedScenario run(TwoValuesAreAccepted);
         const QString captions = run.captions().join(u'\n');
         QVERIFY2(captions.contains(u"A2 rejects tea: It promised ballot 1.2, but tea was sent in ballot 1.1."_s),
                  qPrintable(captions));
     }
 
     /// The picture says "writing promise" at the same moment.
-    void aPromiseThatIsBeingWrittenIsNotCalledGiven() {
-        Played run(
+    void unpersistedPromiseIsNotReportedAsGiven() {
+        PlayedScenario run(
             "propose P1 tea\nhold ACCEPT P1->all\nwait 100ms\ndisk acceptors hold\npropose P2 coffee\nwait "
             "100ms\nrelease ACCEPT P1->all\nwait 100ms");
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
@@ -247,27 +248,27 @@ private slots:
     }
 
     /// A sentence on something still to come is said only while it can come.
-    void nothingIsAnnouncedThatIsOver() {
-        const auto said = [](const std::string& steps) {
-            Played run(steps);
+    void doesNotPredictEventsThatCannotHappen() {
+        const auto captionsFor = [](const std::string& steps) {
+            PlayedScenario run(steps);
             return run.runner.failure() ? QString::fromStdString(run.runner.transcript()) : run.captions().join(u'\n');
         };
-        const QString again = said(
+        const QString again = captionsFor(
             "propose P1 tea\nexpect chosen tea\nkill P1\nhold ACCEPT P2->A2\nhold ACCEPT P2->A3\npropose P2 coffee\n"
             "wait 100ms");
         QVERIFY2(again.contains(u"The value is already chosen. This ballot only repeats it."_s), qPrintable(again));
         QVERIFY2(!again.contains(u"in this ballot to be chosen"_s), qPrintable(again));
         QVERIFY2(again.contains(u"A quorum has promised. P2 can propose once the promises arrive."_s),
                  qPrintable(again));
-        const QString busy = said("hold PREPARE P1->A1\npropose P1 tea\nwait 100ms\nkill P1");
+        const QString busy = captionsFor("hold PREPARE P1->A1\npropose P1 tea\nwait 100ms\nkill P1");
         QVERIFY2(busy.contains(u"P1 crashed: Its messages are still in flight."_s), qPrintable(busy));
-        const QString idle = said("propose P1 tea\nexpect learned tea on L1\nwait 3s\nkill P1");
+        const QString idle = captionsFor("propose P1 tea\nexpect learned tea on L1\nwait 3s\nkill P1");
         QVERIFY2(idle.contains(u"P1 crashed:  "_s), qPrintable(idle));
     }
 
     /// With an acceptor that has lost its votes, a second value can be chosen, and is.
-    void aLostDiskIsToldBeforeItDoesHarm() {
-        Played run(
+    void warnsAboutLostDiskBeforeViolation() {
+        PlayedScenario run(
             "cut P1<->A3\npropose P1 tea\nexpect learned tea on L1\nkill P1\ncut A1<->all\nkill A2\ndisk A2 wipe\n"
             "restart A2\npropose P2 coffee\nexpect chosen coffee");
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
@@ -278,24 +279,24 @@ private slots:
     }
 
     /// An acceptor refuses lower ballots before its disk has the promise, and the picture says which it refuses.
-    void aPromiseCountsBeforeItIsOnDisk() {
-        Played run("disk A1 hold\npropose P2 tea\nwait 100ms");
+    void promiseTakesEffectBeforeItIsDurable() {
+        PlayedScenario run("disk A1 hold\npropose P2 tea\nwait 100ms");
         const PaxosNodeState& acceptor = run.index.shown().paxos().node(NodeId{3});
         QVERIFY(!acceptor.promised);
         QVERIFY(acceptor.minBallot() == Ballot::of(1, NodeId{2}));
-        Played done("disk A1 hold\npropose P2 tea\nwait 100ms\ndisk A1 ok\nwait 100ms");
+        PlayedScenario done("disk A1 hold\npropose P2 tea\nwait 100ms\ndisk A1 ok\nwait 100ms");
         QVERIFY(!done.index.shown().paxos().node(NodeId{3}).pendingPromise);
         QVERIFY(done.index.shown().paxos().node(NodeId{3}).promised);
     }
 
-    void aWipedDiskIsEmptyAtOnce() {
-        Played run("propose P1 tea\nexpect learned tea on L1\nkill A1\ndisk A1 wipe");
+    void wipedDiskIsEmptyImmediately() {
+        PlayedScenario run("propose P1 tea\nexpect learned tea on L1\nkill A1\ndisk A1 wipe");
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         QVERIFY(run.index.shown().paxos().node(NodeId{3}).accepted == trace::TextRef{});
     }
 
-    void aValueThatHasToWaitIsToldOf() {
-        Played run("hold all->all\npropose P1 tea\nwait 10ms\npropose P1 coffee\nwait 10ms");
+    void reportsQueuedValue() {
+        PlayedScenario run("hold all->all\npropose P1 tea\nwait 10ms\npropose P1 coffee\nwait 10ms");
         const QString captions = run.captions().join(u'\n');
         QVERIFY2(captions.contains(u"P1 received coffee: Ballot 1.1 is still in progress, so no new ballot starts. It "
                                    u"will propose coffee unless a promise reports another value."_s),
@@ -303,7 +304,7 @@ private slots:
     }
 
     /// Ballots that can no longer matter are forgotten, and what can still win stays known.
-    void manyBallotsTakeNoSpace() {
+    void boundsNumberOfStoredBallots() {
         const PaxosRules rules = PaxosRules::withSeparateRoles(2, 3, 1);
         PaxosState state(rules);
         trace::Interner tables;

@@ -36,7 +36,7 @@ class TstHistoryPositions : public QObject {
     Q_OBJECT
 
 private slots:
-    void the_empty_history_holds_nothing() {
+    void emptyHistoryHasPositionZero() {
         const Histories h(3, 1, 1);
         HistoryPositions positions;
         QCOMPARE(positions.positionOf({}, {}, h.tables).count, std::int64_t{0});

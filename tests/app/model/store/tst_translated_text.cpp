@@ -31,11 +31,11 @@ class TstTranslatedText : public QObject {
 private slots:
     void initTestCase() { QVERIFY(QCoreApplication::installTranslator(&m_brackets)); }
 
-    void phrasesInsideAPhraseAreTranslatedToo() {
+    void translatesNestedPhrases() {
         const Text lost = makeText<Phrase::FaultAtNode>(makeText<Phrase::DiskLostSynced>(), NodeId{3});
         QCOMPARE(translated(lost), u"<<outside the fault model: a disk lost synced data>, node 3>"_s);
     }
-    void aPathStaysAsItIs() {
+    void doesNotTranslateArguments() {
         QCOMPARE(translated(makeText<Phrase::WatchFiresAgain>("/a%1%2")),
                  u"<the watch on /a%1%2 fired again without being set again>"_s);
         QCOMPARE(translated(makeText<Phrase::SequenceNotNext>("the client closed the connection", 7)),

@@ -13,7 +13,7 @@ class TstZnodeText : public QObject {
     Q_OBJECT
 
 private slots:
-    void plain_text_data() {
+    void detectsPlainText_data() {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<bool>("plain");
         QTest::newRow("ascii") << QByteArray("hello\n\tworld") << true;
@@ -26,13 +26,13 @@ private slots:
         QTest::newRow("no-break space") << QByteArray("a\xc2\xa0") << false;
         QTest::newRow("byte order mark") << QByteArray("\xef\xbb\xbfx") << false;
     }
-    void plain_text() {
+    void detectsPlainText() {
         QFETCH(QByteArray, bytes);
         QFETCH(bool, plain);
         QCOMPARE(isPlainText(bytes.toStdString()), plain);
     }
 
-    void every_byte_survives_hex() {
+    void hexRoundTripsEveryByte() {
         std::string all;
         for (int i = 0; i < 256; ++i)
             all.push_back(static_cast<char>(i));
@@ -41,7 +41,7 @@ private slots:
         QVERIFY(*back == all);
     }
 
-    void hex_is_read_leniently_and_refused_strictly() {
+    void hexParserIgnoresWhitespaceAndRejectsInvalidDigits() {
         QCOMPARE(fromHexText(u"DE ad\n be\tEF"_s).value_or("?"), std::string("\xde\xad\xbe\xef"));
         QCOMPARE(fromHexText(QString()).value_or("?"), std::string());
         QVERIFY(!fromHexText(u"abc"_s));
@@ -49,7 +49,7 @@ private slots:
         QVERIFY(!fromHexText(u"0x12"_s));
     }
 
-    void previews() {
+    void formatsContentPreview() {
         QCOMPARE(contentPreview(nullptr), QString());
         QCOMPARE(contentPreview(tree::Data("two\nlines")), u"two lines"_s);
         QCOMPARE(contentPreview(tree::Data("hello\n")), u"hello"_s);
@@ -60,7 +60,7 @@ private slots:
         QVERIFY(contentPreview(tree::Data(std::string(3, '\0'))).contains(u'3'));
     }
 
-    void stat_links_zxids_and_the_owner() {
+    void statLinksZxidsAndOwner() {
         tree::Znode znode;
         znode.acl = tree::openAcl();
         znode.owner = SessionId{0x1234};

@@ -50,11 +50,11 @@ struct Fixture {
         return b.add(at, node, event, cause);
     }
     /// Adds a record of the event `cause`, and one of the search for a leader that this event causes.
-    void look(int node, const trace::Event& cause) {
+    void startLooking(int node, const trace::Event& cause) {
         add(node, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, Epoch{1}, {}}, add(node, cause));
     }
     /// Adds a text to the tables, and returns its reference.
-    trace::TextRef say(const std::string& text) {
+    trace::TextRef addText(const std::string& text) {
         trace::Batch batch = b.take();
         batch.texts.push_back(text);
         index.append(batch);
@@ -95,13 +95,13 @@ class TstCaptions : public QObject {
     Q_OBJECT
 
 private slots:
-    void an_election_says_why_only_where_its_cause_tells() {
+    void electionReasonIsGivenOnlyIfKnown() {
         Fixture f;
-        f.look(1, trace::TimerFired{trace::TimerKind::LeaderTimeout});
+        f.startLooking(1, trace::TimerFired{trace::TimerKind::LeaderTimeout});
         QCOMPARE(f.kind(), CaptionKind::ElectionStarted);
         QCOMPARE(f.last().summary, u"It received nothing from node 3 for 2 s."_s);
         // The cause is a message, which tells no reason. The caption must not make one up.
-        f.look(2, trace::MessageReceived{1, n(3), trace::MessageKind::Commit, trace::Channel::Quorum});
+        f.startLooking(2, trace::MessageReceived{1, n(3), trace::MessageKind::Commit, trace::Channel::Quorum});
         QCOMPARE(f.last().summary, u"It no longer follows node 3."_s);
     }
 
@@ -125,11 +125,11 @@ private slots:
         QFETCH(trace::Event, cause);
         QFETCH(StepDownReason, why);
         Fixture f;
-        f.look(node, cause);
+        f.startLooking(node, cause);
         QCOMPARE(f.captions().back().reason, why);
     }
 
-    void a_connection_that_ends_right_before_is_the_cause() {
+    void precedingConnectionCloseIsTheCause() {
         const trace::Event looking = trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, Epoch{1}, {}};
         const auto ended = [&](int peer, const trace::Event* command) {
             Fixture f;
@@ -145,7 +145,7 @@ private slots:
         QCOMPARE(ended(2, &reset), StepDownReason::Unknown);
     }
 
-    void a_leader_that_was_never_reached_accepts_no_connection() {
+    void reportsUnreachableElectedLeader() {
         Fixture f(false);
         f.add(1, trace::RoleChanged{trace::Role::Following, trace::Phase::Discovery, n(3), {}, {}});
         f.add(1, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, {}, {}});
@@ -153,34 +153,34 @@ private slots:
         QVERIFY(f.last().summary.contains(u"is not accepting connections"_s));
     }
 
-    void a_leader_without_numbers_says_so() {
+    void reportsZxidRollover() {
         Fixture f;
         const auto last = Zxid::of(Epoch{1}, std::numeric_limits<std::uint32_t>::max() - 1);
         const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, last);
         f.add(3, trace::TxnLogged{txn, last});
-        f.look(3, trace::MessageReceived{1, n(1), trace::MessageKind::Request, trace::Channel::Quorum});
+        f.startLooking(3, trace::MessageReceived{1, n(1), trace::MessageKind::Request, trace::Channel::Quorum});
         QCOMPARE(f.captions().back().reason, StepDownReason::ZxidRollover);
         QVERIFY(f.last().summary.contains(u"ran out of zxids"_s));
     }
 
-    void those_who_look_for_the_same_reason_are_one_caption() {
+    void mergesNodesLookingForSameReason() {
         Fixture f;
         for (const int id : {1, 2})
-            f.look(id, trace::TimerFired{trace::TimerKind::LeaderTimeout});
+            f.startLooking(id, trace::TimerFired{trace::TimerKind::LeaderTimeout});
         QCOMPARE(f.last().title, u"Nodes 1 and 2 are looking for a leader"_s);
         QCOMPARE(f.captions().back().count, 2);
     }
 
-    void a_leader_that_steps_down_leaves_its_proposals_in_doubt() {
+    void stepDownLeavesProposalsInDoubt() {
         Fixture f;
         const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, Z1);
         f.add(3, trace::Proposed{txn, Z1});
-        f.look(3, trace::TimerFired{trace::TimerKind::LeaderTick});
+        f.startLooking(3, trace::TimerFired{trace::TimerKind::LeaderTick});
         QCOMPARE(f.last().title, u"Node 3 stepped down"_s);
         QVERIFY(f.last().explanation.contains(u"may be committed later or discarded"_s));
     }
 
-    void a_new_epoch_keeps_what_is_in_its_history_and_cuts_off_the_rest() {
+    void newEpochCommitsItsHistoryAndDiscardsTheRest() {
         Fixture f;
         const auto zxid = [](std::uint32_t counter) { return Zxid::of(Epoch{1}, counter); };
         std::vector<trace::TxnRef> txns;
@@ -226,7 +226,7 @@ private slots:
         QVERIFY(f.last().summary.contains(u"the outcome is unknown"_s));
     }
 
-    void a_lost_vote_is_within_the_model_and_a_lost_proposal_is_not() {
+    void droppedProposalIsOutsideFaultModelButVoteIsNot() {
         Fixture f;
         const auto drop = [&](trace::MessageKind kind, trace::DropReason reason) {
             f.at = f.at + ms(1000);
@@ -246,7 +246,7 @@ private slots:
         QCOMPARE(f.kind(), CaptionKind::MessageDuplicated);
     }
 
-    void a_first_vote_for_oneself_is_no_news_and_a_changed_one_is() {
+    void reportsChangedVoteButNotInitialVote() {
         Fixture f(false);
         for (const int id : {1, 2})
             f.add(id, trace::VoteChanged{n(id), Z1, Epoch{1}, 1});
@@ -259,7 +259,7 @@ private slots:
         QCOMPARE(f.last().title, u"Nodes 1 and 2 now vote for node 3"_s);
     }
 
-    void an_epoch_without_a_quorum_is_called_broken() {
+    void flagsEpochWithoutQuorum() {
         Fixture f;
         f.add(3, trace::EpochEstablished{Epoch{2}, {}, set({1, 3}).bits()});
         QCOMPARE(f.last().title, u"Node 3 leads epoch 2"_s);
@@ -267,7 +267,7 @@ private slots:
         QVERIFY(f.last().title.contains(u"without a quorum"_s));
     }
 
-    void an_observer_that_joins_makes_no_observers_of_followers() {
+    void joiningObserverIsNotMergedWithFollowers() {
         Fixture f;
         f.at = ms(20'000);
         f.add(1, trace::ServingStarted{Epoch{1}, {}, {}});
@@ -295,7 +295,7 @@ private slots:
         QVERIFY2(f.all().contains(expected), qPrintable(f.all()));
     }
 
-    void a_proposal_after_quiet_is_news_and_those_of_a_flood_are_not() {
+    void reportsOnlyFirstProposalOfBurst() {
         Fixture f;
         for (std::uint32_t i = 1; i <= 50; ++i) {
             const Zxid zxid = Zxid::of(Epoch{1}, i);
@@ -316,7 +316,7 @@ private slots:
         QCOMPARE(f.index.captions().at(f.captions().back().record.seq - 1)->kind, CaptionKind::FirstProposal);
     }
 
-    void a_flood_without_an_end_is_cut_into_pieces() {
+    void splitsLongBurstIntoSeveralCaptions() {
         Fixture f;
         for (std::uint32_t i = 1; i <= 200; ++i) {
             const Zxid zxid = Zxid::of(Epoch{1}, i);
@@ -329,7 +329,7 @@ private slots:
         QCOMPARE(pieces, 4);
     }
 
-    void committed_needs_a_quorum_of_acks() {
+    void commitRequiresQuorumOfAcks() {
         Fixture f;
         const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, Z1);
         f.add(3, trace::Proposed{txn, Z1});
@@ -349,12 +349,12 @@ private slots:
     }
 
     /// A node that gets the write later is named as soon as the leader knows, however the node gets it.
-    void a_committed_write_names_all_that_have_it_data() {
+    void commitListsAllNodesThatHaveWrite_data() {
         QTest::addColumn<bool>("snapshot");
         QTest::newRow("late ACK") << false;
         QTest::newRow("snapshot") << true;
     }
-    void a_committed_write_names_all_that_have_it() {
+    void commitListsAllNodesThatHaveWrite() {
         QFETCH(bool, snapshot);
         Fixture f;
         const auto txn = f.txn(tree::CreateTxn{"/a", {}, tree::openAcl()}, Z1);
@@ -379,7 +379,7 @@ private slots:
         QCOMPARE(f.index.proposals().back().durable, set({1, 3}));
     }
 
-    void a_refused_write_changes_nothing() {
+    void failedWriteChangesNothing() {
         Fixture f;
         const auto txn = f.txn(tree::ErrorTxn{tree::ErrorCode::NodeExists}, Z1);
         f.add(3, trace::Committed{txn, Z1, set({1, 3}).bits()});
@@ -387,7 +387,7 @@ private slots:
         QVERIFY(f.last().summary.contains(u"NodeExists"_s));
     }
 
-    void a_refused_multi_is_not_called_written() {
+    void failedMultiIsReportedAsFailed() {
         Fixture f;
         const auto txn =
             f.txn(tree::MultiTxn{{tree::DeleteTxn{"/a"}, tree::ErrorTxn{tree::ErrorCode::BadVersion}}}, Z1);
@@ -395,7 +395,7 @@ private slots:
         QCOMPARE(f.last().title, u"Write failed"_s);
     }
 
-    void a_partitioned_leader_cannot_commit_and_the_client_does_not_know() {
+    void isolatedLeaderCannotCommitAndOutcomeIsUnknown() {
         Fixture f;
         for (const int id : {1, 2}) {
             f.add(0, cut(3, id));
@@ -412,15 +412,15 @@ private slots:
     }
 
     /// The sentence on a refused request may stand while the node finds a leader.
-    void a_refusal_stays_true() {
+    void rejectionCaptionStaysAccurate() {
         Fixture f;
-        f.add(3, trace::RequestAbandoned{f.say("ada"), 1, trace::AbandonReason::NoLeader});
+        f.add(3, trace::RequestAbandoned{f.addText("ada"), 1, trace::AbandonReason::NoLeader});
         QCOMPARE(f.last().summary, u"Node 3 had no leader."_s);
         for (const int id : {1, 2}) {
             f.add(0, cut(3, id));
             f.add(0, cut(id, 3));
         }
-        f.add(3, trace::RequestAbandoned{f.say("ada"), 2, trace::AbandonReason::NoQuorum});
+        f.add(3, trace::RequestAbandoned{f.addText("ada"), 2, trace::AbandonReason::NoQuorum});
         const QString refused = f.last().summary;
         QCOMPARE(refused, u"Node 3 could not reach any other node."_s);
         const Caption caption = f.captions().back();
@@ -433,11 +433,12 @@ private slots:
     }
 
     /// Not by the command after which the client's timer was armed.
-    void a_refusal_is_caused_by_a_fault() {
+    void rejectionIsCausedByFault() {
         Fixture f;
         const auto refuse = [&f](int node, trace::AbandonReason outcome) {
-            const std::uint64_t command = f.add(0, trace::CommandIssued{trace::CommandSource::User, f.say("reset")});
-            f.add(node, trace::RequestAbandoned{f.say("ada"), 1, outcome}, command);
+            const std::uint64_t command =
+                f.add(0, trace::CommandIssued{trace::CommandSource::User, f.addText("reset")});
+            f.add(node, trace::RequestAbandoned{f.addText("ada"), 1, outcome}, command);
             f.at = f.at + ms(5000);
             const Caption caption = f.captions().back();
             return causeOf(caption, f.index.captions(), f.index.records());
@@ -450,7 +451,7 @@ private slots:
         QCOMPARE(refuse(1, trace::AbandonReason::NoLeader), std::uint64_t{0});
     }
 
-    void one_cut_follower_leaves_the_leader_its_quorum() {
+    void leaderKeepsQuorumWithOneFollowerCutOff() {
         Fixture f;
         f.add(0, cut(3, 1));
         QCOMPARE(f.last().title, u"Node 1 cannot receive from node 3"_s);
@@ -465,7 +466,7 @@ private slots:
         QCOMPARE(f.last().title, u"All links healed"_s);
     }
 
-    void a_split_names_both_sides() {
+    void partitionNamesBothSides() {
         TraceIndex index{trace::EnsembleSettings{Membership::ofSize(5, 0)}};
         test::Batches b;
         for (const int one : {4, 5}) {
@@ -480,7 +481,7 @@ private slots:
         QCOMPARE(captionText(captions.back(), index, {}).title, u"Nodes 4 and 5 are partitioned from 1, 2 and 3"_s);
     }
 
-    void links_are_written_as_commands_write_them() {
+    void formatsLinksLikeCommands() {
         Fixture f;
         for (const auto& [from, to] : {std::pair{1, 2}, {2, 1}, {3, 1}}) {
             trace::HoldChanged hold{};
@@ -492,7 +493,7 @@ private slots:
         QCOMPARE(f.last().summary, u"Messages on 1↔2, 3→1 wait until released."_s);
     }
 
-    void damage_that_a_start_notices_is_within_the_model() {
+    void detectableCorruptionIsWithinFaultModel() {
         Fixture f;
         f.add(1, trace::DiskDamaged{{}, false});
         QVERIFY(!f.last().explanation.contains(u"outside the fault model"_s));
@@ -501,7 +502,7 @@ private slots:
         QVERIFY(f.last().explanation.contains(u"outside the fault model"_s));
     }
 
-    void who_has_crashed_and_what_remains() {
+    void crashReportsNodeAndAvailability() {
         Fixture f;
         f.add(3, trace::NodeKilled{1});
         QCOMPARE(f.last().title, u"The leader, node 3, crashed"_s);
@@ -512,13 +513,13 @@ private slots:
         QCOMPARE(f.last().explanation, u"Writes are unavailable with only 1 of 3 nodes (quorum is 2)."_s);
     }
 
-    void a_crashed_follower_is_not_missed() {
+    void followerCrashKeepsWritesAvailable() {
         Fixture f;
         f.add(1, trace::NodeKilled{1});
         QCOMPARE(f.last().explanation, u"Node 3 is the leader. Nodes 2 and 3 accept writes."_s);
     }
 
-    void a_frozen_leader_is_waited_for() {
+    void frozenLeaderStallsWrites() {
         Fixture f;
         f.add(3, trace::NodeFrozen{});
         QCOMPARE(f.last().title, u"Node 3 is frozen"_s);
@@ -527,9 +528,9 @@ private slots:
         QVERIFY(f.last().summary.contains(u"stale reads"_s));
     }
 
-    void a_disk_that_ends_a_replica_is_said_once() {
+    void fatalDiskErrorIsReportedOnce() {
         Fixture f;
-        const auto reason = f.say("no space");
+        const auto reason = f.addText("no space");
         trace::Batch batch = f.b.take();
         const auto seq = f.index.records().size() + 1;
         batch.records = {{seq, f.at, 0, n(1), trace::DiskFailed{reason}},
@@ -541,13 +542,13 @@ private slots:
 
     void eachDiskFaultHasDistinctTitle() {
         Fixture f;
-        QSet<QString> said;
+        QSet<QString> titles;
         for (int state = 1; state <= int(trace::DiskState::Short); ++state) {
             f.at = f.at + ms(1000);
             f.add(1, trace::DiskChanged{trace::DiskState(state), 1});
-            said.insert(f.last().title);
+            titles.insert(f.last().title);
         }
-        QCOMPARE(said.size(), int(trace::DiskState::Short));
+        QCOMPARE(titles.size(), int(trace::DiskState::Short));
         f.add(1, trace::DiskChanged{trace::DiskState::Lying, 1});
         QVERIFY(f.last().explanation.contains(u"outside the fault model"_s));
         f.at = f.at + ms(1000);
@@ -555,7 +556,7 @@ private slots:
         QCOMPARE(f.kind(), CaptionKind::FaultCleared);
     }
 
-    void an_expiry_is_a_matter_of_clocks_and_closes_in_one_transaction() {
+    void expiryIsTimeoutBasedAndClosesInOneTransaction() {
         Fixture f;
         f.add(3, trace::SessionExpired{SessionId{0x77}});
         QVERIFY(f.last().explanation.contains(u"may be alive and unaware"_s));
@@ -567,7 +568,7 @@ private slots:
     }
 
     /// A lock that is gone has its reason: the client has not left, its node was unreachable.
-    void an_expired_session_is_no_farewell_data() {
+    void distinguishesExpiryFromClose_data() {
         QTest::addColumn<int>("fault");
         QTest::addColumn<QString>("why");
         QTest::newRow("cut") << 0 << u"Its server, node 1, was partitioned from the leader, node 3."_s;
@@ -575,7 +576,7 @@ private slots:
         QTest::newRow("frozen") << 2 << u"Its server, node 1, was frozen, and it did not reconnect in time."_s;
         QTest::newRow("silent") << 3 << u"The leader, node 3, got no heartbeat within the session timeout."_s;
     }
-    void an_expired_session_is_no_farewell() {
+    void distinguishesExpiryFromClose() {
         QFETCH(int, fault);
         QFETCH(QString, why);
         Fixture f;
@@ -600,13 +601,13 @@ private slots:
     }
 
     /// The caption of a session that the user has ended names the deed, and leads to it.
-    void an_ordered_expiry_is_no_silence() {
+    void forcedExpiryIsNotReportedAsTimeout() {
         Fixture f;
         const SessionId session{0x77};
         f.add(1, trace::ClientConnected{ConnectionId{2}, false});
         f.add(1, trace::SessionOpened{ConnectionId{2}, session, 4000, false});
-        const trace::TextRef said = f.say("expire client a");
-        const std::uint64_t commandSeq = f.add(0, trace::CommandIssued{trace::CommandSource::User, said});
+        const trace::TextRef commandRef = f.addText("expire client a");
+        const std::uint64_t commandSeq = f.add(0, trace::CommandIssued{trace::CommandSource::User, commandRef});
         const std::uint64_t expired = f.add(3, trace::SessionExpired{session}, commandSeq);
         QCOMPARE(f.last().title, u"A command expired the session of 0x77"_s);
         QCOMPARE(causeOf(f.captions().back(), f.index.captions(), f.index.records()), commandSeq);
@@ -616,9 +617,9 @@ private slots:
         QCOMPARE(causeOf(f.captions().back(), f.index.captions(), f.index.records()), expired);
     }
 
-    void a_watch_says_that_and_not_what() {
+    void watchEventCarriesNoData() {
         Fixture f;
-        const auto path = f.say("/config");
+        const auto path = f.addText("/config");
         for (int id = 1; id <= 2; ++id) {
             f.add(id, trace::WatchFired{ConnectionId{static_cast<std::uint32_t>(id)}, SessionId{id},
                                         tree::WatchEventType::NodeDataChanged, path});
@@ -629,7 +630,7 @@ private slots:
         QVERIFY(f.last().explanation.contains(u"must read"_s));
     }
 
-    void holds_clogs_slow_replicas_and_clocks_come_and_go() {
+    void reportsStartAndEndOfSlowdownFaults() {
         Fixture f;
         const auto check = [&](int node, const trace::Event& event, CaptionKind kind) {
             f.at = f.at + ms(1000);
@@ -653,7 +654,7 @@ private slots:
         QVERIFY(f.last().explanation.contains(u"uncommitted data"_s));
     }
 
-    void neighbours_are_found_by_record() {
+    void findsAdjacentCaptionsByRecord() {
         Fixture f;
         const CaptionLog& log = f.index.captions();
         f.add(1, trace::NodeKilled{1});
@@ -671,7 +672,7 @@ private slots:
     }
 
     /// What a scenario says stays true until the user changes something; commands of the scenario itself are its story.
-    void what_is_said_stands_until_the_user_acts() {
+    void narrationStaysUntilUserActs() {
         Fixture f;
         f.add(2, trace::Notice{});
         trace::Batch batch = f.b.take();
@@ -690,7 +691,7 @@ private slots:
     }
 
     /// A text of the scenario gives way to the event that the scenario's next command brings about.
-    void what_is_said_gives_way_to_what_the_scenario_does_next() {
+    void nextScenarioEventReplacesNarration() {
         Fixture f;
         f.add(2, trace::Notice{});
         trace::Batch batch = f.b.take();
@@ -705,7 +706,7 @@ private slots:
     }
 
     /// Writes of the program's own clients are told one by one, however close they are in virtual time.
-    void each_write_of_an_own_client_is_one_sentence() {
+    void eachBuiltInClientWriteGetsCaption() {
         Fixture f;
         f.add(1, trace::ClientConnected{ConnectionId{1}, false});
         f.add(1, trace::SessionOpened{ConnectionId{1}, SessionId{0x77}, 4000, false, {}});
@@ -720,7 +721,7 @@ private slots:
         QCOMPARE(f.last().summary, u"/hello is \"v3\": 2 of 3 nodes acknowledged it (1 and 3)."_s);
     }
 
-    void a_client_that_comes_back_to_its_node_has_not_moved() {
+    void reconnectToSameNodeIsNotMove() {
         Fixture f;
         const auto serve = [&](int node, bool resumed) {
             f.at = f.at + ms(1000);
@@ -739,7 +740,7 @@ private slots:
     }
 
     /// The last sentence after a crash tells of the writes that the crash left without an answer.
-    void a_client_that_moves_tells_what_it_does_not_know() {
+    void clientMoveReportsUnknownOutcomes() {
         Fixture f;
         f.add(1, trace::ClientConnected{ConnectionId{1}, false});
         f.add(1, trace::SessionOpened{ConnectionId{1}, SessionId{7}, 4000, false, {}});
@@ -752,10 +753,10 @@ private slots:
         QCOMPARE(f.last().explanation, u"Node 3 is the leader. Nodes 2 and 3 accept writes."_s);
     }
 
-    void a_client_that_the_user_puts_at_a_node_is_told_once() {
+    void clientPlacedByUserIsReportedOnce() {
         Fixture f;
         const auto issue = [&f](const std::string& text, trace::CommandSource source = trace::CommandSource::User) {
-            return f.add(0, trace::CommandIssued{source, f.say(text)});
+            return f.add(0, trace::CommandIssued{source, f.addText(text)});
         };
         const auto connect = [&f](int node, std::uint64_t cause) {
             f.at = f.at + ms(100);
@@ -763,20 +764,20 @@ private slots:
             return f.captions().size();
         };
         const std::uint64_t put = issue("client amy at 1 send-timeout 1s");
-        const auto told = connect(1, put);
+        const auto captionCount = connect(1, put);
         QCOMPARE(f.all(),
                  u"Client amy connected to node 1 | Node 1 serves its reads and forwards its writes to "
                  u"the leader, node 3. | Node 3 is the leader. All 3 nodes accept writes."_s);
-        QCOMPARE(connect(1, put), told);  // it was sent away, and comes again
-        const std::uint64_t asks = issue("client ben at 3");
+        QCOMPARE(connect(1, put), captionCount);  // it was sent away, and comes again
+        const std::uint64_t benPlaced = issue("client ben at 3");
         issue("client ben: get /hello");
-        QCOMPARE(connect(3, asks), told);  // what it asks has a caption of its own
-        QCOMPARE(connect(3, issue("client cleo at 3", trace::CommandSource::Scenario)), told);
-        QCOMPARE(connect(3, issue("client dan at 3")), told + 1);
+        QCOMPARE(connect(3, benPlaced), captionCount);  // what it asks has a caption of its own
+        QCOMPARE(connect(3, issue("client cleo at 3", trace::CommandSource::Scenario)), captionCount);
+        QCOMPARE(connect(3, issue("client dan at 3")), captionCount + 1);
         QCOMPARE(f.last().summary, u"Node 3 is the leader and orders all writes."_s);
     }
 
-    void a_connection_that_the_user_breaks_is_told() {
+    void reportsConnectionResetByUser() {
         Fixture f;
         f.add(1, trace::ClientConnected{ConnectionId{1}, false});
         f.add(1, trace::SessionOpened{ConnectionId{1}, SessionId{0x77}, 4000, false, {}});
@@ -786,15 +787,16 @@ private slots:
             return f.captions().size();
         };
         QCOMPARE(end(0), before);
-        QCOMPARE(end(f.add(0, trace::CommandIssued{trace::CommandSource::User, f.say("client amy: close")})), before);
-        QCOMPARE(end(f.add(0, trace::CommandIssued{trace::CommandSource::User, f.say("reset client amy")})),
+        QCOMPARE(end(f.add(0, trace::CommandIssued{trace::CommandSource::User, f.addText("client amy: close")})),
+                 before);
+        QCOMPARE(end(f.add(0, trace::CommandIssued{trace::CommandSource::User, f.addText("reset client amy")})),
                  before + 1);
         QCOMPARE(f.last().title, u"Client 0x77 was disconnected from node 1"_s);
     }
 
-    void a_read_tells_what_the_node_knows() {
+    void readReportsLocalStateOfNode() {
         Fixture f;
-        const auto path = f.say("/config");
+        const auto path = f.addText("/config");
         const auto read = [&](int connection) {
             const ConnectionId id{static_cast<std::uint32_t>(connection)};
             f.add(1, trace::ClientConnected{id, connection != 1});
@@ -807,7 +809,7 @@ private slots:
         QCOMPARE(read(2), own);  // nobody in the window asked
     }
 
-    void what_is_said_is_a_stop_of_its_own() {
+    void narrationIsSeparateNavigationStop() {
         Fixture f;
         const CaptionLog& log = f.index.captions();
         f.add(1, trace::NodeKilled{1});

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// The texts of the context "Checks" in the file for translators.
-QSet<QString> textsOfChecks() {
+QSet<QString> checkerTexts() {
     QFile file(QStringLiteral(QS_SOURCE_DIR "/resources/translations/quorumscope_zh_CN.ts"));
     if (!file.open(QIODevice::ReadOnly)) return {};
     QXmlStreamReader xml(&file);
@@ -39,7 +39,7 @@ class TstCheckerText : public QObject {
 
 private slots:
     void everyInvariantIsTranslatable() {
-        const QSet<QString> known = textsOfChecks();
+        const QSet<QString> known = checkerTexts();
         const auto statuses = check::Suite(trace::EnsembleSettings{Membership::ofSize(3, 0)}).statuses();
         QVERIFY(statuses.size() > 30);
         for (const trace::CheckerStatus& status : statuses) {

@@ -74,7 +74,7 @@ void addSides(test::Batches& b, const QString& text) {
 class TestPartitionSides : public QObject {
     Q_OBJECT
 private slots:
-    void titles_data() {
+    void formatsSideTitles_data() {
         QTest::addColumn<Membership>("membership");
         QTest::addColumn<QString>("nodes");
         QTest::addColumn<QStringList>("titles");
@@ -108,7 +108,7 @@ private slots:
         row("groups count", groups, u"1F4 2F4 3F4 4L | 5? 6?"_s,
             {u"2 of 3 groups: has quorum"_s, u"1 of 3 groups: no quorum"_s});
     }
-    void titles() {
+    void formatsSideTitles() {
         QFETCH(Membership, membership);
         QFETCH(QString, nodes);
         TraceIndex index{trace::EnsembleSettings{membership}};
@@ -122,14 +122,14 @@ private slots:
     }
 
     /// Node 3 hears both halves, or one node hears another that does not hear it: nobody stands on a side.
-    void aBridgeAndAOneWayCutHaveNoSides_data() {
+    void bridgeAndOneWayCutHaveNoSides_data() {
         QTest::addColumn<QList<QPair<int, int>>>("cuts");
         QTest::newRow("bridge") << QList<QPair<int, int>>{{1, 4}, {4, 1}, {1, 5}, {5, 1},
                                                           {2, 4}, {4, 2}, {2, 5}, {5, 2}};
         QTest::newRow("one way") << QList<QPair<int, int>>{{1, 2}};
         QTest::newRow("one link") << QList<QPair<int, int>>{{1, 2}, {2, 1}};
     }
-    void aBridgeAndAOneWayCutHaveNoSides() {
+    void bridgeAndOneWayCutHaveNoSides() {
         using Cuts = QList<QPair<int, int>>;
         QFETCH(Cuts, cuts);
         TraceIndex index{trace::EnsembleSettings{Membership::ofSize(5, 0)}};
@@ -141,7 +141,7 @@ private slots:
         QCOMPARE(index.shown().cutAt().us, VirtualTime::ofMs(7).us);
     }
 
-    void aCrashedNodeIsNoBridge() {
+    void crashedNodeIsNotBridge() {
         TraceIndex index{trace::EnsembleSettings{Membership::ofSize(5, 0)}};
         test::Batches b;
         addSides(b, u"1x 2? 3? 4? 5?"_s);
@@ -157,7 +157,7 @@ private slots:
     }
 
     /// Links are cut in both directions, but for those after ">". The nodes after "x" have crashed.
-    void cutsWithoutSidesSayWhoReachesWhom_data() {
+    void describesReachabilityWithoutSides_data() {
         QTest::addColumn<QString>("cuts");
         QTest::addColumn<QString>("title");
         QTest::addColumn<QString>("whoLeads");
@@ -178,7 +178,7 @@ private slots:
         row("sides", u"14 15 24 25 34 35"_s, {}, {});
         row("none", {}, {}, {});
     }
-    void cutsWithoutSidesSayWhoReachesWhom() {
+    void describesReachabilityWithoutSides() {
         QFETCH(QString, cuts);
         TraceIndex index{trace::EnsembleSettings{Membership::ofSize(5, 0)}};
         test::Batches b;

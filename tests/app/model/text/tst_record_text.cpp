@@ -38,7 +38,7 @@ const std::map<QString, QString>& exceptions() {
     return list;
 }
 
-QString wanted(const trace::Record& record, const trace::Tables& tables) {
+QString expectedText(const trace::Record& record, const trace::Tables& tables) {
     const QString english = QString::fromStdString(trace::describe(record, tables).english());
     const auto better = exceptions().find(english);
     return better == exceptions().end() ? english : better->second;
@@ -350,18 +350,18 @@ private slots:
             kinds.insert(event.index());
             for (const NodeId node : {NodeId{}, One}) {
                 const trace::Record record{1, VirtualTime::ofMs(12345), 0, node, event};
-                QCOMPARE(RecordText::describe(record, samples.tables), wanted(record, samples.tables));
+                QCOMPARE(RecordText::describe(record, samples.tables), expectedText(record, samples.tables));
             }
         }
         QCOMPARE(kinds.size(), trace::EventTypeSet::Count);
     }
 
-    void everyExceptionIsMet() {
+    void everyExceptionOccurs() {
         const Samples samples;
         std::set<QString> english;
         for (const trace::Event& event : samples.events)
             english.insert(QString::fromStdString(trace::describe({1, {}, 0, One, event}, samples.tables).english()));
-        for (const auto& [engine, window] : exceptions())
+        for (const auto& [engine, gui] : exceptions())
             QVERIFY2(english.contains(engine), qPrintable(engine));
     }
 
@@ -370,7 +370,7 @@ private slots:
             QCOMPARE(TxnText::describe(body), QString::fromStdString(trace::describeTxn(body).english()));
     }
 
-    void aLineHasTimeAndNode() {
+    void lineIncludesTimeAndNode() {
         const trace::Tables tables;
         const trace::Record ofNode{1, VirtualTime::ofMs(12345), 0, NodeId{3}, trace::NodeFrozen{}};
         QCOMPARE(RecordText::line(ofNode, tables), u"12.345 s  node 3  was frozen"_s);
@@ -404,29 +404,29 @@ private slots:
                  u"T<rejected ACK from 2: P<%1>>"_s.arg(QString::fromUtf8(englishTemplate(Phrase::RefusedStale))));
     }
 
-    void recordsOfScenarios_data() {
+    void scenarioRecordsMatchEngineText_data() {
         QTest::addColumn<QString>("file");
-        for (const char* folder : {"/resources/scenarios", "/tests/scenarios"}) {
-            const QDir files(QStringLiteral(QS_SOURCE_DIR) + QLatin1String(folder));
+        for (const char* directory : {"/resources/scenarios", "/tests/scenarios"}) {
+            const QDir files(QStringLiteral(QS_SOURCE_DIR) + QLatin1String(directory));
             for (const QString& name : files.entryList({u"*.scenario"_s}, QDir::Files, QDir::Name))
                 QTest::newRow(qPrintable(name)) << files.filePath(name);
         }
     }
-    void recordsOfScenarios() {
+    void scenarioRecordsMatchEngineText() {
         QFETCH(QString, file);
         QFile source(file);
         QVERIFY(source.open(QIODevice::ReadOnly));
         const auto parsed = scenario::parse(source.readAll().toStdString(), file.toStdString());
         QVERIFY2(parsed, parsed ? "" : parsed.error().message().c_str());
-        for (const scenario::Scenario& future : scenario::expandBranches(*parsed)) {
-            scenario::Runner runner(future);
+        for (const scenario::Scenario& branch : scenario::expandBranches(*parsed)) {
+            scenario::Runner runner(branch);
             runner.run();
             const trace::Batch batch = runner.takeBatch();
             trace::Tables tables;
             tables.append(batch.texts, batch.txns);
             QVERIFY(!batch.records.empty());
             for (const trace::Record& record : batch.records) {
-                QCOMPARE(RecordText::describe(record, tables), wanted(record, tables));
+                QCOMPARE(RecordText::describe(record, tables), expectedText(record, tables));
                 if (const auto reason = reasonOf(record)) {
                     const Text& text = tables.translatableText(*reason);
                     QVERIFY2(text.phrase != Phrase::None, text.english.c_str());

@@ -15,7 +15,7 @@ class TstNoticeBar : public QObject {
     Q_OBJECT
 
 private slots:
-    void a_notice_changes_no_size_and_can_be_closed() {
+    void noticeKeepsSizeAndCanBeClosed() {
         applyTheme(lightTheme());
         QWidget window;
         NoticeBar bar(&window);

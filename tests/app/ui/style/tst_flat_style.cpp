@@ -58,7 +58,7 @@ private slots:
     }
 
     /// The icon of the chosen entry has the colour of the text beside it.
-    void theIconOfAChosenEntryCanBeSeen() {
+    void selectedMenuIconIsVisible() {
         const Theme theme = lightTheme();
         applyTheme(theme);
         QMenu menu;
@@ -79,7 +79,7 @@ private slots:
     }
 
     /// The line around a menu goes round its corners, and no entry covers it.
-    void aMenuHasOneClosedFrame() {
+    void menuBorderIsContinuous() {
         const Theme theme = lightTheme();
         applyTheme(theme);
         QMenu menu;
@@ -94,7 +94,7 @@ private slots:
                      qPrintable(QStringLiteral("%1,%2").arg(at.x()).arg(at.y())));
     }
 
-    void fieldsAndButtonsOfADialogHaveOneHeight() {
+    void dialogFieldsAndButtonsHaveSameHeight() {
         applyTheme(lightTheme());
         QDialog dialog;
         const int height = QPushButton(QStringLiteral("Start"), &dialog).sizeHint().height();
@@ -107,7 +107,7 @@ private slots:
     }
 
     /// A page scrolls on when a field comes under the mouse, also the one that was used last.
-    void theWheelChangesNothingOnItsWay() {
+    void wheelScrollsPageWithoutChangingFields() {
         applyTheme(lightTheme());
         QScrollArea area;
         auto* page = new QWidget;
@@ -124,7 +124,7 @@ private slots:
         area.show();
         QVERIFY(QTest::qWaitForWindowActive(&area));
         // A field leaves the wheel to the page by ignoring its event.
-        const auto leavesWheel = [](QWidget* field) {
+        const auto ignoresWheel = [](QWidget* field) {
             const QPointF at = field->rect().center();
             QWheelEvent wheel(at, field->mapToGlobal(at), {}, {0, -120}, Qt::NoButton, Qt::NoModifier,
                               Qt::NoScrollPhase, false);
@@ -133,17 +133,17 @@ private slots:
         };
         choice->setFocus();
         for (QWidget* field : std::initializer_list<QWidget*>{choice, number, tabs})
-            QVERIFY2(leavesWheel(field), field->metaObject()->className());
+            QVERIFY2(ignoresWheel(field), field->metaObject()->className());
         QCOMPARE(choice->currentIndex(), 0);
         QCOMPARE(number->value(), 7);
         QCOMPARE(tabs->currentIndex(), 0);
         QVERIFY(choice->hasFocus());
         number->setFocus();
-        QVERIFY(!leavesWheel(number));
+        QVERIFY(!ignoresWheel(number));
         QCOMPARE(number->value(), 6);
     }
 
-    void theKeyboardIsSeenOnEveryButton() {
+    void focusIsVisibleOnEveryButton() {
         for (const bool isPlain : {true, false}) {
             QWidget window;
             QToolButton button(&window);
@@ -160,7 +160,7 @@ private slots:
     }
 
     /// Qt cuts an entry that has less room than it would need with the ampersand.
-    void aMenuHasRoomForMnemonicsInBrackets() {
+    void menuFitsMnemonicsInParentheses() {
         QMenu menu;
         menu.addAction(QStringLiteral("简体中文(&C)"));
         const QFontMetrics metrics = menu.fontMetrics();
@@ -177,15 +177,16 @@ private slots:
     }
 
     /// Words want 4.5:1 on every ground that they stand on, and lines that mean something 3:1.
-    void whatMustBeReadHasContrast() {
+    void textAndLinesHaveEnoughContrast() {
         for (const Theme& t : {lightTheme(), darkTheme()}) {
             for (const QColor& foreground :
                  {t.text, t.muted, t.leading, t.following, t.looking, t.down, t.frozen, t.good, t.bad})
-                for (const QColor& ground :
+                for (const QColor& background :
                      {t.background, t.surface, t.raised, t.soft, t.goodSide, t.lookingSide, t.badSide})
-                    QVERIFY2(contrast(foreground, ground) >= 4.5, qPrintable(QStringLiteral("%1 on %2: %3")
-                                                                                 .arg(foreground.name(), ground.name())
-                                                                                 .arg(contrast(foreground, ground))));
+                    QVERIFY2(contrast(foreground, background) >= 4.5,
+                             qPrintable(QStringLiteral("%1 on %2: %3")
+                                            .arg(foreground.name(), background.name())
+                                            .arg(contrast(foreground, background))));
             QVERIFY(contrast(t.link, t.surface) >= 3);
         }
     }

@@ -30,7 +30,7 @@ private:
     }
 
 private slots:
-    void theTextIsWhatWasSet_data() {
+    void roundTripsText_data() {
         QTest::addColumn<QString>("text");
         QTest::newRow("empty") << QString();
         QTest::newRow("short lines") << u"one\ntwo\n"_s;
@@ -39,7 +39,7 @@ private slots:
         QTest::newRow("many lines") << u"\n\n"_s + numberedLines() + u'\n' + QString(2500, u'a') + u"\n\nb\n"_s;
         QTest::newRow("surrogate pair at a chunk boundary") << QString(LongLineEdit::ChunkLength - 1, u'a') + u"😀b"_s;
     }
-    void theTextIsWhatWasSet() {
+    void roundTripsText() {
         QFETCH(QString, text);
         LongLineEdit edit;
         edit.setText(text);
@@ -47,7 +47,7 @@ private slots:
         QVERIFY(longestBlock(edit) <= LongLineEdit::ChunkLength + 2);
     }
 
-    void aPasteIsUndoneApartFromTheKeysAroundIt() {
+    void pasteIsSeparateUndoStep() {
         LongLineEdit edit;
         QTest::keyClicks(&edit, u"ab"_s);
         QApplication::clipboard()->setText(u"pasted"_s);
@@ -60,7 +60,7 @@ private slots:
     }
 
     /// The time for a key grows with the block in which it is pressed.
-    void whatIsPastedComesInPieces() {
+    void splitsPastedTextIntoChunks() {
         LongLineEdit edit;
         edit.setText(u"[]"_s);
         edit.moveCursor(QTextCursor::Right);
@@ -79,7 +79,7 @@ private slots:
     }
 
     /// The keys work across the end of a piece, and never leave a line break in the text.
-    void aPieceEndsWithoutATrace() {
+    void chunkBoundaryIsTransparent() {
         LongLineEdit edit;
         const QString line(LongLineEdit::ChunkLength * 2, u'x');
         edit.setText(line);
@@ -94,7 +94,7 @@ private slots:
         QCOMPARE(edit.text(), line.chopped(6));
     }
 
-    void textTypedAtTheEndOfAPieceAddsNoLineBreak() {
+    void typingAtChunkEndAddsNoLineBreak() {
         LongLineEdit edit;
         const QString piece(LongLineEdit::ChunkLength, u'x');
         edit.setText(piece + piece);
@@ -110,7 +110,7 @@ private slots:
         QCOMPARE(edit.text(), piece + u"12三"_s + piece);
     }
 
-    void deletingToTheEndOfAPieceAddsNoLineBreak() {
+    void deletingToChunkEndAddsNoLineBreak() {
         LongLineEdit edit;
         const QString piece(LongLineEdit::ChunkLength, u'x');
         edit.setText(piece + piece);
@@ -120,7 +120,7 @@ private slots:
         QCOMPARE(edit.text(), u"xx"_s + piece);
     }
 
-    void enterInAnEmptyLineBeginsAnotherAndKeepsTheMark() {
+    void enterOnEmptyLineAddsLineAndKeepsMark() {
         LongLineEdit edit;
         edit.replaceText({}, 7);
         QTest::keyClick(&edit, Qt::Key_Return);
@@ -129,7 +129,7 @@ private slots:
     }
 
     /// The time to fill, clear or undo a document grows with its blocks.
-    void theLinesOfALongTextShareBlocks() {
+    void linesOfLongTextShareBlocks() {
         LongLineEdit edit;
         edit.show();
         const QString text = numberedLines();
@@ -146,7 +146,7 @@ private slots:
         QVERIFY(edit.verticalScrollBar()->maximum() > 49'900);
     }
 
-    void aLineThatSharesItsBlockIsStillALine() {
+    void lineInSharedBlockBehavesLikeLine() {
         LongLineEdit edit;
         edit.show();
         edit.setText(numberedLines());

@@ -22,14 +22,14 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// A run with a session that owns an ephemeral znode; the panel is made after that.
-struct Bench {
+struct Fixture {
     test::SmallEnsemble ensemble;
     Run run{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
     LiveStatus live;
     std::unique_ptr<ClientsPanel> panel;
     QTreeView* sessions = nullptr;
 
-    Bench() {
+    Fixture() {
         ensemble.observer = [this](const trace::Batch& batch) { run.append(batch); };
         ensemble.run("client ada: create -e /e x");
         ensemble.settle();
@@ -48,16 +48,16 @@ class TstClientsPanel : public QObject {
 private slots:
     void init() { QSettings().clear(); }
 
-    void made_late_it_shows_the_sessions_and_ports_so_far() {
-        const Bench b;
+    void showsExistingSessionsAndPortsWhenCreatedLate() {
+        const Fixture b;
         QCOMPARE(b.sessions->model()->rowCount(), 1);
         QVERIFY(b.sessions->model()->index(0, 0).data().toString().contains(u"ada"_s));
         QCOMPARE(b.panel->currentIndex(), 0);
         QCOMPARE(b.panel->findChild<QPlainTextEdit*>(u"connectString"_s)->toPlainText(), u"127.0.0.1:2181"_s);
     }
 
-    void the_panel_of_the_next_run_begins_with_the_same_page() {
-        Bench b;
+    void remembersPageAcrossRuns() {
+        Fixture b;
         Run next{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
         test::SmallEnsemble ensemble;
         for (const int page : {1, 0}) {
@@ -66,8 +66,8 @@ private slots:
         }
     }
 
-    void a_session_leads_to_its_server_and_its_znode() {
-        Bench b;
+    void navigatesFromSessionToServerAndZnode() {
+        Fixture b;
         QSignalSpy chosen(b.panel.get(), &ClientsPanel::znodeSelected);
         b.panel->setCurrentIndex(1);
         b.panel->showSession(b.ensemble.sessionOf("ada"));
@@ -81,8 +81,8 @@ private slots:
         QCOMPARE(chosen.first().first().value<std::string>(), std::string("/e"));
     }
 
-    void the_connection_of_a_simulated_client_can_be_broken() {
-        Bench b;
+    void breaksConnectionOfSimulatedClient() {
+        Fixture b;
         b.sessions->setCurrentIndex(b.sessions->model()->index(0, 0));
         const auto actions = b.sessions->actions();
         QCOMPARE(actions.at(2)->toolTip(), u"reset client ada"_s);
@@ -93,8 +93,8 @@ private slots:
     }
 
     /// Server processes have their connections themselves, so that LiveStatus has no list of them.
-    void a_program_at_a_server_process_is_listed_with_its_fault() {
-        Bench b;
+    void listsExternalClientOfLocalClusterWithItsFault() {
+        Fixture b;
         const auto* none = b.panel->findChild<QLabel*>(u"noClients"_s);
         b.panel->setCurrentIndex(1);
         QVERIFY(none->isVisible());
@@ -108,22 +108,22 @@ private slots:
         const auto* list = b.panel->findChild<QTreeWidget*>(u"clientList"_s);
         QCOMPARE(list->topLevelItemCount(), 1);
         QCOMPARE(list->topLevelItem(0)->text(0), u"billing"_s);
-        const auto life = [&](std::uint64_t cutFrom, std::int64_t delayMs) {
+        const auto stateAfter = [&](std::uint64_t cutFrom, std::int64_t delayMs) {
             b.ensemble.record(
                 {}, trace::ClientLinkChanged{b.ensemble.text("billing"), cutFrom, VirtualTime::ofMs(delayMs)});
             b.ensemble.settle();
             b.panel->showSession(session);
             return b.sessions->currentIndex().siblingAtColumn(SessionModel::StateColumn).data().toString();
         };
-        QCOMPARE(life(std::uint64_t{1} << b.ensemble.Leader.value, 0), u"isolated, ~4 s left"_s);
-        QCOMPARE(life(std::uint64_t{1} << b.ensemble.Follower.value, 0), u"connected"_s);
-        QCOMPARE(life(0, 500), u"delayed"_s);
-        QCOMPARE(life(0, 0), u"connected"_s);
+        QCOMPARE(stateAfter(std::uint64_t{1} << b.ensemble.Leader.value, 0), u"isolated, ~4 s left"_s);
+        QCOMPARE(stateAfter(std::uint64_t{1} << b.ensemble.Follower.value, 0), u"connected"_s);
+        QCOMPARE(stateAfter(0, 500), u"delayed"_s);
+        QCOMPARE(stateAfter(0, 0), u"connected"_s);
     }
 
     /// Only its program can close the session; the menu says so.
     void breaksConnectionOfExternalClient() {
-        Bench b;
+        Fixture b;
         const SessionId session{0x77};
         b.ensemble.apply(tree::CreateSessionTxn{4000}, session);
         b.ensemble.record(b.ensemble.Leader, trace::ClientConnected{ConnectionId{51}, true});

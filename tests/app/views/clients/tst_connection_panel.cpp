@@ -22,7 +22,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Bench {
+struct Fixture {
     ConnectionPanel panel{u"127.0.0.1"_s};
     QPlainTextEdit* connect = panel.findChild<QPlainTextEdit*>(u"connectString"_s);
     QPlainTextEdit* line = panel.findChild<QPlainTextEdit*>(u"clientLine"_s);
@@ -30,7 +30,7 @@ struct Bench {
     QTreeWidget* clients = panel.findChild<QTreeWidget*>(u"clientList"_s);
     QLabel* none = panel.findChild<QLabel*>(u"noClients"_s);
 
-    Bench() { panel.show(); }
+    Fixture() { panel.show(); }
     void listen() { panel.setEndpoints({{NodeId{2}, 2182}, {NodeId{1}, 2181}, {NodeId{3}, 0}}); }
 };
 
@@ -40,14 +40,14 @@ class TstConnectionPanel : public QObject {
     Q_OBJECT
 
 private slots:
-    void nothing_to_copy_before_it_listens() {
-        Bench b;
+    void disablesCopyBeforeListening() {
+        Fixture b;
         QVERIFY(b.connect->toPlainText().isEmpty());
         QVERIFY(!b.copy->isEnabled());
     }
 
-    void the_connect_string_is_in_node_order_and_copied() {
-        Bench b;
+    void copiesConnectStringInNodeOrder() {
+        Fixture b;
         b.listen();
         QCOMPARE(b.connect->toPlainText(), u"127.0.0.1:2181,127.0.0.1:2182"_s);
         QTest::mouseClick(b.copy, Qt::LeftButton);
@@ -56,21 +56,21 @@ private slots:
     }
 
     /// A program that is started while a node is down needs that node, too, once it is back.
-    void a_node_that_crashed_stays_in_the_connect_string() {
-        Bench b;
+    void keepsCrashedNodeInConnectString() {
+        Fixture b;
         b.listen();
         b.panel.setEndpoints({{NodeId{1}, 0}, {NodeId{2}, 2182}, {NodeId{3}, 2183}});
         QCOMPARE(b.connect->toPlainText(), u"127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183"_s);
     }
 
-    void other_computers_get_the_address_at_which_it_listens() {
+    void usesListenAddressInConnectString() {
         ConnectionPanel panel(u"192.168.1.7"_s);
         panel.setEndpoints({{NodeId{1}, 2181}});
         QCOMPARE(panel.findChild<QPlainTextEdit*>(u"connectString"_s)->toPlainText(), u"192.168.1.7:2181"_s);
     }
 
-    void every_library_has_a_line_with_the_connect_string() {
-        Bench b;
+    void everySnippetContainsConnectString() {
+        Fixture b;
         b.listen();
         auto* library = b.panel.findChild<QComboBox*>(u"clientLibrary"_s);
         auto* copy = b.panel.findChild<QPushButton*>(u"clientLineCopy"_s);
@@ -88,8 +88,8 @@ private slots:
     }
 
     /// Each line is broken where the panel ends. No part of it needs scrolling.
-    void nothing_is_cut() {
-        Bench b;
+    void wrapsTextWithoutScrolling() {
+        Fixture b;
         b.panel.resize(280, 600);
         b.panel.setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}, {NodeId{3}, 2183}, {NodeId{4}, 2184}});
         auto* library = b.panel.findChild<QComboBox*>(u"clientLibrary"_s);
@@ -104,8 +104,8 @@ private slots:
         }
     }
 
-    void clients_are_listed_with_node_and_session() {
-        Bench b;
+    void listsClientsWithNodeAndSession() {
+        Fixture b;
         QVERIFY(b.none->isVisible());
         const QList<ExternalClient> clients{{ConnectionId{7}, NodeId{2}, u"127.0.0.1:51034"_s}};
         b.panel.setClients(clients);

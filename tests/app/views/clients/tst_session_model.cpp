@@ -15,20 +15,20 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Bench {
+struct Fixture {
     test::SmallEnsemble ensemble;
     ClientInfo clients{ensemble.index};
     SessionModel model{ensemble.index, clients};
     QAbstractItemModelTester tester{&model, QAbstractItemModelTester::FailureReportingMode::QtTest};
 
-    Bench() {
+    Fixture() {
         ensemble.observer = [this](const trace::Batch&) { clients.finishBatch(); };
     }
     void refresh() {
         ensemble.flush();
         model.refresh(ensemble.Leader);
     }
-    QStringList below(int session) const {
+    QStringList details(int session) const {
         const QModelIndex row = model.index(session, 0);
         QStringList out;
         for (int i = 0; i < model.rowCount(row); ++i) {
@@ -37,7 +37,7 @@ struct Bench {
         }
         return out;
     }
-    QString life(int session) const { return model.index(session, SessionModel::StateColumn).data().toString(); }
+    QString stateText(int session) const { return model.index(session, SessionModel::StateColumn).data().toString(); }
 };
 
 }  // namespace
@@ -46,21 +46,21 @@ class TstSessionModel : public QObject {
     Q_OBJECT
 
 private slots:
-    void a_session_shows_what_hangs_on_it() {
-        Bench b;
+    void listsConnectionEphemeralsAndWatches() {
+        Fixture b;
         b.ensemble.run("client ada: create -e /e x");
         b.ensemble.run("client ada: get -w /e");
         b.refresh();
         QCOMPARE(b.model.rowCount(), 1);
         QVERIFY(b.model.index(0, 0).data().toString().contains(u"ada"_s));
-        QCOMPARE(b.below(0),
+        QCOMPARE(b.details(0),
                  (QStringList{u"connection 2 | on node 1"_s, u"/e | ephemeral"_s, u"/e | watch: one-time data"_s}));
-        QCOMPARE(b.life(0), u"connected"_s);
+        QCOMPARE(b.stateText(0), u"connected"_s);
         QVERIFY(!b.model.index(0, SessionModel::StateColumn).data(SessionModel::FractionRole).isValid());
     }
 
-    void a_watch_that_fired_is_gone_from_the_session_and_stands_in_the_list() {
-        Bench b;
+    void firedWatchMovesFromSessionToFiredList() {
+        Fixture b;
         FiredWatchModel fired(b.ensemble.index, b.clients);
         ActiveWatchModel holders(b.ensemble.index, b.clients);
         const QAbstractItemModelTester firedTester(&fired, QAbstractItemModelTester::FailureReportingMode::QtTest);
@@ -76,7 +76,7 @@ private slots:
         b.refresh();
         holders.refresh("/a");
         fired.refresh({});
-        QCOMPARE(b.below(0), QStringList{u"connection 2 | on node 1"_s});
+        QCOMPARE(b.details(0), QStringList{u"connection 2 | on node 1"_s});
         QCOMPARE(holders.rowCount(), 0);
         QCOMPARE(fired.rowCount(), 1);
         QCOMPARE(fired.index(0, FiredWatchModel::Event).data().toString(), u"NodeDataChanged"_s);
@@ -87,21 +87,21 @@ private slots:
 
     /// A server keeps one watch for each connection and path in its data table, and one in its child table
     /// (zookeeper-protocol.md 9.24). A persistent watch is in both.
-    void an_ordinary_watch_replaces_half_of_a_persistent_one() {
-        Bench b;
+    void oneTimeWatchReplacesDataHalfOfPersistentWatch() {
+        Fixture b;
         b.ensemble.run("client ada: create /a x");
         b.ensemble.run("client ada: addwatch /a");
         b.ensemble.run("client ada: get -w /a");
         b.refresh();
-        QCOMPARE(b.below(0).mid(1), (QStringList{u"/a | watch: persistent child"_s, u"/a | watch: one-time data"_s}));
+        QCOMPARE(b.details(0).mid(1), (QStringList{u"/a | watch: persistent child"_s, u"/a | watch: one-time data"_s}));
         b.ensemble.pass(10);
         b.ensemble.run("client bob: set /a y");
         b.refresh();
-        QCOMPARE(b.below(0).mid(1), QStringList{u"/a | watch: persistent child"_s});
+        QCOMPARE(b.details(0).mid(1), QStringList{u"/a | watch: persistent child"_s});
     }
 
-    void a_recursive_watch_covers_what_is_below() {
-        Bench b;
+    void recursiveWatchCoversDescendants() {
+        Fixture b;
         ActiveWatchModel holders(b.ensemble.index, b.clients);
         b.ensemble.run("client ada: create /a x");
         b.ensemble.run("client ada: addwatch -r /a");
@@ -114,8 +114,8 @@ private slots:
     }
 
     /// A cut holds back an attempt that the client gives up; when it is healed, the server sees it begin and end.
-    void an_attempt_given_up_ends_no_connection() {
-        Bench b;
+    void abandonedAttemptDoesNotCloseCurrentConnection() {
+        Fixture b;
         b.ensemble.run("client ada: create /a x");
         b.ensemble.run("client ada: get -w /a");
         b.ensemble.pass(1000);
@@ -127,47 +127,47 @@ private slots:
         b.ensemble.pass(9000);
         b.ensemble.record(b.ensemble.Leader, trace::TimerFired{});
         b.refresh();
-        QCOMPARE(b.life(0), u"connected"_s);
-        QCOMPARE(b.below(0), (QStringList{u"connection 2 | on node 1"_s, u"/a | watch: one-time data"_s}));
+        QCOMPARE(b.stateText(0), u"connected"_s);
+        QCOMPARE(b.details(0), (QStringList{u"connection 2 | on node 1"_s, u"/a | watch: one-time data"_s}));
     }
 
-    void a_silent_session_counts_down() {
-        Bench b;
+    void disconnectedSessionCountsDownToExpiry() {
+        Fixture b;
         b.ensemble.run("client ada: create -e /e x");
         b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});
         b.ensemble.pass(1500);
         b.ensemble.record(b.ensemble.Leader, trace::TimerFired{});
         b.refresh();
-        QVERIFY2(b.life(0).contains(u"2.5 s"_s), qPrintable(b.life(0)));
+        QVERIFY2(b.stateText(0).contains(u"2.5 s"_s), qPrintable(b.stateText(0)));
         const QVariant fraction = b.model.index(0, SessionModel::StateColumn).data(SessionModel::FractionRole);
         QVERIFY(qAbs(fraction.toDouble() - 0.625) < 0.001);
         b.ensemble.pass(9000);
         const SessionId session = b.ensemble.sessionOf("ada");
         b.ensemble.record(b.ensemble.Leader, trace::SessionExpired{session});
         b.refresh();
-        QVERIFY(b.life(0).contains(u"expired"_s));
+        QVERIFY(b.stateText(0).contains(u"expired"_s));
         b.ensemble.apply(tree::CloseSessionTxn{{"/e"}}, session);
         b.refresh();
         QCOMPARE(b.model.rowCount(), 0);
     }
 
-    void without_a_leader_nobody_counts_and_a_new_one_begins_anew() {
-        Bench b;
+    void timeoutPausesWithoutLeaderAndRestartsWithNewLeader() {
+        Fixture b;
         b.ensemble.run("client ada: create /a x");
         b.ensemble.record(b.ensemble.Leader, trace::ClientDisconnected{b.ensemble.connectionOf("ada"), {}, {}});
         b.ensemble.record(b.ensemble.Leader, trace::ServingStopped{});
         b.ensemble.pass(3000);
         b.refresh();
-        QVERIFY2(b.life(0).contains(u"no leader"_s), qPrintable(b.life(0)));
+        QVERIFY2(b.stateText(0).contains(u"no leader"_s), qPrintable(b.stateText(0)));
         b.ensemble.record(b.ensemble.Leader, trace::ServingStarted{Epoch{2}, {}, {}, 0});
         b.ensemble.pass(1000);
         b.ensemble.record(b.ensemble.Leader, trace::TimerFired{});
         b.refresh();
-        QVERIFY2(b.life(0).contains(u"3.0 s"_s), qPrintable(b.life(0)));
+        QVERIFY2(b.stateText(0).contains(u"3.0 s"_s), qPrintable(b.stateText(0)));
     }
 
-    void sessions_come_and_go_without_a_reset() {
-        Bench b;
+    void addsAndRemovesSessionsWithoutModelReset() {
+        Fixture b;
         for (const char* line : {"client a: create /a x", "client b: create /b x", "client c: create /c x"})
             b.ensemble.run(line);
         b.refresh();
@@ -182,19 +182,19 @@ private slots:
 
     /// While rows are removed, a view with a selected fact (a row below a session) asks for the session of that fact.
     void detailRowKeepsSessionWhileOtherRowsAreRemoved() {
-        Bench b;
+        Fixture b;
         for (const char* line : {"client a: create /a x", "client b: create -e /b x"})
             b.ensemble.run(line);
         b.refresh();
         const QPersistentModelIndex detail(b.model.index(0, 0, b.model.index(1, 0)));
         QVERIFY(detail.isValid());
-        SessionId whose;
+        SessionId owner;
         connect(&b.model, &QAbstractItemModel::rowsRemoved, this, [&](const QModelIndex& above) {
-            if (!above.isValid()) whose = b.model.sessionAt(detail);
+            if (!above.isValid()) owner = b.model.sessionAt(detail);
         });
         b.ensemble.apply(tree::CloseSessionTxn{{}}, b.ensemble.sessionOf("a"));
         b.refresh();
-        QVERIFY(whose == b.ensemble.sessionOf("b"));
+        QVERIFY(owner == b.ensemble.sessionOf("b"));
     }
 };
 

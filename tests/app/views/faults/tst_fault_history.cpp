@@ -19,10 +19,10 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// A Lab that executes the commands of the history. The history observes the trace of this Lab.
-class Bench : public CommandSink {
+class Fixture : public CommandSink {
 public:
-    Bench() {
-        pass(3000);
+    Fixture() {
+        runFor(3000);
         (void)simulator.execute(command::parse("client ada at all").value(), trace::CommandSource::Scenario);
         observe();
     }
@@ -31,7 +31,7 @@ public:
         lines.append(QString::fromStdString(command::format(command)));
         (void)simulator.execute(command, trace::CommandSource::User);
     }
-    void user(const char* text) {
+    void submitAsUser(const char* text) {
         history.submit(command::parse(text).value());
         observe();
     }
@@ -43,7 +43,7 @@ public:
         history.redo();
         observe();
     }
-    void pass(int millis) {
+    void runFor(int millis) {
         simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
         observe();
     }
@@ -161,21 +161,21 @@ private slots:
         QCOMPARE(commandLabel(QStringLiteral("fire init 1")), QStringLiteral("fire init 1"));
     }
 
-    void nothing_to_undo_at_first() {
-        Bench b;
+    void hasNothingToUndoInitially() {
+        Fixture b;
         QVERIFY(!b.history.canUndo() && !b.history.canRedo());
         b.undo();
         b.redo();
         QVERIFY(b.lines.isEmpty());
     }
 
-    void the_leader_that_was_killed_comes_back() {
-        Bench b;
+    void undoRestartsKilledLeader() {
+        Fixture b;
         const NodeId leader = b.simulator.leader();
-        b.user("kill leader");
+        b.submitAsUser("kill leader");
         QVERIFY(!b.simulator.alive(leader));
         QCOMPARE(b.history.undoText(), u"kill leader"_s);
-        b.pass(5000);  // meanwhile another node becomes the leader
+        b.runFor(5000);  // meanwhile another node becomes the leader
         b.undo();
         QVERIFY(b.simulator.alive(leader));
         QVERIFY(!b.history.canUndo());
@@ -185,14 +185,14 @@ private slots:
         QVERIFY(b.history.canUndo() && !b.history.canRedo());
     }
 
-    void heal_all_is_undone_cut_by_cut_with_what_was_held_and_delayed() {
-        Bench b;
-        b.user("cut 1<->2");
-        b.user("cut 3->1");
-        b.user("hold PROPOSAL 1->3 path=/x");
-        b.user("delay 2->3 70ms exp");
-        b.user("hold timers 3");
-        b.user("heal all");
+    void undoOfHealAllRestoresCutsHoldsAndDelays() {
+        Fixture b;
+        b.submitAsUser("cut 1<->2");
+        b.submitAsUser("cut 3->1");
+        b.submitAsUser("hold PROPOSAL 1->3 path=/x");
+        b.submitAsUser("delay 2->3 70ms exp");
+        b.submitAsUser("hold timers 3");
+        b.submitAsUser("heal all");
         QVERIFY(!b.simulator.linkCut(NodeId{1}, NodeId{2}) && b.index.holds().empty());
         b.undo();
         for (const auto& [from, to] : {std::pair{1, 2}, {2, 1}, {3, 1}})
@@ -205,14 +205,14 @@ private slots:
         QVERIFY(b.index.node(NodeId{3}).timersHeld);
     }
 
-    void values_go_back_to_what_they_were() {
-        Bench b;
-        b.user("slow 2 5ms");
-        b.user("slow 2 20ms");
-        b.user("skew 1 3s");
-        b.user("drift 1 1100");
-        b.user("disk 3 slow 4");
-        b.user("disk 3 full");
+    void undoRestoresPreviousValues() {
+        Fixture b;
+        b.submitAsUser("slow 2 5ms");
+        b.submitAsUser("slow 2 20ms");
+        b.submitAsUser("skew 1 3s");
+        b.submitAsUser("drift 1 1100");
+        b.submitAsUser("disk 3 slow 4");
+        b.submitAsUser("disk 3 full");
         const auto disk = [&b] { return b.index.node(NodeId{3}).disk; };
         QVERIFY(disk().has(trace::DiskState::Full) && disk().factor() == 4);
         b.undo();
@@ -234,8 +234,8 @@ private slots:
         QVERIFY(disk().has(trace::DiskState::Full) && disk().factor() == 4);
     }
 
-    void one_click_is_one_entry() {
-        Bench b;
+    void groupsCommandsOfOneClickIntoOneEntry() {
+        Fixture b;
         b.history.submitAll({command::parse("cut 1<->2").value(), command::parse("freeze 3").value()});
         b.observe();
         b.undo();
@@ -244,22 +244,22 @@ private slots:
         QCOMPARE(b.lines.mid(2), (QStringList{u"thaw 3"_s, u"heal 1<->2"_s}));
     }
 
-    void what_was_refused_and_what_clients_did_is_no_entry() {
-        Bench b;
-        b.user("thaw 1");
-        b.user("client x at all");
-        b.user("client x: create /x");
+    void ignoresRejectedCommandsAndClientRequests() {
+        Fixture b;
+        b.submitAsUser("thaw 1");
+        b.submitAsUser("client x at all");
+        b.submitAsUser("client x: create /x");
         QVERIFY(!b.history.canUndo());
-        b.user("freeze 2");
+        b.submitAsUser("freeze 2");
         QCOMPARE(b.history.undoText(), u"freeze 2"_s);
     }
 
     /// Each undo restores the faults as they were before a click, and each redo as they were after it. Clicks that
     /// changed no fault are passed over.
-    void random_faults_go_back_and_forth() {
+    void undoesAndRedoesRandomFaults() {
         for (std::uint64_t seed = 1; seed <= 60; ++seed) {
             Rng rng(seed);
-            Bench b;
+            Fixture b;
             QStringList states{b.faults()};
             for (int click = 0; click < 30; ++click) {
                 std::vector<command::Command> commands(1 + rng.below(2));
@@ -269,33 +269,33 @@ private slots:
                 if (b.faults() != states.last()) states << b.faults();
             }
             // The faults that are not as they were, and the last commands.
-            const auto told = [&](qsizetype at) {
-                QStringList is = b.faults().split(u'\n');
-                QStringList was = states[at].split(u'\n');
-                const QStringList all = is;
-                is.removeIf([&](const QString& each) { return was.contains(each); });
-                was.removeIf([&](const QString& each) { return all.contains(each); });
-                return (QStringList{u"seed %1: actual"_s.arg(seed)} + is + QStringList{u"expected"_s} + was +
+            const auto mismatchText = [&](qsizetype at) {
+                QStringList actual = b.faults().split(u'\n');
+                QStringList expected = states[at].split(u'\n');
+                const QStringList all = actual;
+                actual.removeIf([&](const QString& each) { return expected.contains(each); });
+                expected.removeIf([&](const QString& each) { return all.contains(each); });
+                return (QStringList{u"seed %1: actual"_s.arg(seed)} + actual + QStringList{u"expected"_s} + expected +
                         b.lines.last(12))
                     .join(u'\n')
                     .toUtf8();
             };
             for (qsizetype at = states.size() - 2; at >= 0; --at) {
                 b.undo();
-                QVERIFY2(b.faults() == states[at], told(at).constData());
+                QVERIFY2(b.faults() == states[at], mismatchText(at).constData());
             }
             for (qsizetype at = 1; at < states.size(); ++at) {
                 b.redo();
-                QVERIFY2(b.faults() == states[at], told(at).constData());
+                QVERIFY2(b.faults() == states[at], mismatchText(at).constData());
             }
         }
     }
 
-    void a_frozen_client_wakes() {
-        Bench b;
-        b.user("client x at all");
-        b.user("cut 1<->2");
-        b.user("freeze client x");
+    void undoThawsFrozenClient() {
+        Fixture b;
+        b.submitAsUser("client x at all");
+        b.submitAsUser("cut 1<->2");
+        b.submitAsUser("freeze client x");
         b.undo();
         b.redo();
         QCOMPARE(b.lines.mid(3), (QStringList{u"thaw client x"_s, u"freeze client x"_s}));
@@ -303,31 +303,31 @@ private slots:
     }
 
     /// Nothing brings it back, so that undo takes the fault before it.
-    void a_killed_client_is_no_entry() {
-        Bench b;
-        b.user("client x at all");
-        b.user("freeze 2");
-        b.user("freeze client x");
-        b.user("kill client x");
+    void skipsKilledClient() {
+        Fixture b;
+        b.submitAsUser("client x at all");
+        b.submitAsUser("freeze 2");
+        b.submitAsUser("freeze client x");
+        b.submitAsUser("kill client x");
         b.undo();
         QCOMPARE(b.lines.last(), u"thaw 2"_s);
         QVERIFY(!b.simulator.frozen(NodeId{2}) && !b.history.canUndo());
     }
 
     /// A disk that is full, or fails, ends the process at its next write. Another fault may come before that.
-    void what_could_not_use_its_disk_comes_back_with_it_data() {
+    void undoOfDiskFaultRestartsCrashedNode_data() {
         QTest::addColumn<QByteArray>("fault");
         QTest::newRow("full") << QByteArray("disk 2 full");
         QTest::newRow("failing") << QByteArray("disk 2 failing");
     }
-    void what_could_not_use_its_disk_comes_back_with_it() {
+    void undoOfDiskFaultRestartsCrashedNode() {
         QFETCH(QByteArray, fault);
-        Bench b;
-        b.user(fault.constData());
-        b.user("delay 1->2 5ms");
-        b.user("client a at 1");
-        b.user("client a: create /a");
-        b.pass(3000);
+        Fixture b;
+        b.submitAsUser(fault.constData());
+        b.submitAsUser("delay 1->2 5ms");
+        b.submitAsUser("client a at 1");
+        b.submitAsUser("client a: create /a");
+        b.runFor(3000);
         QVERIFY(!b.simulator.alive(NodeId{2}));
         b.undo();
         QCOMPARE(b.lines.last(), u"delay 1->2 ok"_s);
@@ -339,13 +339,13 @@ private slots:
     }
 
     /// A name is no fault, and the faults of a program go with it.
-    void a_renamed_program_keeps_its_faults() {
-        Bench b;
-        b.user("conn 51 open 1");
-        b.user("name conn 51 python3");
-        b.user("delay client python3 300ms");
-        b.user("cut client python3 at 2");
-        b.user("name conn 51 joe");
+    void renamedClientKeepsFaults() {
+        Fixture b;
+        b.submitAsUser("conn 51 open 1");
+        b.submitAsUser("name conn 51 python3");
+        b.submitAsUser("delay client python3 300ms");
+        b.submitAsUser("cut client python3 at 2");
+        b.submitAsUser("name conn 51 joe");
         QCOMPARE(b.history.undoText(), u"cut client python3 at 2"_s);
         b.undo();
         b.undo();
@@ -354,13 +354,13 @@ private slots:
         b.redo();
         QCOMPARE(b.index.live().clientFaults().at("joe").delay.ms(), 300);
         b.undo();
-        b.user("name conn 51 mary");
+        b.submitAsUser("name conn 51 mary");
         b.redo();
         QCOMPARE(b.index.live().clientFaults().at("mary").delay.ms(), 300);
     }
 
-    void a_program_is_renamed_on_its_second_connection() {
-        Bench b;
+    void followsRenameOnSecondConnection() {
+        Fixture b;
         codec::ConnectRequest request;
         request.timeoutMs = 4000;
         const auto connect = [&](ConnectionId connection) {
@@ -368,58 +368,58 @@ private slots:
                      command::ConnectionOpen{connection, NodeId{1}}, command::NameClient{connection, "python3"},
                      command::ConnectionSend{connection, codec::encodeConnectRequest(request)}})
                 QVERIFY(b.simulator.execute(each, trace::CommandSource::ExternalClient));
-            b.pass(500);
+            b.runFor(500);
         };
         connect(ConnectionId{51});
         const auto response = codec::decodeConnectResponse(b.simulator.takeClientOutput().at(0).bytes.substr(4));
         request.session = response->session;
         request.password = response->password;
-        b.user("delay client python3 200ms");
+        b.submitAsUser("delay client python3 200ms");
         b.undo();
-        b.user("name conn 51 joe");
-        b.user("drop client joe");
+        b.submitAsUser("name conn 51 joe");
+        b.submitAsUser("drop client joe");
         connect(ConnectionId{53});
-        b.user("name conn 53 mary");
+        b.submitAsUser("name conn 53 mary");
         b.redo();
         QCOMPARE(b.lines.last(), u"delay client mary 200ms"_s);
     }
 
-    void a_power_failure_comes_again_as_one() {
-        Bench b;
-        b.user("poweroff 3");
+    void redoRepeatsPowerLossAsPowerLoss() {
+        Fixture b;
+        b.submitAsUser("poweroff 3");
         b.undo();
         b.redo();
         QCOMPARE(b.lines, (QStringList{u"poweroff 3"_s, u"restart 3"_s, u"poweroff 3"_s}));
     }
 
-    void a_frozen_node_comes_back_frozen() {
-        Bench b;
-        b.user("freeze 3");
-        b.user("kill 3");
+    void undoOfKillRestoresFrozenState() {
+        Fixture b;
+        b.submitAsUser("freeze 3");
+        b.submitAsUser("kill 3");
         b.undo();
         QVERIFY(b.simulator.alive(NodeId{3}) && b.simulator.frozen(NodeId{3}));
     }
 
     /// What is left of a clog comes back. A clog that has ended by itself is no entry any more.
-    void a_clog_has_its_time() {
-        Bench b;
-        b.user("freeze 2");
-        b.user("clog 1->3 5s");
-        b.pass(2000);
-        b.user("heal all");
-        b.pass(4000);
+    void undoRestoresRemainingClogDuration() {
+        Fixture b;
+        b.submitAsUser("freeze 2");
+        b.submitAsUser("clog 1->3 5s");
+        b.runFor(2000);
+        b.submitAsUser("heal all");
+        b.runFor(4000);
         b.undo();
         QCOMPARE((b.index.clogs().at({NodeId{1}, NodeId{3}}) - b.simulator.now()).ms() / 100, 30);
-        b.pass(4000);
+        b.runFor(4000);
         b.undo();
         QVERIFY(!b.simulator.frozen(NodeId{2}));
     }
 
-    void a_death_at_the_disk_is_an_entry_of_its_own() {
-        Bench b;
-        b.user("freeze 2");
-        b.user("disk 3 slow 4");
-        b.user("disk 3 crash 900");
+    void diskCrashIsSeparateEntry() {
+        Fixture b;
+        b.submitAsUser("freeze 2");
+        b.submitAsUser("disk 3 slow 4");
+        b.submitAsUser("disk 3 crash 900");
         QCOMPARE(b.history.undoText(), u"disk 3 crash 900"_s);
         b.undo();
         QCOMPARE(b.lines.mid(3), (QStringList{u"disk 3 ok"_s, u"disk 3 slow 4"_s}));
@@ -428,24 +428,24 @@ private slots:
         QCOMPARE(b.lines.last(), u"disk 3 crash 900"_s);
     }
 
-    void what_died_at_its_disk_comes_back() {
-        Bench b;
-        b.user("disk 3 crash 1");
-        b.user("client a at all");
-        b.user("client a: create /a");
-        b.pass(3000);
+    void undoRestartsNodeThatCrashedDuringDiskIo() {
+        Fixture b;
+        b.submitAsUser("disk 3 crash 1");
+        b.submitAsUser("client a at all");
+        b.submitAsUser("client a: create /a");
+        b.runFor(3000);
         QVERIFY(!b.simulator.alive(NodeId{3}));
         b.undo();
         QVERIFY(b.simulator.alive(NodeId{3}) && !b.history.canUndo());
     }
 
-    void something_new_ends_what_could_be_done_again() {
-        Bench b;
+    void newCommandClearsRedoStack() {
+        Fixture b;
         QSignalSpy changes(&b.history, &FaultHistory::changed);
-        b.user("freeze 2");
+        b.submitAsUser("freeze 2");
         b.undo();
         QVERIFY(b.history.canRedo());
-        b.user("freeze 1");
+        b.submitAsUser("freeze 1");
         QVERIFY(!b.history.canRedo());
         QVERIFY(changes.size() >= 4);
     }

@@ -22,7 +22,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Bench : SimulatorFixture {
+struct Fixture : SimulatorFixture {
     /// True: disabledReason() refuses what server processes cannot do. Declared before `palette`, whose constructor
     /// calls disabledReason().
     bool local = false;
@@ -30,11 +30,11 @@ struct Bench : SimulatorFixture {
     QPushButton* apply = palette.findChild<QPushButton*>(u"faultApply"_s);
     QLabel* text = palette.findChild<QLabel*>(u"faultText"_s);
 
-    explicit Bench(int voters = 3, int observers = 0) : SimulatorFixture(voters, observers) { palette.show(); }
+    explicit Fixture(int voters = 3, int observers = 0) : SimulatorFixture(voters, observers) { palette.show(); }
     QString disabledReason(const command::Command& command) const override {
         return local ? QString::fromStdString(localUnsupportedReason(command).english) : QString();
     }
-    void take(FaultTool tool) {
+    void selectTool(FaultTool tool) {
         QTest::mouseClick(palette.findChildren<QToolButton*>(u"faultTool"_s).at(static_cast<int>(tool)),
                           Qt::LeftButton);
     }
@@ -51,7 +51,7 @@ struct Bench : SimulatorFixture {
         for (int i = 0; i < row; ++i)
             QTest::keyClick(box(name), Qt::Key_Down);
     }
-    QString done() {
+    QString clickApply() {
         QTest::mouseClick(apply, Qt::LeftButton);
         const QString line = lines.isEmpty() ? QString() : lines.last();
         if (line != text->text()) return u"shown: "_s + text->text() + u", submitted: "_s + line;
@@ -75,23 +75,23 @@ class TstFaultPalette : public QObject {
 
 private slots:
     /// The Apply button is disabled for a fault that server processes cannot have. The tooltip of the button says why.
-    void whatTheWorldCannotDo() {
-        Bench b;
+    void disablesFaultsUnsupportedByBackend() {
+        Fixture b;
         b.local = true;
-        b.take(FaultTool::Clock);
+        b.selectTool(FaultTool::Clock);
         QVERIFY(!b.apply->isEnabled());
         QVERIFY2(b.apply->toolTip().startsWith(u"a local cluster does not support this command"_s),
                  qPrintable(b.apply->toolTip()));
         b.write(u"faultAhead"_s, u"2s"_s);
         QTest::keyClick(b.palette.findChild<QLineEdit*>(u"faultAhead"_s), Qt::Key_Return);
         QVERIFY(b.lines.isEmpty());
-        b.take(FaultTool::Cut);
+        b.selectTool(FaultTool::Cut);
         QVERIFY(b.apply->isEnabled());
-        QCOMPARE(b.done(), u"cut leader<->followers"_s);
+        QCOMPARE(b.clickApply(), u"cut leader<->followers"_s);
     }
 
     /// An ensemble of Paxos has no leader: its nodes are offered by their roles and names.
-    void nodesOfPaxosHaveNames() {
+    void offersPaxosNodesByRoleAndName() {
         sim::SimulatorConfig config;
         config.protocol = Protocol::Paxos;
         config.paxos.rules = PaxosRules::withSeparateRoles(2, 3, 1);
@@ -104,68 +104,68 @@ private slots:
         bench.view.selectNode(NodeId{4});
         QCOMPARE(text->text(), u"cut A2<->all"_s);
         palette.findChild<QPushButton*>(u"faultApply"_s)->click();
-        QCOMPARE(bench.refusals, QStringList());
+        QCOMPARE(bench.rejections, QStringList());
         QVERIFY(bench.index.linkCut(NodeId{1}, NodeId{4}));
     }
 
-    void scissors() {
-        Bench b;
+    void cutsLinks() {
+        Fixture b;
         QCOMPARE(b.text->text(), u"cut leader<->followers"_s);
         b.write(u"faultFrom"_s, u"1"_s);
         b.write(u"faultTo"_s, u"2,3"_s);
-        QCOMPARE(b.done(), u"cut 1<->2,3"_s);
+        QCOMPARE(b.clickApply(), u"cut 1<->2,3"_s);
         auto* both = b.palette.findChild<QCheckBox*>(u"faultBothWays"_s);
         both->setFocus();
         QTest::keyClick(both, Qt::Key_Space);
         b.write(u"faultTo"_s, u"followers"_s);
         b.write(u"faultFrom"_s, u"all"_s);
-        QCOMPARE(b.done(), u"cut all->followers"_s);
+        QCOMPARE(b.clickApply(), u"cut all->followers"_s);
     }
 
-    void hammer_and_ice() {
-        Bench b;
-        b.take(FaultTool::Crash);
+    void crashesAndFreezesNodes() {
+        Fixture b;
+        b.selectTool(FaultTool::Crash);
         QVERIFY(!b.box(u"faultFrom"_s)->isVisible());
-        QCOMPARE(b.done(), u"kill leader"_s);
+        QCOMPARE(b.clickApply(), u"kill leader"_s);
         b.pick(u"faultEnd"_s, 1);
         b.write(u"faultNodes"_s, u"any followers"_s);
         QCOMPARE(b.text->text(), u"poweroff any followers"_s);
-        b.take(FaultTool::Freeze);
+        b.selectTool(FaultTool::Freeze);
         b.write(u"faultNodes"_s, u"2"_s);
         QTest::keyClick(b.box(u"faultNodes"_s)->lineEdit(), Qt::Key_Return);
         QCOMPARE(b.lines.last(), u"freeze 2"_s);
     }
 
-    void snail() {
-        Bench b;
-        b.take(FaultTool::Slow);
+    void delaysClogsAndSlows() {
+        Fixture b;
+        b.selectTool(FaultTool::Slow);
         b.write(u"faultTime"_s, u"70ms"_s);
         b.pick(u"faultSpread"_s, 1);
-        QCOMPARE(b.done(), u"delay leader<->followers 70ms exp"_s);
+        QCOMPARE(b.clickApply(), u"delay leader<->followers 70ms exp"_s);
         b.pick(u"faultSlow"_s, 1);
         QVERIFY(!b.box(u"faultSpread"_s)->isVisible());
-        QCOMPARE(b.done(), u"clog leader<->followers 70ms"_s);
+        QCOMPARE(b.clickApply(), u"clog leader<->followers 70ms"_s);
         b.pick(u"faultSlow"_s, 2);
-        QCOMPARE(b.done(), u"slow leader 70ms"_s);
+        QCOMPARE(b.clickApply(), u"slow leader 70ms"_s);
     }
 
-    void disk_and_clock() {
-        Bench b;
-        b.take(FaultTool::Disk);
+    void injectsDiskAndClockFaults() {
+        Fixture b;
+        b.selectTool(FaultTool::Disk);
         b.write(u"faultNodes"_s, u"3"_s);
-        QCOMPARE(b.done(), u"disk 3 full"_s);
+        QCOMPARE(b.clickApply(), u"disk 3 full"_s);
         b.pick(u"faultDisk"_s, 2);
         b.palette.findChild<QSpinBox*>(u"faultFactor"_s)->setValue(25);
-        QCOMPARE(b.done(), u"disk 3 slow 25"_s);
-        b.take(FaultTool::Clock);
-        QCOMPARE(b.done(), u"skew 3 -3s"_s);
+        QCOMPARE(b.clickApply(), u"disk 3 slow 25"_s);
+        b.selectTool(FaultTool::Clock);
+        QCOMPARE(b.clickApply(), u"skew 3 -3s"_s);
         b.pick(u"faultClock"_s, 1);
-        QCOMPARE(b.done(), u"drift 3 1100"_s);
-        QVERIFY(b.refusals.isEmpty());
+        QCOMPARE(b.clickApply(), u"drift 3 1100"_s);
+        QVERIFY(b.rejections.isEmpty());
     }
 
-    void what_makes_no_command_is_not_done_and_says_why() {
-        Bench b;
+    void invalidInputDisablesApplyWithReason() {
+        Fixture b;
         b.write(u"faultTo"_s, u"nobody"_s);
         QVERIFY(!b.apply->isEnabled());
         QVERIFY2(b.apply->toolTip().contains(u"nobody"_s), qPrintable(b.apply->toolTip()));
@@ -173,16 +173,16 @@ private slots:
         QVERIFY(b.lines.isEmpty());
     }
 
-    void tools_act_where_the_person_points() {
-        Bench b;
+    void toolsTargetSelectedNode() {
+        Fixture b;
         b.view.selectNode(NodeId{2});
         QCOMPARE(b.text->text(), u"cut 2<->all"_s);
-        b.take(FaultTool::Crash);
+        b.selectTool(FaultTool::Crash);
         QCOMPARE(b.text->text(), u"kill 2"_s);
     }
 
-    void the_leader_alone_and_a_split() {
-        Bench b(5);
+    void isolatesLeaderAndPartitions() {
+        Fixture b(5);
         const int leader = b.simulator.leader().value;
         QTest::mouseClick(b.shape(NetworkShape::IsolatedLeader), Qt::LeftButton);
         for (int i = 1; i <= 5; ++i)
@@ -194,11 +194,11 @@ private slots:
             for (int j = i + 1; j <= 5; ++j)
                 cut += b.linked(i, j) ? 0 : 1;
         QCOMPARE(cut, 6);  // links between two nodes on one side and three on the other
-        QVERIFY(b.refusals.isEmpty());
+        QVERIFY(b.rejections.isEmpty());
     }
 
-    void bridge_ring_and_chain_replace_each_other() {
-        Bench b(5);
+    void bridgeRingAndChainReplaceEachOther() {
+        Fixture b(5);
         QTest::mouseClick(b.shape(NetworkShape::Bridge), Qt::LeftButton);
         for (int i = 1; i <= 5; ++i)
             for (int j = i + 1; j <= 5; ++j)
@@ -211,11 +211,11 @@ private slots:
         for (int i = 1; i <= 5; ++i)
             for (int j = i + 1; j <= 5; ++j)
                 QCOMPARE(b.linked(i, j), j == i + 1);
-        QVERIFY(b.refusals.isEmpty());
+        QVERIFY(b.rejections.isEmpty());
     }
 
-    void a_shape_that_makes_no_sense_says_why() {
-        Bench b(3);
+    void disablesImpossibleShapeWithReason() {
+        Fixture b(3);
         QVERIFY(!b.shape(NetworkShape::Ring)->isEnabled());
         QVERIFY(b.shape(NetworkShape::Ring)->toolTip().contains(u"Requires at least"_s));
         QVERIFY(b.shape(NetworkShape::Partition)->toolTip().contains(u"cut minority<->majority"_s));
@@ -224,8 +224,8 @@ private slots:
         QVERIFY(b.shape(NetworkShape::IsolatedLeader)->toolTip().contains(u"There is no leader"_s));
     }
 
-    void every_input_is_named() {
-        Bench b;
+    void everyInputHasAccessibleName() {
+        Fixture b;
         for (const auto* box : b.palette.findChildren<QComboBox*>())
             QVERIFY2(!box->accessibleName().isEmpty(), qPrintable(box->objectName()));
     }

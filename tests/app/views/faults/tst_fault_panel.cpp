@@ -23,14 +23,14 @@ command::Selection node(std::uint8_t n) {
     return {command::NodeSelector::of(NodeId{n})};
 }
 
-struct Bench {
+struct Fixture {
     RecordingSink sink;
     FaultPanel panel{sink};
     QLabel* none = panel.findChild<QLabel*>(u"noFaults"_s);
     QPushButton* healAll = panel.findChild<QPushButton*>(u"healAll"_s);
     QPushButton* restartAll = panel.findChild<QPushButton*>(u"restartAll"_s);
 
-    Bench() { panel.show(); }
+    Fixture() { panel.show(); }
     QPushButton* buttonOf(int row) {
         return panel.findChildren<QWidget*>(u"fault"_s).at(row)->findChild<QPushButton*>();
     }
@@ -43,7 +43,7 @@ class TstFaultPanel : public QObject {
 
 private slots:
     /// activeFaults() gives with each fault the command that ends only this fault.
-    void every_fault_of_the_network_and_of_clocks_has_its_remedy() {
+    void everyNetworkAndClockFaultHasRecoveryCommand() {
         TraceIndex index({Membership::ofSize(3, 0)});
         trace::Batch batch;
         std::uint64_t seq = 0;
@@ -67,17 +67,17 @@ private slots:
         add(a, trace::DiskChanged{trace::DiskState::Slow, 7});
         batch.endTime = VirtualTime::ofMs(5);
         index.append(batch);
-        QStringList remedies;
+        QStringList recoveryCommands;
         for (const ActiveFault& fault : activeFaults(index)) {
             QVERIFY(!fault.label.contains(u'%') || fault.label.contains(u"110%"));
-            remedies << QString::fromStdString(command::format(fault.recoveryCommand));
+            recoveryCommands << QString::fromStdString(command::format(fault.recoveryCommand));
         }
-        QCOMPARE(remedies,
+        QCOMPARE(recoveryCommands,
                  (QStringList{u"disk 1 ok"_s, u"release timers 2"_s, u"slow 3 ok"_s, u"skew 3 0s"_s, u"drift 3 1000"_s,
                               u"release PROPOSAL 1->2"_s, u"delay 1->2 ok"_s, u"clog 2->1 0s"_s}));
     }
 
-    void a_replica_that_is_to_start_is_not_dead() {
+    void replicaNotYetStartedIsNotCrashed() {
         TraceIndex index({Membership::ofSize(3, 0)});
         test::Batches b;
         for (int n = 1; n <= 3; ++n)
@@ -92,7 +92,7 @@ private slots:
     }
 
     /// However many links it takes, a partition is one fault with one remedy.
-    void a_split_is_one_fault() {
+    void partitionIsOneFault() {
         SimulatorFixture b(5);
         b.executeCommand("cut 1,2<->3,4,5");
         const auto faults = activeFaults(b.index);
@@ -103,11 +103,11 @@ private slots:
         b.executeCommand("heal 1->2");
         b.submit(activeFaults(b.index).first().recoveryCommand);
         QVERIFY(activeFaults(b.index).isEmpty());
-        QVERIFY(b.refusals.isEmpty());
+        QVERIFY(b.rejections.isEmpty());
     }
 
     /// A shape without sides, such as a bridge, is one fault with one remedy, too.
-    void a_shape_of_the_network_is_one_fault() {
+    void networkShapeIsOneFault() {
         for (const NetworkShape shape : {NetworkShape::Bridge, NetworkShape::Ring, NetworkShape::Chain}) {
             SimulatorFixture b(5);
             for (const command::Command& each : planShape(shape, b.index, b).commands)
@@ -135,30 +135,30 @@ private slots:
         QCOMPARE(activeFaults(b.index).first().label, u"Nodes 1 and 4 are partitioned from 3 and 5"_s);
     }
 
-    void what_a_film_holds_is_no_fault() {
+    void demoHoldsAreNotFaults() {
         SimulatorFixture b;
-        b.stage("hold PROPOSAL leader->followers");
+        b.executeAsScenario("hold PROPOSAL leader->followers");
         QVERIFY(activeFaults(b.index).isEmpty());
         b.executeCommand("hold ACK 1->3");
         QCOMPARE(activeFaults(b.index).size(), 1);
     }
 
-    void all_faults_have_few_remedies() {
+    void combinesRecoveryCommands() {
         SimulatorFixture b(5);
         for (const char* commandText : {"kill 1", "kill 2", "freeze 3", "cut 4->5", "delay 4->3 20ms", "disk 5 full"})
             b.executeCommand(commandText);
-        const auto remedies = recoveryCommandsFor(activeFaults(b.index));
+        const auto recoveryCommands = recoveryCommandsFor(activeFaults(b.index));
         QStringList texts;
-        for (const command::Command& each : remedies)
+        for (const command::Command& each : recoveryCommands)
             texts << QString::fromStdString(command::format(each));
         QCOMPARE(texts, (QStringList{u"restart all"_s, u"thaw all"_s, u"heal all"_s, u"disk 5 ok"_s}));
-        for (const command::Command& each : remedies)
+        for (const command::Command& each : recoveryCommands)
             b.submit(each);
         QVERIFY(activeFaults(b.index).isEmpty());
     }
 
-    void what_is_armed_has_a_row_of_its_own() {
-        Bench b;
+    void armedTriggerHasItsOwnRow() {
+        Fixture b;
         const QSignalSpy disarmed(&b.panel, &FaultPanel::disarmRequested);
         b.panel.setArmedTrigger(u"The leader will crash on its next ACK."_s);
         auto* row = b.panel.findChild<QWidget*>(u"trap"_s);
@@ -169,25 +169,25 @@ private slots:
         QVERIFY(!row->isVisible() && b.none->isVisible());
     }
 
-    void manual_mode_is_one_line() {
+    void manualDeliveryIsOneRow() {
         SimulatorFixture b;
         b.executeCommand("hold timers all");
         b.executeCommand("hold all<->all");
         const auto faults = activeFaults(b.index);
         QCOMPARE(faults.size(), 1);
         b.submit(faults.first().recoveryCommand);
-        QVERIFY(b.refusals.isEmpty());
+        QVERIFY(b.rejections.isEmpty());
         QVERIFY(activeFaults(b.index).isEmpty());
     }
 
-    void without_faults_it_says_how_to_make_one() {
-        Bench b;
+    void showsHintWhenNoFaultIsActive() {
+        Fixture b;
         QVERIFY(b.none->isVisible());
         QVERIFY(!b.healAll->isVisible() && !b.restartAll->isVisible());
     }
 
-    void each_fault_ends_by_its_own_command() {
-        Bench b;
+    void eachRowSubmitsItsRecoveryCommand() {
+        Fixture b;
         b.panel.setFaults({{u"3 is down"_s, u"Restart"_s, command::Restart{node(3)}},
                            {u"2 is frozen"_s, u"Thaw"_s, command::Thaw{node(2)}},
                            {u"1 and 2 are cut"_s, u"Heal"_s, command::Heal{node(1), node(2), true}}});
@@ -197,8 +197,8 @@ private slots:
         QCOMPARE(b.buttonOf(2)->toolTip(), u"heal 1<->2"_s);
     }
 
-    void heal_all_and_restart_all() {
-        Bench b;
+    void submitsHealAllAndRestartAll() {
+        Fixture b;
         b.panel.setFaults({{u"3 is down"_s, u"Restart"_s, command::Restart{node(3)}},
                            {u"1 to 2 is cut"_s, u"Heal"_s, command::Heal{node(1), node(2), false}}});
         QVERIFY(!b.none->isVisible());
@@ -207,8 +207,8 @@ private slots:
         QCOMPARE(b.sink.lines, (QStringList{u"heal all"_s, u"restart all"_s}));
     }
 
-    void what_is_left_of_a_fault_counts_down_and_leaves_the_keyboard() {
-        Bench b;
+    void countdownUpdatesRowWithoutLosingFocus() {
+        Fixture b;
         const command::Command end = command::Clog{node(1), node(2), false, {}};
         b.panel.setFaults({{u"clogged: 900 ms left"_s, u"Clear"_s, end}});
         QPushButton* button = b.buttonOf(0);
@@ -219,8 +219,8 @@ private slots:
     }
 
     /// Below the panel stands the form with the faults to choose from.
-    void the_first_fault_moves_nothing_below() {
-        Bench b;
+    void firstFaultDoesNotShiftLayout() {
+        Fixture b;
         const int before = b.panel.minimumSizeHint().height();
         b.panel.setFaults({{u"Link between 1 and 2 is cut: messages are queued"_s, u"Heal"_s,
                             command::Heal{node(1), node(2), true}}});
@@ -229,8 +229,8 @@ private slots:
                  std::max(b.panel.minimumHeight(), before));
     }
 
-    void heal_all_is_there_only_for_cuts() {
-        Bench b;
+    void hidesHealAllWithoutCuts() {
+        Fixture b;
         b.panel.setFaults({{u"3 is down"_s, u"Restart"_s, command::Restart{node(3)}}});
         QVERIFY(!b.healAll->isVisible());
         b.panel.setFaults({});

@@ -30,14 +30,14 @@ QModelIndexList rowsOf(const InboxModel& model, const QModelIndex& parent) {
     return out;
 }
 
-struct Bench : SimulatorFixture {
+struct Fixture : SimulatorFixture {
     LiveStatus live;
     NodeInbox panel{index, view, *this, live};
     QTreeView* tree = panel.findChild<QTreeView*>(u"inbox"_s);
-    QCheckBox* byHand = panel.findChild<QCheckBox*>(u"inboxByHand"_s);
+    QCheckBox* manualDelivery = panel.findChild<QCheckBox*>(u"inboxByHand"_s);
     QCheckBox* allowOutOfModel = panel.findChild<QCheckBox*>(u"inboxOutside"_s);
 
-    Bench() {
+    Fixture() {
         panel.resize(900, 400);
         panel.show();
     }
@@ -47,7 +47,7 @@ struct Bench : SimulatorFixture {
 
     /// Selects the first item for which `wanted` holds, and returns it; null: there is none.
     template <class Wanted>
-    const InboxItem* choose(Wanted wanted) {
+    const InboxItem* select(Wanted wanted) {
         panel.refreshNow();
         for (int group = 0; group < model().rowCount(); ++group) {
             const QModelIndex parent = model().index(group, 0);
@@ -59,8 +59,8 @@ struct Bench : SimulatorFixture {
         }
         return nullptr;
     }
-    const InboxItem* choose(InboxItem::State state) {
-        return choose([state](const InboxItem& item) { return item.state == state; });
+    const InboxItem* select(InboxItem::State state) {
+        return select([state](const InboxItem& item) { return item.state == state; });
     }
     std::size_t waiting() const { return index.inFlightMessages().size(); }
 };
@@ -72,7 +72,7 @@ class TstInboxPanel : public QObject {
 
 private slots:
     void followsMessageSelectedInTopologyView() {
-        Bench b;
+        Fixture b;
         b.executeCommand("hold all->all");
         b.pass(3000);
         b.panel.refreshNow();
@@ -83,8 +83,8 @@ private slots:
         QVERIFY(!b.view.selectedNode());
     }
 
-    void the_model_keeps_its_promises_while_messages_come_and_go() {
-        Bench b;
+    void modelStaysConsistentAsMessagesChange() {
+        Fixture b;
         InboxModel model(b.index, b.view);
         QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
         b.executeCommand("client x at all");
@@ -107,12 +107,12 @@ private slots:
         }
     }
 
-    void heartbeats_of_a_link_share_a_row() {
-        Bench b;
+    void heartbeatsOnOneLinkShareRow() {
+        Fixture b;
         b.executeCommand("hold PING all->all");
         b.pass(1600);
         b.panel.refreshNow();
-        const InboxItem* first = b.choose(InboxItem::State::Held);
+        const InboxItem* first = b.select(InboxItem::State::Held);
         QVERIFY(first);
         const QModelIndex fold = b.tree->currentIndex();
         const int more = b.model().rowCount(fold);
@@ -128,8 +128,8 @@ private slots:
 
     /// No record says that the timers of the election were cancelled. The inbox leaves them out because of the node's
     /// role.
-    void only_timers_of_the_role_are_listed() {
-        Bench b;
+    void listsOnlyTimersOfCurrentRole() {
+        Fixture b;
         const NodeId leader = b.index.leader();
         QVERIFY(leader);
         QVERIFY(b.index.node(leader).timers.contains(TimerKind::Notification));
@@ -143,8 +143,8 @@ private slots:
         }
     }
 
-    void without_a_choice_every_button_says_so() {
-        Bench b;
+    void buttonsAskForSelectionWhenNothingIsSelected() {
+        Fixture b;
         for (const auto& name :
              {u"inboxDeliver"_s, u"inboxHold"_s, u"inboxRelease"_s, u"inboxDrop"_s, u"inboxDuplicate"_s}) {
             QVERIFY(!b.button(name)->isEnabled());
@@ -152,37 +152,37 @@ private slots:
         }
     }
 
-    void the_first_in_line_is_delivered_and_no_other() {
-        Bench b;
+    void deliversOnlyHeadOfQueue() {
+        Fixture b;
         b.executeCommand("hold PING all->all");
         b.pass(1200);
-        const InboxItem* first = b.choose(InboxItem::State::Held);
+        const InboxItem* first = b.select(InboxItem::State::Held);
         QVERIFY(first);
         const std::uint64_t sent = first->sent;
         QVERIFY(b.button(u"inboxDeliver"_s)->isEnabled());
         QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().startsWith(u"deliver PING "_s));
-        const InboxItem* behind = b.choose(InboxItem::State::BehindHeld);
+        const InboxItem* behind = b.select(InboxItem::State::BehindHeld);
         QVERIFY(behind);
         QVERIFY(!b.button(u"inboxDeliver"_s)->isEnabled());
         QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().contains(u"Connections are FIFO"_s));
-        b.choose([&](const InboxItem& item) { return item.sent == sent; });
+        b.select([&](const InboxItem& item) { return item.sent == sent; });
         QTest::mouseClick(b.button(u"inboxDeliver"_s), Qt::LeftButton);
         b.pass(0);
-        QVERIFY(b.refusals.isEmpty());
+        QVERIFY(b.rejections.isEmpty());
         QVERIFY(!b.index.inFlightMessages().contains(sent));
     }
 
-    void a_message_on_its_way_can_be_held_and_released() {
-        Bench b;
+    void holdsAndReleasesInFlightMessage() {
+        Fixture b;
         b.executeCommand("client x at all");
         b.pass(100);
         b.executeCommand("client x: create /a");
-        const auto onItsWay = [](const InboxItem& item) {
+        const auto inFlight = [](const InboxItem& item) {
             return item.state == InboxItem::State::InFlight && item.message.kind == MessageKind::Proposal;
         };
-        for (int i = 0; i < 200 && !b.choose(onItsWay); ++i)
+        for (int i = 0; i < 200 && !b.select(inFlight); ++i)
             b.simulator.step(), b.observe();
-        const InboxItem* item = b.choose(onItsWay);
+        const InboxItem* item = b.select(inFlight);
         QVERIFY(item);
         const std::uint64_t sent = item->sent;
         QVERIFY(b.button(u"inboxDeliver"_s)->isEnabled());
@@ -190,52 +190,52 @@ private slots:
         QTest::mouseClick(b.button(u"inboxHold"_s), Qt::LeftButton);
         b.pass(500);
         QVERIFY(b.index.inFlightMessages().at(sent).held);
-        b.choose([&](const InboxItem& each) { return each.sent == sent; });
+        b.select([&](const InboxItem& each) { return each.sent == sent; });
         QCOMPARE(b.view.selectedRecord(), quint64{sent});
         QTest::mouseClick(b.button(u"inboxRelease"_s), Qt::LeftButton);
         b.pass(500);
         QVERIFY(!b.index.inFlightMessages().contains(sent));
-        QVERIFY(b.refusals.isEmpty());
+        QVERIFY(b.rejections.isEmpty());
     }
 
-    void any_message_under_way_is_delivered_at_once() {
-        Bench b;
+    void deliversInFlightMessageImmediately() {
+        Fixture b;
         b.executeCommand("client x at leader");
         b.executeCommand("client x: create /a");
         const auto isProposal = [](const InboxItem& item) { return item.message.kind == MessageKind::Proposal; };
         const InboxItem* proposal = nullptr;
         for (int i = 0; !proposal && i < 500 && b.simulator.step(); ++i) {
             b.observe();
-            proposal = b.choose(
+            proposal = b.select(
                 [&](const InboxItem& item) { return isProposal(item) && item.state == InboxItem::State::InFlight; });
         }
         QVERIFY(proposal);
         const std::uint64_t sent = proposal->sent;
         const VirtualTime then = b.simulator.now();
         QTest::mouseClick(b.button(u"inboxDeliver"_s), Qt::LeftButton);
-        QVERIFY2(b.refusals.isEmpty(), qPrintable(b.refusals.join(u'\n')));
+        QVERIFY2(b.rejections.isEmpty(), qPrintable(b.rejections.join(u'\n')));
         b.pass(0);
         QVERIFY(!b.index.inFlightMessages().contains(sent));
         QCOMPARE(b.simulator.now().us, then.us);
     }
 
     void requestsAndShowsManualDelivery() {
-        Bench b;
+        Fixture b;
         QSignalSpy asked(&b.live, &LiveStatus::manualDeliveryRequested);
-        b.click(b.byHand);
+        b.click(b.manualDelivery);
         QCOMPARE(asked.size(), 1);
         QVERIFY(asked.first().first().toBool());
         b.live.setSpeedSetting({true, true, 1, true});
-        QVERIFY(b.byHand->isChecked());
+        QVERIFY(b.manualDelivery->isChecked());
         b.live.setSpeedSetting({});
-        QVERIFY(!b.byHand->isChecked());
+        QVERIFY(!b.manualDelivery->isChecked());
     }
 
-    void losing_a_message_is_outside_the_model_but_for_votes() {
-        Bench b;
+    void dropIsOutsideFaultModelExceptForVotes() {
+        Fixture b;
         b.executeCommand("hold PING all->all");
         b.pass(1200);
-        QVERIFY(b.choose(InboxItem::State::Held));
+        QVERIFY(b.select(InboxItem::State::Held));
         QVERIFY(!b.button(u"inboxDrop"_s)->isEnabled());
         QVERIFY(b.button(u"inboxDuplicate"_s)->toolTip().startsWith(u"Outside the fault model"_s));
         b.click(b.allowOutOfModel);
@@ -252,14 +252,14 @@ private slots:
         b.executeCommand("hold NOTIFICATION all->all");
         b.executeCommand("kill leader");
         b.pass(300);
-        QVERIFY(b.choose([](const InboxItem& item) { return item.message.kind == MessageKind::Notification; }));
+        QVERIFY(b.select([](const InboxItem& item) { return item.message.kind == MessageKind::Notification; }));
         QVERIFY(b.button(u"inboxDrop"_s)->isEnabled());
         QVERIFY(!b.button(u"inboxDrop"_s)->text().contains(u"outside"_s));
     }
 
     /// A vote is sent again and again, so the command that drops one names its record.
-    void the_vote_that_is_meant_is_dropped() {
-        Bench b;
+    void dropTargetsSelectedVote() {
+        Fixture b;
         b.executeCommand("client x at all");
         b.executeCommand("client x: create /a");
         b.pass(500);  // votes carry a zxid now
@@ -267,32 +267,32 @@ private slots:
         const auto isVote = [](const InboxItem& item) {
             return !item.isTimer() && item.message.kind == MessageKind::Notification;
         };
-        for (int i = 0; i < 2000 && !b.choose(isVote); ++i)
+        for (int i = 0; i < 2000 && !b.select(isVote); ++i)
             b.simulator.step(), b.observe();
-        const InboxItem* vote = b.choose(isVote);
+        const InboxItem* vote = b.select(isVote);
         QVERIFY(vote);
         const QString drop = b.button(u"inboxDrop"_s)->toolTip();
         QVERIFY2(drop.contains(u"sent=%1"_s.arg(vote->sent)), qPrintable(drop));
     }
 
-    void a_cut_link_is_healed_not_delivered() {
-        Bench b;
+    void cutLinkOffersHealInsteadOfDeliver() {
+        Fixture b;
         b.executeCommand("cut 1<->2");
         b.executeCommand("cut 1<->3");
         b.executeCommand("cut 2<->3");
         b.pass(700);
-        const InboxItem* item = b.choose(InboxItem::State::Cut);
+        const InboxItem* item = b.select(InboxItem::State::Cut);
         QVERIFY(item);
         QVERIFY(!b.button(u"inboxDeliver"_s)->isEnabled());
         QVERIFY(b.button(u"inboxRelease"_s)->toolTip().startsWith(u"heal "_s));
     }
 
-    void the_past_offers_nothing() {
-        Bench b;
+    void disablesActionsWhileViewingHistory() {
+        Fixture b;
         b.executeCommand("hold PING all->all");
         b.pass(1200);
         b.index.seekToTime(b.simulator.now() - VirtualTime::ofMs(100));
-        QVERIFY(b.choose(InboxItem::State::Held));
+        QVERIFY(b.select(InboxItem::State::Held));
         QVERIFY(!b.button(u"inboxDeliver"_s)->isEnabled());
         QVERIFY(b.button(u"inboxDeliver"_s)->toolTip().contains(u"viewing history"_s));
         b.index.goLive();
@@ -300,25 +300,25 @@ private slots:
     }
 
     /// A message of a hidden kind, such as PING, is listed only while a hold or a cut link keeps it waiting.
-    void hidden_kinds_are_listed_while_they_wait() {
-        Bench b;
+    void listsHiddenKindsWhileBlocked() {
+        Fixture b;
         const auto isPing = [](const InboxItem& item) {
             return !item.isTimer() && item.message.kind == MessageKind::Ping;
         };
         QVERIFY(!b.view.isShown(MessageKind::Ping));
-        const auto onItsWay = [&b] {
+        const auto inFlight = [&b] {
             const auto& flights = b.index.inFlightMessages();
             return std::any_of(flights.begin(), flights.end(),
                                [](const auto& f) { return f.second.message.kind == MessageKind::Ping; });
         };
-        while (!onItsWay())
+        while (!inFlight())
             b.simulator.step(), b.observe();
-        QVERIFY(!b.choose(isPing));
+        QVERIFY(!b.select(isPing));
         b.view.setShown(MessageKind::Ping, true);
-        QVERIFY(b.choose(isPing));
+        QVERIFY(b.select(isPing));
         b.view.setShown(MessageKind::Ping, false);
         b.executeCommand("hold PING all->all");
-        QVERIFY(b.choose(isPing));
+        QVERIFY(b.select(isPing));
     }
 };
 

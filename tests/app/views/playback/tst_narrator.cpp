@@ -124,14 +124,14 @@ bool reasonHolds(const Caption& c, const TraceIndex& index) {
 }
 
 /// A narrator over a run in which node 1 is killed at 1 s and restarted at 11 s.
-struct Bench {
+struct Fixture {
     Run run{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
     RecordingSink sink;
     LiveStatus live;
     test::Batches b;
     std::unique_ptr<Narrator> narrator;
 
-    Bench() {
+    Fixture() {
         for (int node = 1; node <= 3; ++node)
             b.add({}, node, trace::NodeStarted{1});
         b.add(VirtualTime::ofMs(1000), 1, trace::NodeKilled{1});
@@ -159,7 +159,7 @@ class TstNarrator : public QObject {
     Q_OBJECT
 
 private slots:
-    void no_caption_of_a_scenario_lies_data() {
+    void captionsMatchStateInEveryScenario_data() {
         QTest::addColumn<QString>("file");
         const QString source = QStringLiteral(QS_SOURCE_DIR);
         for (const QString& folder : {source + u"/resources/scenarios"_s, source + u"/tests/scenarios"_s}) {
@@ -167,7 +167,7 @@ private slots:
                 QTest::newRow(qPrintable(QFileInfo(name).completeBaseName())) << folder + u'/' + name;
         }
     }
-    void no_caption_of_a_scenario_lies() {
+    void captionsMatchStateInEveryScenario() {
         QFETCH(QString, file);
         QFile in(file);
         QVERIFY(in.open(QIODevice::ReadOnly));
@@ -175,8 +175,8 @@ private slots:
         QVERIFY(parsed.ok());
         if (parsed->config.protocol == Protocol::Eventual) QSKIP("the GUI does not play AP store scenarios");
         static const QRegularExpression Unfilled(u"%[0-9n]"_s);
-        for (const scenario::Scenario& future : scenario::expandBranches(*parsed)) {
-            scenario::Runner runner(future);
+        for (const scenario::Scenario& branch : scenario::expandBranches(*parsed)) {
+            scenario::Runner runner(branch);
             runner.run();
             TraceIndex index(runner.simulator().setting());
             index.append(runner.takeBatch());
@@ -199,8 +199,8 @@ private slots:
         }
     }
 
-    void back_and_forward_walk_through_the_run() {
-        Bench b;
+    void backAndForwardNavigateCaptions() {
+        Fixture b;
         QVERIFY(b.captionText().contains(u"restarted"_s));
         QVERIFY(!b.narrator->goToLiveAction()->isEnabled());
         QSignalSpy next(&b.live, &LiveStatus::nextCaptionRequested);
@@ -225,20 +225,20 @@ private slots:
         QVERIFY(b.run.index.isLive());
     }
 
-    void it_says_what_was_then_and_not_what_came_later() {
-        Bench b;
+    void showsCaptionAtCursor() {
+        Fixture b;
         b.run.state.setCursor(Cursor{VirtualTime::ofMs(1000), 4});
         QVERIFY(b.captionText().contains(u"crashed"_s));
         b.run.state.setCursor(Cursor{VirtualTime{}, 1});
         QVERIFY(b.captionText().contains(u"Nothing has happened"_s));
     }
 
-    void what_the_scenario_says_stands_above_the_events() {
-        Bench b;
-        trace::Batch said;
-        said.endTime = VirtualTime::ofMs(20'500);
-        said.narrations.push_back({said.endTime, 6, {"Who <leads> now?"}});
-        b.run.append(said);
+    void showsNarrationAboveEvents() {
+        Fixture b;
+        trace::Batch narration;
+        narration.endTime = VirtualTime::ofMs(20'500);
+        narration.narrations.push_back({narration.endTime, 6, {"Who <leads> now?"}});
+        b.run.append(narration);
         QTRY_VERIFY(b.captionText().contains(u"Who <leads> now?"_s));
         QVERIFY(b.captionText().contains(u"restarted"_s));
         b.narrator->backAction()->trigger();
@@ -259,8 +259,8 @@ private slots:
         QVERIFY(!b.captionText().contains(u"now?"_s));
     }
 
-    void a_broken_promise_is_said_from_then_on() {
-        Bench b;
+    void showsViolationFromItsRecordOnward() {
+        Fixture b;
         trace::Batch found;
         found.endTime = VirtualTime::ofMs(20'500);
         found.violations.push_back({"Z-01", 5, "two leaders in one epoch"});
@@ -271,16 +271,16 @@ private slots:
         QVERIFY(!b.narrator->captionText().explanation.contains(u"two leaders"_s));
     }
 
-    void new_captions_are_said_while_the_present_is_shown() {
-        Bench b;
+    void showsNewCaptionsWhileLive() {
+        Fixture b;
         b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
         b.run.append(b.b.take());
         QTRY_VERIFY_WITH_TIMEOUT(b.captionText().contains(u"frozen"_s), TimeoutMs);
     }
 
     /// What follows at once is told once the event has stood long enough, or as soon as the user pauses.
-    void an_event_stands_until_it_can_be_read() {
-        Bench b;
+    void captionStaysLongEnoughToRead() {
+        Fixture b;
         b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
         b.run.append(b.b.take());
         QTRY_VERIFY_WITH_TIMEOUT(b.captionText().contains(u"frozen"_s), TimeoutMs);
@@ -294,7 +294,7 @@ private slots:
     }
 
     /// Three sentences of which nobody reads the last in three seconds. The reason is read only if it is new.
-    void a_long_sentence_stands_longer() {
+    void longerCaptionGetsMoreReadingTime() {
         const Narrator::Text forced{
             u"P2 must propose tea."_s, u"A2 accepted it in ballot 1.1 and reported it in its promise."_s,
             u"P2 cannot rule out that it is already chosen, so it drops its own value, coffee."_s};
@@ -305,7 +305,7 @@ private slots:
     }
 
     /// Why a proposer gives up its own value is what Paxos is about: no sentence before it keeps it away.
-    void a_value_that_is_taken_over_is_told_at_once() {
+    void showsAdoptedValueImmediately() {
         sim::SimulatorConfig config;
         config.protocol = Protocol::Paxos;
         sim::Simulator simulator(config);
@@ -313,7 +313,7 @@ private slots:
         RecordingSink sink;
         LiveStatus live;
         const Narrator narrator(Context{run, sink, live});
-        const auto isTakenOver = [](const trace::Record& r) {
+        const auto isAdoption = [](const trace::Record& r) {
             const auto* proposed = trace::as<trace::ValueProposed>(r);
             return proposed && proposed->reporter;
         };
@@ -325,9 +325,9 @@ private slots:
         for (bool found = false; !found;) {
             QVERIFY(simulator.nextEventAt());
             simulator.runUntil(*simulator.nextEventAt());
-            const trace::Batch news = simulator.takeBatch();
-            found = std::ranges::any_of(news.records, isTakenOver);
-            run.append(news);
+            const trace::Batch batch = simulator.takeBatch();
+            found = std::ranges::any_of(batch.records, isAdoption);
+            run.append(batch);
         }
         waitForRefresh();
         QCOMPARE(narrator.captionText().title, u"P2 must propose tea."_s);
@@ -338,7 +338,7 @@ private slots:
     }
 
     /// In Paxos a promise is a message, so no promise is "broken".
-    void a_broken_rule_of_paxos_is_no_broken_promise() {
+    void reportsPaxosViolationAsSafetyViolation() {
         sim::SimulatorConfig config;
         config.protocol = Protocol::Paxos;
         config.variant = config.paxos.rules.variant = ProtocolVariant::IgnoreAccepted;
@@ -359,8 +359,8 @@ private slots:
     }
 
     /// A notice can be read even if events follow at once, and gives way to them after that.
-    void a_notice_stands_until_the_next_event() {
-        Bench b;
+    void noticeStaysUntilNextEvent() {
+        Fixture b;
         emit b.live.noticePosted(u"Saved: some file"_s);
         QCOMPARE(b.narrator->notice(), u"Saved: some file."_s);
         QVERIFY(b.captionText().contains(u"restarted"_s) && !b.captionText().contains(u"Saved"_s));
@@ -372,12 +372,12 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(b.narrator->notice().isEmpty(), TimeoutMs);
     }
 
-    void a_notice_is_a_sentence_and_goes_with_the_next_act() {
-        const auto noticed = [](Bench& b) {
+    void noticeIsSentenceAndClearsOnNextAction() {
+        const auto noticed = [](Fixture& b) {
             emit b.live.noticePosted(u"no messages are in flight"_s);
             return b.narrator->notice();
         };
-        Bench b;
+        Fixture b;
         QCOMPARE(noticed(b), u"No messages are in flight."_s);
         b.live.setSpeedSetting(app::Speed{true, false, 1});
         QVERIFY(b.narrator->notice().isEmpty());
@@ -395,8 +395,8 @@ private slots:
         QVERIFY(!b.narrator->notice().isEmpty());
     }
 
-    void why_leads_to_the_cause() {
-        Bench b;
+    void whyJumpsToCause() {
+        Fixture b;
         // The proposal of node 2 is the cause of its commit.
         const auto zxid = Zxid::of(Epoch{1}, 1);
         const auto txn = b.b.create(zxid, "/a");
@@ -413,25 +413,25 @@ private slots:
     }
 
     /// Each way of causes through a split ends at the command that made it, or at the start of the nodes.
-    void every_event_of_a_split_has_its_cause() {
+    void everyPartitionEventTracesBackToCommand() {
         sim::SimulatorConfig config;
         config.voters = 7;
         sim::Simulator simulator(config);
         Run run(simulator.setting());
         RecordingSink sink;
         LiveStatus live;
-        const auto pass = [&](int millis) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis)); };
+        const auto runFor = [&](int millis) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis)); };
         const auto execute = [&](const char* text) {
             QVERIFY(simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok());
         };
-        pass(3000);
+        runFor(3000);
         execute("client you at all");
         execute("client you: create /hello a");
-        pass(3000);
+        runFor(3000);
         execute("cut minority<->majority");
-        pass(15'000);
+        runFor(15'000);
         execute("heal all");
-        pass(10'000);
+        runFor(10'000);
         run.append(simulator.takeBatch());
         Narrator narrator(Context{run, sink, live});
         QObject::connect(&run.state, &ViewState::cursorChanged, &run.index, [&run] {
@@ -458,26 +458,26 @@ private slots:
 
     /// What the user does to a client has a sentence, and so has the deed at which "Why?" ends.
     /// "Node 3 proposes ...": whoever goes back to that sentence sees the proposal under way.
-    void a_step_back_shows_the_messages_that_the_event_sent() {
+    void stepBackShowsMessagesSentByEvent() {
         SimulatorFixture bench;
         bench.executeCommand("client ada at 1");
         bench.pass(1000);
         bench.executeCommand("client ada: create /hello 1");
         bench.pass(3000);
         const CaptionLog& log = bench.index.captions();
-        int sentences = 0;
+        int captionCount = 0;
         for (const Caption& each : log.captions()) {
             const bool isCommitted = each.kind == CaptionKind::Committed;
             if (!isCommitted && each.kind != CaptionKind::FirstProposal) continue;
-            ++sentences;
+            ++captionCount;
             const Cursor moment = log.cursorFor(each);
             bench.index.seekToRecord(moment.record);
             QCOMPARE(log.at(moment.record)->record.seq, each.record.seq);
             const MessageKind kind = isCommitted ? MessageKind::Commit : MessageKind::Proposal;
-            const auto isOfIt = [kind](const auto& flight) { return flight.second.message.kind == kind; };
-            QCOMPARE(std::ranges::count_if(bench.index.inFlightMessages(), isOfIt), 2);
+            const auto hasKind = [kind](const auto& flight) { return flight.second.message.kind == kind; };
+            QCOMPARE(std::ranges::count_if(bench.index.inFlightMessages(), hasKind), 2);
         }
-        QVERIFY(sentences >= 2);
+        QVERIFY(captionCount >= 2);
     }
 
     void describesUserCommands_data() {
@@ -519,8 +519,8 @@ private slots:
         QTEST(QStringList({text.title, text.description, text.explanation}).join(u' '), "cause");
     }
 
-    void a_failure_stays() {
-        Bench b;
+    void showsBackendFailure() {
+        Fixture b;
         b.live.setFailure(u"port 2181 is busy"_s);
         b.narrator->refreshNow();
         QVERIFY(b.captionText().contains(u"Port 2181 is busy."_s));

@@ -7,7 +7,7 @@
 
 #include "app/model/clients/placed_clients.h"
 #include "app/views/faults/fault_panel.h"
-#include "tests/support/run_bench.h"
+#include "tests/support/writer_fixture.h"
 
 namespace tst_writer {
 
@@ -19,7 +19,7 @@ class TstWriter : public QObject {
     Q_OBJECT
 
 private slots:
-    void values_follow_each_other() {
+    void generatesSuccessiveValues() {
         QCOMPARE(valueAfter(""), std::string("a"));
         QCOMPARE(valueAfter("a"), std::string("b"));
         QCOMPARE(valueAfter("z"), std::string("aa"));
@@ -27,8 +27,8 @@ private slots:
         QCOMPARE(valueAfter("some text"), std::string("a"));
     }
 
-    void each_click_writes_the_next_value() {
-        RunBench b;
+    void eachClickWritesNextValue() {
+        WriterFixture b;
         b.writer.writeNext();
         b.writer.writeNext();  // before the first one is committed
         b.pass(1000);
@@ -38,8 +38,8 @@ private slots:
         QCOMPARE(b.hello(), std::string("c"));
     }
 
-    void two_quick_clicks_after_a_typed_text_write_two_values() {
-        RunBench b;
+    void twoQuickClicksAfterCustomDataWriteTwoValues() {
+        WriterFixture b;
         b.executeCommand("client amy at 1");
         b.executeCommand("client amy: create /hello \"some text\"");
         b.pass(1000);
@@ -51,7 +51,7 @@ private slots:
 
     /// The server ends, and the client sends a write before it hears of that: no server ever has the request.
     void writeToJustCrashedServerHasUnknownOutcome() {
-        RunBench b;
+        WriterFixture b;
         b.writer.writeNext();
         b.pass(1000);
         std::vector<bool> known;
@@ -68,8 +68,8 @@ private slots:
     }
 
     /// A write at a node goes through a client of that node, which is started once.
-    void a_write_at_a_node_goes_there() {
-        RunBench b;
+    void writeAtNodeUsesPinnedClient() {
+        WriterFixture b;
         b.writer.writeNextAt(NodeId{2});
         b.pass(1000);
         b.writer.writeNextAt(NodeId{2});
@@ -80,8 +80,8 @@ private slots:
     }
 
     /// The next write creates the znode, because the refused one has not.
-    void a_refused_write_is_withdrawn() {
-        RunBench b(5);
+    void withdrawsRejectedWrite() {
+        WriterFixture b(5);
         const NodeId node = b.simulator.nodes(command::parseSelection("minority").value()).front();
         b.executeCommand("cut minority<->majority");
         b.pass(3000);
@@ -96,8 +96,8 @@ private slots:
         QCOMPARE(b.hello(), std::string("b"));
     }
 
-    void the_dialog_offers_the_node_of_the_button() {
-        RunBench b;
+    void dialogDefaultsToNodeOfWriteButton() {
+        WriterFixture b;
         const auto offered = [&b] {
             b.writer.showWriteDialog();
             auto* dialog = b.window.findChild<QDialog*>(u"write"_s);
@@ -113,8 +113,8 @@ private slots:
         QCOMPARE(offered(), u"node %1"_s.arg(node.value));
     }
 
-    void a_proposed_write_is_not_refused() {
-        RunBench b(5);
+    void proposedWriteIsNotWithdrawn() {
+        WriterFixture b(5);
         const NodeId leader = b.simulator.leader();
         b.writer.addClientAt(leader);
         b.pass(500);
@@ -128,13 +128,13 @@ private slots:
     }
 
     /// By its menu alone, a client writes, and its ephemeral znodes go with its session.
-    void a_client_has_a_menu_of_its_own() {
-        RunBench b;
+    void clientMenuOffersRequestsAndFaults() {
+        WriterFixture b;
         b.writer.addClientAt(NodeId{2});
         b.pass(500);
         b.executeCommand("client ben: create -e /lock");
         b.pass(500);
-        const auto choose = [&b](const QString& text) {
+        const auto trigger = [&b](const QString& text) {
             QMenu menu;
             b.writer.fillClientMenu(menu, {"ben", {}});
             for (QAction* action : menu.actions())
@@ -142,29 +142,29 @@ private slots:
             b.pass(500);
         };
         const auto holdsLock = [&b] { return b.run.index.node(b.run.index.leader()).tree.find("/lock") != nullptr; };
-        choose(u"Write"_s);
+        trigger(u"Write"_s);
         QCOMPARE(b.hello(), std::string("a"));
-        choose(u"Read"_s);
+        trigger(u"Read"_s);
         QCOMPARE(b.lastAt(NodeId{2}).read->data, std::optional<std::string>("a"));
-        choose(u"Break connection"_s);
+        trigger(u"Break connection"_s);
         QVERIFY(holdsLock());
-        choose(u"Freeze"_s);
+        trigger(u"Freeze"_s);
         QCOMPARE(activeFaults(b.run.index).size(), 1);
-        choose(u"Thaw"_s);
+        trigger(u"Thaw"_s);
         QVERIFY(activeFaults(b.run.index).isEmpty());
         for (const auto& [fault, end] : {std::pair(u"Isolate from all servers"_s, u"Reconnect"_s),
                                          std::pair(u"Delay messages"_s, u"Remove delay"_s)}) {
-            choose(fault);
+            trigger(fault);
             QCOMPARE(activeFaults(b.run.index).size(), 1);
-            choose(end);
+            trigger(end);
             QVERIFY(activeFaults(b.run.index).isEmpty());
         }
-        choose(u"Close session"_s);
+        trigger(u"Close session"_s);
         QVERIFY(!holdsLock());
     }
 
-    void the_menu_offers_no_request_that_would_be_refused() {
-        RunBench b;
+    void menuDisablesRequestsThatWouldBeRejected() {
+        WriterFixture b;
         const auto offers = [&b](const std::string& client, const QString& text) {
             QMenu menu;
             b.writer.fillClientMenu(menu, {client, {}});
@@ -186,7 +186,7 @@ private slots:
 
     /// A client that was frozen for longer than its timeout learns that, and carries out what it is asked to.
     void expiredClientAcceptsRequestImmediately() {
-        RunBench b;
+        WriterFixture b;
         b.writer.addClientAt(NodeId{2});
         b.pass(500);
         b.executeCommand("freeze client ben");
@@ -201,8 +201,8 @@ private slots:
     }
 
     /// The window goes on writing through another client when the session of its own was closed.
-    void the_client_of_the_window_can_leave() {
-        RunBench b;
+    void replacesGuiClientAfterClose() {
+        WriterFixture b;
         b.writer.writeNext();
         b.pass(1000);
         b.submit(closeRequest(GuiClient::ClientName));
@@ -216,7 +216,7 @@ private slots:
 
     /// A client that lost its session while its node was frozen opens a new one elsewhere. It stands there alone.
     void clientWithNewSessionAppearsOnOneNode() {
-        RunBench b;
+        WriterFixture b;
         b.executeCommand("client ada at 1,2");
         b.executeCommand("client ada: create /a x");
         b.pass(500);
@@ -235,8 +235,8 @@ private slots:
     }
 
     /// A node that is cut off goes on answering reads until it notices.
-    void a_read_says_how_far_the_node_is_behind() {
-        RunBench b;
+    void readReportsStaleness() {
+        WriterFixture b;
         const NodeId follower{b.simulator.leader() == NodeId{2} ? NodeId{3}
                                                                 : NodeId{2}};  // the writer connects to node 1
         b.writer.writeNext();
@@ -255,8 +255,8 @@ private slots:
     }
 
     /// Each further client at a node has a name of its own, and requests go through the newest.
-    void clients_stay_at_their_node() {
-        RunBench b;
+    void clientsStayPinnedToTheirNode() {
+        WriterFixture b;
         QMenu menu;
         b.writer.fillMenu(menu, NodeId{3});
         for (int i = 0; i < 2; ++i) {

@@ -89,14 +89,14 @@ private slots:
         QCOMPARE(static_cast<int>(card.status), sign);
     }
 
-    void a_card_without_news_is_folded_unless_its_node_is_selected() {
+    void hidesIdleCardUnlessNodeIsSelected() {
         const PlacedClient quiet = client("ada", VirtualTime::ofMs(11'000));
         QVERIFY(cardsOf({quiet}).empty());
         QCOMPARE(cardsOf({quiet}, NodeId{4}).size(), std::size_t{1});
     }
 
     /// A class needs time to talk about a refusal. Programs outside meet errors every day.
-    void a_write_from_before_a_cut_says_so() {
+    void labelsWriteCommittedBeforeCut() {
         const VirtualTime cutAt = Now - VirtualTime::ofMs(500);
         std::vector before{client("ada", Now - VirtualTime::ofMs(1000))};
         QCOMPARE(takeCards(before, {Now, false, {}, cutAt}, {}).at(0).response, u"committed before cut"_s);
@@ -104,7 +104,7 @@ private slots:
         QCOMPARE(takeCards(after, {Now, false, {}, cutAt}, {}).at(0).response, u"committed"_s);
     }
 
-    void a_refusal_is_news_until_the_client_is_served_again() {
+    void showsRefusalUntilClientIsServedAgain() {
         PlacedClient amy = client("amy", VirtualTime::ofMs(2000));
         amy.last->canceled = trace::AbandonReason::NoQuorum;
         QCOMPARE(cardsOf({amy}).size(), std::size_t{1});
@@ -117,13 +117,13 @@ private slots:
         amy.last->canceled.reset();
         amy.last->isOutcomeKnown = false;
         QCOMPARE(cardsOf({amy}).size(), std::size_t{1});  // nothing that happens by itself makes it known
-        PlacedClient program = client("python3", VirtualTime::ofMs(2000));
-        program.external = true;
-        program.last->error = tree::ErrorCode::NoNode;
-        QVERIFY(cardsOf({program}).empty());
+        PlacedClient external = client("python3", VirtualTime::ofMs(2000));
+        external.external = true;
+        external.last->error = tree::ErrorCode::NoNode;
+        QVERIFY(cardsOf({external}).empty());
     }
 
-    void a_lost_session_is_told_until_the_client_is_served_again() {
+    void showsLostSessionUntilClientIsServedAgain() {
         PlacedClient ada = client("ada", VirtualTime::ofMs(2000));
         QVERIFY(cardsOf({ada}).empty());
         ada.lostAt = VirtualTime::ofMs(8000);
@@ -134,7 +134,7 @@ private slots:
         QVERIFY(cardsOf({ada}).empty());
     }
 
-    void several_clients_share_the_card_of_the_latest() {
+    void clientsOnOneNodeShareCardOfMostRecent() {
         std::vector<PlacedClient> clients{client("ada", VirtualTime::ofMs(19'000)), client("bob"),
                                           client("old", VirtualTime::ofMs(2000))};
         const auto cards = takeCards(clients, {Now}, {});
@@ -144,7 +144,7 @@ private slots:
         QCOMPARE(clients.size(), std::size_t{2});  // the others keep their symbols
     }
 
-    void cards_cover_nothing_data() {
+    void cardsDoNotOverlapNodesOrEachOther_data() {
         QTest::addColumn<int>("voters");
         QTest::addColumn<bool>("split");
         QTest::addColumn<QSize>("size");
@@ -153,7 +153,7 @@ private slots:
                 for (const QSize size : {QSize(1364, 600), QSize(1204, 456)})
                     QTest::addRow("%d%s %d", voters, split ? " split" : "", size.width()) << voters << split << size;
     }
-    void cards_cover_nothing() {
+    void cardsDoNotOverlapNodesOrEachOther() {
         QFETCH(int, voters);
         QFETCH(bool, split);
         QFETCH(QSize, size);
@@ -190,21 +190,21 @@ private slots:
     }
 
     /// Beside node 1 there is room for a narrow card alone, and at the right of the scene for a wide one.
-    void aNarrowCardNearbyIsBetterThanAWideOneFarAway() {
+    void prefersNarrowCardNearbyToWideCardFarAway() {
         const QSizeF size(1200, 700);
         const Layout layout = layoutOf(Membership::ofSize(3, 0), {}, size);
         const QPointF node = layout.centers.at(NodeId{1});
-        const QRectF hole(node.x() - 100, node.y() - 200, 205, 115);
+        const QRectF gap(node.x() - 100, node.y() - 200, 205, 115);
         const qreal wall = 800;
-        const std::vector<QRectF> taken{{0, 0, wall, hole.top()},
-                                        {0, hole.bottom(), wall, size.height() - hole.bottom()},
-                                        {0, hole.top(), hole.left(), hole.height()},
-                                        {hole.right(), hole.top(), wall - hole.right(), hole.height()}};
+        const std::vector<QRectF> taken{{0, 0, wall, gap.top()},
+                                        {0, gap.bottom(), wall, size.height() - gap.bottom()},
+                                        {0, gap.top(), gap.left(), gap.height()},
+                                        {gap.right(), gap.top(), wall - gap.right(), gap.height()}};
         ClientCard card;
         card.node = NodeId{1};
         CardPositions places;
         placeCards(places, {card}, layout, QRectF({}, size), taken);
-        QVERIFY(hole.contains(places.at(NodeId{1})));
+        QVERIFY(gap.contains(places.at(NodeId{1})));
     }
 };
 

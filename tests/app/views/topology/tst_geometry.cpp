@@ -22,7 +22,7 @@ private slots:
         QVERIFY(layoutOf(Membership::ofSize(3, 1), sides, QSizeF(400, 30)).nodeRadius > 0);
     }
 
-    void nodesStayInsideAndApart_data() {
+    void nodesFitWithoutOverlap_data() {
         QTest::addColumn<int>("voters");
         QTest::addColumn<int>("observers");
         QTest::addColumn<QSizeF>("size");
@@ -32,7 +32,7 @@ private slots:
         }
         QTest::newRow("observers") << 5 << 3 << QSizeF(1000, 700);
     }
-    void nodesStayInsideAndApart() {
+    void nodesFitWithoutOverlap() {
         QFETCH(int, voters);
         QFETCH(int, observers);
         QFETCH(QSizeF, size);
@@ -49,7 +49,7 @@ private slots:
     }
 
     /// A link that runs through a third node would seem to belong to it.
-    void linksOfObserversRunThroughNoVoter() {
+    void observerLinksAvoidVoters() {
         for (const int voters : {3, 4, 5}) {
             const Layout layout = layoutOf(Membership::ofSize(voters, 2), {}, QSizeF(1364, 600));
             const auto at = [&layout](int node) { return layout.centers.at(NodeId{static_cast<std::uint8_t>(node)}); };
@@ -61,7 +61,7 @@ private slots:
     }
 
     /// The order of numbers is from the left for three and four voters, and clockwise from the top for more.
-    void nodesStandByNumber() {
+    void nodesAreOrderedById() {
         const auto at = [](int voters, int node) {
             const Layout layout = layoutOf(Membership::ofSize(voters, 0), {}, QSizeF(1280, 600));
             return layout.centers.at(NodeId{static_cast<std::uint8_t>(node)});
@@ -117,20 +117,20 @@ private slots:
         }
     }
 
-    void cameraMapsThereAndBack() {
+    void cameraMappingRoundTrips() {
         const Camera camera = Camera{}.zoomed(2, {100, 50}).zoomed(1.5, {300, 200});
         QVERIFY(distance(camera.toScene(camera.toView({70, 80})), {70, 80}) < 0.001);
         QCOMPARE(Camera{}.zoomed(100, {0, 0}).scale, Camera::MaxScale);
     }
 
-    void twoDirectionsDoNotCover() {
+    void oppositeLinksDoNotOverlap() {
         const Layout layout = layoutOf(Membership::ofSize(3, 0), {}, QSizeF(900, 600));
         const QLineF there = linkLine(layout, {NodeId{1}, NodeId{2}});
         const QLineF back = linkLine(layout, {NodeId{2}, NodeId{1}});
         QVERIFY(distance(there.center(), back.center()) > 8);
     }
 
-    void hitTestsFindWhatIsThere() {
+    void hitTestsFindNodesAndLinks() {
         const Layout layout = layoutOf(Membership::ofSize(5, 0), {}, QSizeF(900, 600));
         for (const auto& [id, c] : layout.centers)
             QCOMPARE(nodeAt(layout, c).value().value, id.value);

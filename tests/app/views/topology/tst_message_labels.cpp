@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// A Lab with the layer of its messages, in a picture of a certain size.
-struct Bench {
+struct Fixture {
     SimulatorFixture simulator;
     Layout layout;
     FlightLayer flights{simulator.index, simulator.view};
@@ -27,7 +27,7 @@ struct Bench {
     Scene scene;
     std::vector<QRectF> taken;
 
-    Bench(int voters, QSize size)
+    Fixture(int voters, QSize size)
         : simulator(voters),
           layout(layoutOf(simulator.index.membership(), {}, size)),
           image(size, QImage::Format_ARGB32_Premultiplied) {
@@ -57,17 +57,17 @@ struct Bench {
 class TestMessageLabels : public QObject {
     Q_OBJECT
 private slots:
-    void aLabelCoversNothingAndStandsStill_data() {
+    void labelsDoNotOverlapOrMove_data() {
         QTest::addColumn<int>("voters");
         QTest::addColumn<QSize>("size");
         for (const int voters : {3, 5, 9})
             for (const QSize size : {QSize(1204, 456), QSize(1364, 600), QSize(1844, 780)})
                 QTest::addRow("%d nodes, %d wide", voters, size.width()) << voters << size;
     }
-    void aLabelCoversNothingAndStandsStill() {
+    void labelsDoNotOverlapOrMove() {
         QFETCH(int, voters);
         QFETCH(QSize, size);
-        Bench bench(voters, size);
+        Fixture bench(voters, size);
         bench.simulator.executeCommand("client ada at 1");
         bench.simulator.pass(500);
         std::map<DirectedLink, QRectF> before;

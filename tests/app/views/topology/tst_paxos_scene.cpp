@@ -54,11 +54,11 @@ private slots:
             for (const PaxosRules& rules :
                  {PaxosRules::withSeparateRoles(count, count, count), PaxosRules::withCombinedRoles(count)}) {
                 const Layout layout = paxosLayoutOf(rules, size, 1);
-                const QRectF room(0, layout.headline.bottom(), size.width(),
-                                  layout.tallies.top() - layout.headline.bottom());
+                const QRectF available(0, layout.headline.bottom(), size.width(),
+                                       layout.tallies.top() - layout.headline.bottom());
                 const std::vector<NodeId> nodes = rules.all().nodes();
                 for (const NodeId a : nodes) {
-                    QVERIFY2(room.contains(boxOf(layout, a)), qPrintable(u"%1 of %2"_s.arg(a.value).arg(count)));
+                    QVERIFY2(available.contains(boxOf(layout, a)), qPrintable(u"%1 of %2"_s.arg(a.value).arg(count)));
                     for (const NodeId b : nodes)
                         QVERIFY2(a == b || !boxOf(layout, a).intersects(boxOf(layout, b)),
                                  qPrintable(u"%1 and %2 of %3"_s.arg(a.value).arg(b.value).arg(count)));
@@ -68,7 +68,7 @@ private slots:
     }
 
     /// Each message can be read: its card covers neither another card nor a node.
-    void cardsCoverNothing() {
+    void cardsDoNotOverlapNodesOrEachOther() {
         SimulatorFixture bench(paxos());
         bench.executeCommand("propose P1 tea");
         bench.executeCommand("propose P2 coffee");
@@ -125,7 +125,7 @@ private slots:
     }
 
     /// A proposer and a learner talk past the acceptors. The mark of a fault on their line covers none.
-    void marksOfFaultsLeaveTheAcceptorsFree() {
+    void faultMarkersDoNotCoverAcceptors() {
         SimulatorFixture bench(paxos());
         bench.executeCommand("hold all->all");
         bench.executeCommand("cut P2->L1");
@@ -139,7 +139,7 @@ private slots:
 
     /// A crashed acceptor can promise nothing. It shows what its disk holds, which is less where promises are
     /// forgotten.
-    void aCrashedAcceptorShowsItsDisk() {
+    void crashedAcceptorShowsPersistedState() {
         for (const ProtocolVariant variant : {ProtocolVariant::None, ProtocolVariant::Forgetful}) {
             sim::SimulatorConfig config = paxos();
             config.variant = config.paxos.rules.variant = variant;
@@ -155,7 +155,7 @@ private slots:
         }
     }
 
-    void repeatedMessagesShareACardOnTheirLine() {
+    void repeatedMessagesShareCardOnTheirLink() {
         SimulatorFixture bench(paxos());
         bench.executeCommand("hold all->all");
         bench.executeCommand("propose P1 tea");
@@ -191,22 +191,22 @@ private slots:
         bool isThere = false;
         for (const MessageCards::Card& card : cards.cards()) {
             const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sent);
-            const QPointF way = layout.centers.at(flight.message.to) - layout.centers.at(flight.from);
-            QCOMPARE(std::cos(card.heading) > 0, way.x() > 0);
+            const QPointF direction = layout.centers.at(flight.message.to) - layout.centers.at(flight.from);
+            QCOMPARE(std::cos(card.heading) > 0, direction.x() > 0);
             isThere = isThere || card.sent == last;
         }
         QVERIFY(isThere);
     }
 
     /// Each card stands on the line of its link and on no other, or it names sender and receiver.
-    void aCardBelongsToOneLinkOrNamesIt_data() {
+    void cardIsOnOneLinkOrNamesIt_data() {
         QTest::addColumn<int>("acceptors");
         QTest::addColumn<QSizeF>("size");
         QTest::addColumn<bool>("isCrowded");
         QTest::newRow("enough space") << 3 << QSizeF(1004, 456) << false;
         QTest::newRow("crowded") << 5 << QSizeF(720, 456) << true;
     }
-    void aCardBelongsToOneLinkOrNamesIt() {
+    void cardIsOnOneLinkOrNamesIt() {
         QFETCH(int, acceptors);
         QFETCH(QSizeF, size);
         QFETCH(bool, isCrowded);
@@ -224,9 +224,9 @@ private slots:
         int named = 0;
         for (const MessageCards::Card& card : cards.cards()) {
             const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sent);
-            const QString way =
+            const QString route =
                 nameOf(flight.from, bench.index.tables()) + u"→"_s + nameOf(flight.message.to, bench.index.tables());
-            QCOMPARE(card.text.startsWith(way + u' '), card.showsRoute);
+            QCOMPARE(card.text.startsWith(route + u' '), card.showsRoute);
             if (card.showsRoute) {
                 ++named;
                 continue;
@@ -244,7 +244,7 @@ private slots:
     }
 
     /// "A2 has accepted it, and said so in its promise": whoever goes back to that sentence sees the promise.
-    void theMessageOfAPastSentenceHasACard() {
+    void messageOfEarlierCaptionHasCard() {
         SimulatorFixture bench(paxos());
         bench.executeCommand("propose P1 tea");
         bench.pass(3000);
@@ -278,33 +278,33 @@ private slots:
     }
 
     /// "A1, A2 and A3 promise ballot 1.2": a step back to a sentence shows each message that it tells of.
-    void aStepBackShowsAllMessagesOfTheSentence() {
+    void stepBackShowsAllMessagesOfCaption() {
         SimulatorFixture bench(paxos());
         bench.executeCommand("propose P1 tea");
         bench.pass(3000);
         bench.executeCommand("propose P2 coffee");
         bench.pass(3000);
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
-        int sentences = 0;
+        int captionCount = 0;
         for (const Caption& each : bench.index.captions().captions()) {
             const bool isBegun = trace::as<trace::BallotStarted>(each.record) != nullptr;
             if (!isBegun && !trace::as<trace::BallotPromised>(each.record)) continue;
-            ++sentences;
+            ++captionCount;
             bench.index.seekToRecord(bench.index.captions().cursorFor(each).record);
             QCOMPARE(bench.index.captions().at(bench.index.shown().seq())->record.seq, each.record.seq);
-            const auto told = messagesOf(each, bench.index.records(), bench.index.shown().seq());
-            QCOMPARE(static_cast<int>(told.size()), isBegun ? 3 : each.nodes.size());
+            const auto described = messagesOf(each, bench.index.records(), bench.index.shown().seq());
+            QCOMPARE(static_cast<int>(described.size()), isBegun ? 3 : each.nodes.size());
             MessageCards cards(bench.index, bench.view);
             cards.placeAll(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(),
                            MessageCards::Motion::Paused);
-            for (const std::uint64_t sent : told)
+            for (const std::uint64_t sent : described)
                 QVERIFY(std::ranges::count(cards.cards(), sent, &MessageCards::Card::sent) == 1);
         }
-        QCOMPARE(sentences, 4);
+        QCOMPARE(captionCount, 4);
     }
 
     /// At "You did this. P2 prepares ballot 1.2" no message has left that the sentence tells of.
-    void aCommandTellsOfNoMessages() {
+    void commandCaptionHighlightsNoMessages() {
         SimulatorFixture bench(paxos());
         bench.executeCommand("propose P1 tea");
         for (int ms = 0; ms < 100 && bench.index.inFlightMessages().empty(); ++ms)
@@ -324,7 +324,7 @@ private slots:
     }
 
     /// Whoever delivers one message finds the others where they were.
-    void aDeliveryMovesNoOtherCard() {
+    void deliveryDoesNotMoveOtherCards() {
         SimulatorFixture bench(paxos());
         bench.executeCommand("hold all->all");
         bench.executeCommand("propose P1 tea");
@@ -350,8 +350,8 @@ private slots:
         }
     }
 
-    void theNewestBallotAlwaysHasATally() {
-        const auto titles = [](const std::vector<bool>& chosen, std::size_t room) {
+    void newestBallotAlwaysHasTally() {
+        const auto titles = [](const std::vector<bool>& chosen, std::size_t capacity) {
             std::vector<TallyItem> tallies;
             for (const bool isChosen : chosen) {
                 tallies.emplace_back();
@@ -359,7 +359,7 @@ private slots:
                 tallies.back().isChosen = isChosen;
             }
             QString out;
-            for (const TallyItem& tally : selectTallies(room, tallies))
+            for (const TallyItem& tally : selectTallies(capacity, tallies))
                 out += tally.title;
             return out;
         };
@@ -370,7 +370,7 @@ private slots:
     }
 
     /// A double click delivers a message, and only it.
-    void aDoubleClickDelivers() {
+    void doubleClickDeliversOnlyThatMessage() {
         SimulatorFixture bench(paxos());
         TopologyCanvas canvas(bench.index, bench.view, bench);
         canvas.resize(1204, 456);
@@ -391,7 +391,7 @@ private slots:
         const quint64 sent = bench.view.selectedRecord();
         QTest::mouseDClick(&canvas, Qt::LeftButton, {}, at);
         QCOMPARE(bench.lines.size(), 1);
-        QCOMPARE(bench.refusals, QStringList());
+        QCOMPARE(bench.rejections, QStringList());
         bench.pass(1);
         QVERIFY(!bench.index.inFlightMessages().contains(sent));
         // A right click offers the same, and to lose the message.
@@ -406,15 +406,15 @@ private slots:
         const auto* menu = canvas.findChild<QMenu*>();
         QVERIFY(menu);
         const auto actions = menu->actions();
-        const auto lose = std::ranges::find(actions, u"Drop"_s, &QAction::text);
-        QVERIFY(lose != actions.end());
+        const auto drop = std::ranges::find(actions, u"Drop"_s, &QAction::text);
+        QVERIFY(drop != actions.end());
         const std::size_t before = bench.index.inFlightMessages().size();
-        (*lose)->trigger();
-        QCOMPARE(bench.refusals, QStringList());
+        (*drop)->trigger();
+        QCOMPARE(bench.rejections, QStringList());
         QCOMPARE(bench.index.inFlightMessages().size(), before - 1);
     }
 
-    void linksAreBetweenRoles() {
+    void linksConnectDifferentRoles() {
         SimulatorFixture bench(paxos());
         SceneFocus focus;
         focus.hovered = {NodeId{1}, {}};

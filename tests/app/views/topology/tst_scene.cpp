@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 class TestScene : public QObject {
     Q_OBJECT
 private slots:
-    void linksAreWhereMessagesFlow_data() {
+    void showsLinksThatCarryMessages_data() {
         QTest::addColumn<QString>("commands");
         QTest::addColumn<int>("hovered");
         QTest::addColumn<QString>("links");
@@ -31,13 +31,13 @@ private slots:
         QTest::newRow("a cut in one direction") << u"cut 1->3;cut 4->2"_s << 0 << u"1-5 1>3 2-5 2<4 3-5 4-5"_s;
         QTest::newRow("a faulty link") << u"delay 1->2 5ms"_s << 0 << u"1-2 1-5 2-5 3-5 4-5"_s;
     }
-    void linksAreWhereMessagesFlow() {
-        QFETCH(QString, orders);
+    void showsLinksThatCarryMessages() {
+        QFETCH(QString, commands);
         QFETCH(int, hovered);
         SimulatorFixture bench(5);
-        for (const QString& commandText : orders.split(u';', Qt::SkipEmptyParts))
+        for (const QString& commandText : commands.split(u';', Qt::SkipEmptyParts))
             bench.executeCommand(qPrintable(commandText));
-        bench.pass(orders.startsWith(u"kill"_s) ? 40 : 10'000);
+        bench.pass(commands.startsWith(u"kill"_s) ? 40 : 10'000);
         SceneFocus focus;
         focus.hovered = {NodeId::fromByte(static_cast<std::uint8_t>(hovered)), {}};
         QStringList links;
@@ -50,7 +50,7 @@ private slots:
     }
 
     /// A new leader leads from the moment when it serves, as the time band says, too.
-    void aLeaderThatDoesNotServeYetIsElected() {
+    void leaderIsProspectiveUntilServing() {
         SimulatorFixture bench(3);
         bench.executeCommand("kill leader");
         QStringList roles;
@@ -64,7 +64,7 @@ private slots:
     }
 
     /// Nobody asked for the write that opens a session. After a refusal it would pass for the refused one.
-    void theOpeningOfASessionIsNoWrite() {
+    void sessionCreationIsNotShownAsWrite() {
         SimulatorFixture bench(3);
         const auto watch = [&bench](int millis) {
             std::set<MessageKind> seen;
@@ -92,11 +92,11 @@ private slots:
     }
 
     /// A disk that forgets can take an answered write with it. Then the card does not go on saying that it is written.
-    void aLostWriteIsNotCalledWritten() {
+    void lostWriteIsNotShownAsCommitted() {
         sim::Simulator simulator{sim::SimulatorConfig{}};
         Run run(simulator.setting());
-        const auto responseAfter = [&](const QStringList& orders, int millis) {
-            for (const QString& commandText : orders)
+        const auto responseAfter = [&](const QStringList& commands, int millis) {
+            for (const QString& commandText : commands)
                 if (!simulator.execute(command::parse(commandText.toStdString()).value(), trace::CommandSource::User)
                          .ok())
                     qFatal("%s", qPrintable(commandText));
@@ -114,7 +114,7 @@ private slots:
     }
 
     /// However many faults a link has, each can be read, in a level link as in a steep one.
-    void labelsOfFaultsDoNotOverlap() {
+    void faultLabelsDoNotOverlap() {
         SimulatorFixture bench(3);
         for (const char* fault : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2", "cut 1<->2",
                                   "hold ACK 1->2", "delay 1->2 20ms"})
@@ -129,10 +129,10 @@ private slots:
     }
 
     /// Nothing is broken while a film shows one message after the other.
-    void messagesThatAFilmHoldsAreNoFault() {
+    void demoHoldsAreNotFaults() {
         SimulatorFixture bench(3);
         for (const char* commandText : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2"})
-            bench.stage(commandText);
+            bench.executeAsScenario(commandText);
         const auto links = [&bench] { return sceneOf(bench.index, bench.view, {}).links; };
         QCOMPARE(links().size(), std::size_t{2});
         for (const LinkItem& link : links()) {
@@ -144,7 +144,7 @@ private slots:
         QVERIFY(std::ranges::any_of(links(), &LinkItem::isFaulty));
     }
 
-    void labelsOfFaultsLeaveProposalsFree() {
+    void faultLabelsDoNotCoverProposals() {
         SimulatorFixture bench(3);
         bench.executeCommand("client ada at 3");
         bench.pass(500);
@@ -162,7 +162,7 @@ private slots:
     }
 
     /// A class reads the pie chart as a map.
-    void slices_point_at_their_voters() {
+    void slicesPointAtTheirVoters() {
         for (const int voters : {3, 5}) {
             const Layout layout = layoutOf(Membership::ofSize(voters, 0), {}, QSizeF(1204, 456));
             for (int leader = 1; leader <= voters; ++leader) {
@@ -174,8 +174,9 @@ private slots:
                 qreal angle = alignSlicesToVoters(pie.slices, middle, layout);
                 const qreal width = 2 * M_PI / voters;
                 for (const SliceItem& slice : pie.slices) {
-                    const QPointF way = layout.centers.at(slice.voter) - middle;
-                    const qreal off = std::remainder(std::atan2(way.x(), -way.y()) - angle - width / 2, 2 * M_PI);
+                    const QPointF direction = layout.centers.at(slice.voter) - middle;
+                    const qreal off =
+                        std::remainder(std::atan2(direction.x(), -direction.y()) - angle - width / 2, 2 * M_PI);
                     QVERIFY2(std::abs(off) < (voters == 3 ? width / 2 : width),
                              qPrintable(
                                  u"%1 of %2, leader %3: %4"_s.arg(slice.voter.value).arg(voters).arg(leader).arg(off)));
@@ -215,7 +216,7 @@ private slots:
     }
 
     /// The end of a session is no write that somebody made: after a refusal it would pass for the refused one.
-    void the_end_of_a_session_is_told_as_such() {
+    void labelsSessionClose() {
         SimulatorFixture bench(3);
         bench.executeCommand("client ada at 1");
         bench.pass(500);
@@ -225,7 +226,7 @@ private slots:
     }
 
     /// Beside "cannot commit", an older write would pass for one that was committed there.
-    void aSideThatCannotCommitShowsNoCommittedWrite() {
+    void sideWithoutQuorumShowsNoCommittedWrite() {
         SimulatorFixture bench(3);
         bench.executeCommand("client ada at all");
         bench.executeCommand("client ada: create /a");
@@ -239,7 +240,7 @@ private slots:
     }
 
     /// The picture shows where the button Write writes, before the first request and after it.
-    void theClientOfTheWindowHasAPencil() {
+    void guiClientHasPencilIcon() {
         SimulatorFixture bench(3);
         RequestTracker tracker(bench.index.clientIndex(), bench.index.tables());
         bench.index.attach(tracker);
@@ -256,12 +257,12 @@ private slots:
     }
 
     /// A client is in the picture all the time: with a card or, where there is no room for one, as a symbol.
-    void aClientIsShownWhateverItsSideCanDo_data() {
+    void clientStaysVisibleDuringPartition_data() {
         QTest::addColumn<int>("at");
         QTest::newRow("with a follower") << 1;
         QTest::newRow("with the leader") << 3;
     }
-    void aClientIsShownWhateverItsSideCanDo() {
+    void clientStaysVisibleDuringPartition() {
         QFETCH(const int, at);
         SimulatorFixture bench(3);
         RequestTracker tracker(bench.index.clientIndex(), bench.index.tables());
@@ -275,7 +276,7 @@ private slots:
         const auto execute = [&](const std::string& text) {
             QVERIFY(bench.simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok());
         };
-        const auto pass = [&](int millis) {
+        const auto runFor = [&](int millis) {
             bench.simulator.runUntil(bench.simulator.now() + VirtualTime::ofMs(millis));
             bench.observe();
             canvas.grab();
@@ -288,11 +289,11 @@ private slots:
         };
         execute("client ada at " + node);
         execute("client ada: create /a");
-        pass(300);
+        runFor(300);
         QVERIFY(isShown());
         execute("cut " + node + "<->all");
         for (const int wait : {1, 500, 1800, 3000, 3000}) {
-            pass(wait);
+            runFor(wait);
             QVERIFY2(isShown(), qPrintable(QString::number(bench.simulator.now().ms())));
         }
     }
@@ -321,27 +322,27 @@ private slots:
         };
         const int moving = textPixels();
         canvas.setPaused(true);
-        const int standing = textPixels();
+        const int paused = textPixels();
         bench.view.setShown(MessageKind::Notification, false);
         const int without = textPixels();
         QCOMPARE(moving, without);
-        QVERIFY(standing > without);
+        QVERIFY(paused > without);
     }
 
     /// Votes that a looking node sends over a cut arrive nowhere, and are not shown.
-    void votesIntoACutAreNotShown() {
+    void hidesVotesOnCutLinks() {
         SimulatorFixture bench(5);
         for (const char* cut : {"cut 1,2,3<->4,5", "heal 3<->4,5"}) {
             bench.executeCommand(cut);
             int waiting = 0;
             for (int i = 0; i < 500; ++i) {
                 bench.pass(20);
-                const VisibleLinks passages = sceneOf(bench.index, bench.view, {}).visibleLinks;
+                const VisibleLinks visibleLinks = sceneOf(bench.index, bench.view, {}).visibleLinks;
                 for (const auto& [sent, flight] : bench.index.inFlightMessages()) {
                     if (!bench.index.linkCut(flight.from, flight.message.to)) continue;
                     if (flight.message.kind != MessageKind::Notification) continue;
                     ++waiting;
-                    QVERIFY(!passages.shows(flight, bench.view));
+                    QVERIFY(!visibleLinks.shows(flight, bench.view));
                 }
             }
             QVERIFY2(waiting > 0, cut);

@@ -114,7 +114,7 @@ private slots:
         QCOMPARE(f.sink.texts, QStringList({QStringLiteral("cut 1->3"), QStringLiteral("heal 1->3")}));
     }
 
-    void aPressOnTheBackgroundLetsGoOfALink() {
+    void clickOnBackgroundDeselectsLink() {
         Fixture f;
         const QPoint on = linkLine(f.layout, {NodeId{1}, NodeId{3}}).pointAt(0.4).toPoint();
         QTest::mouseClick(&f.canvas, Qt::LeftButton, {}, on);
@@ -123,7 +123,7 @@ private slots:
         QVERIFY(!f.canvas.focusedItem().second);
     }
 
-    void arrowsWalkNodesAndLinks() {
+    void arrowKeysNavigateNodesAndLinks() {
         Fixture f;
         f.canvas.setFocus();
         QTest::keyClick(&f.canvas, Qt::Key_Right);
@@ -139,7 +139,7 @@ private slots:
 
     /// A node selected in another view gets the focus, even if a link that starts at it has the focus.
     /// Alt+Left goes back in time, and is no reason to show which node the keyboard acts on.
-    void aModifierAloneShowsNoFocus() {
+    void modifierAloneDoesNotShowFocus() {
         Fixture f;
         const QImage before = f.canvas.grab().toImage();
         for (const Qt::Key key : {Qt::Key_Alt, Qt::Key_Control, Qt::Key_Shift})
@@ -149,7 +149,7 @@ private slots:
         QVERIFY(!alike(f.canvas.grab().toImage(), before));
     }
 
-    void aNodeSelectedElsewhereIsTheOneThatKeysActOn() {
+    void shortcutsActOnNodeSelectedElsewhere() {
         Fixture f;
         QTest::keyClick(&f.canvas, Qt::Key_Down);
         QCOMPARE(f.canvas.focusedItem().second.value, 2);
@@ -159,7 +159,7 @@ private slots:
     }
 
     /// The menu of a node offers each fault, or its end while it is active.
-    void menuOffersWhatIsPossible() {
+    void menuOffersOnlyApplicableActions() {
         Fixture f;
         const auto openMenu = [&] {
             QContextMenuEvent event(QContextMenuEvent::Mouse, f.center(1), f.canvas.mapToGlobal(f.center(1)));
@@ -195,7 +195,7 @@ private slots:
         menu->close();
     }
 
-    void theMenuLeadsToTheLog() {
+    void menuOpensTransactionLog() {
         Fixture f;
         QSignalSpy asked(&f.state, &ViewState::panelRequested);
         QContextMenuEvent event(QContextMenuEvent::Mouse, f.center(2), f.canvas.mapToGlobal(f.center(2)));
@@ -249,7 +249,7 @@ private slots:
                 QVERIFY2(asFresh(), qPrintable(u"frame %1 after %2"_s.arg(i).arg(QLatin1String(commandText))));
             }
         }
-        QCOMPARE(bench.refusals, QStringList());
+        QCOMPARE(bench.rejections, QStringList());
     }
 
     void messageMovesWithTime() {
@@ -282,7 +282,7 @@ private slots:
         }
     }
 
-    void clickOnAMessageSelectsItsRecord() {
+    void clickOnMessageSelectsItsRecord() {
         Fixture f;
         const auto sent = f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
         f.canvas.setTime(VirtualTime::ofMs(15));
@@ -307,7 +307,7 @@ private slots:
         QVERIFY(f.canvas.toolTipFor(at).contains(u"PING"_s));
     }
 
-    void reducedMotionStandsStill() {
+    void reducedMotionStopsAnimation() {
         Fixture f;
         f.canvas.setReducedMotion(true);
         f.send(1, 2, trace::MessageKind::Proposal, 10, 2000);
@@ -319,7 +319,7 @@ private slots:
         QVERIFY(f.canvas.grab().toImage() != early);
     }
 
-    void anArcVanishesWithItsTimer() {
+    void arcDisappearsWithItsTimer() {
         Fixture f;
         f.batches.add({}, 1,
                       trace::RoleChanged{trace::Role::Leading, trace::Phase::Broadcast, NodeId{1}, Epoch{1}, {}});
@@ -340,7 +340,7 @@ private slots:
 
     /// With reduced motion, a batch repaints the canvas only if it changes more than the remaining time of the timers
     /// of the selected node.
-    void reducedMotionPaintsOnlyNews() {
+    void reducedMotionRepaintsOnlyOnChange() {
         Fixture f;
         f.canvas.setReducedMotion(true);
         f.batches.add({}, 1,
@@ -365,7 +365,7 @@ private slots:
     }
 
     /// While only heartbeats are under way, nothing is painted; during a cut, its age is painted once a second.
-    void anIdleEnsembleIsNotPainted() {
+    void idleEnsembleIsNotRepainted() {
         SimulatorFixture bench(5, 1);
         TopologyCanvas canvas(bench.index, bench.view, bench);
         canvas.resize(900, 600);
@@ -396,7 +396,7 @@ private slots:
     }
 
     /// Nodes glide to the sides of a partition, and with reduced motion they jump there.
-    void aPartitionMovesNodesOnce() {
+    void partitionMovesNodesOnce() {
         SimulatorFixture bench(5);
         TopologyCanvas canvas(bench.index, bench.view, bench);
         canvas.resize(900, 600);
@@ -414,7 +414,7 @@ private slots:
         QCOMPARE(canvas.pointOf(NodeId{5}), whole);
     }
 
-    void arrowsShowOnlyWhileTimeStands() {
+    void showsArrowsOnlyWhilePaused() {
         Fixture f;
         f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
         f.canvas.setTime(VirtualTime::ofMs(15));
@@ -449,7 +449,7 @@ private slots:
     }
 
     /// The spotlight leaves the selected node or message as bright as it was, and darkens everything else.
-    void spotlightIsOnWhatIsChosen() {
+    void spotlightFollowsSelection() {
         Fixture f;
         const auto sent = f.send(1, 2, trace::MessageKind::Proposal, 10, 20);
         f.canvas.setTime(VirtualTime::ofMs(15));
@@ -507,7 +507,7 @@ private slots:
     }
 
     /// The notes beside nodes describe their processes. They are shown only in the present, and only at nodes that run.
-    void notesAreOfThePresent() {
+    void showsNotesOnlyWhileLive() {
         Fixture f;
         f.batches.add(VirtualTime::ofMs(5), 3, trace::NodeKilled{});
         f.flush();
@@ -523,7 +523,7 @@ private slots:
         QCOMPARE(f.canvas.toolTipFor(f.center(1)), before);
     }
 
-    void theTipOfTheReturnKeyFollowsThePresent() {
+    void returnKeyTooltipUpdatesLive() {
         Fixture f;
         QTest::keyClick(&f.canvas, Qt::Key_Return);
         QVERIFY(QToolTip::isVisible());
@@ -533,7 +533,7 @@ private slots:
         QTRY_VERIFY(QToolTip::text().startsWith(u"Node 1 is down"_s));
     }
 
-    void faultsAreSaidWhereTheyAre() {
+    void tooltipsDescribeLinkAndNodeFaults() {
         Fixture f;
         f.batches.add(
             VirtualTime::ofMs(5), 0,

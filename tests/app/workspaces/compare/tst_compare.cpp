@@ -34,7 +34,7 @@ namespace {
 
 constexpr int TimeoutMs = 60'000;  ///< other load may slow the machine down
 
-struct Bench {
+struct Fixture {
     LiveStatus live;
     std::shared_ptr<SharedComparison> shared = std::make_shared<SharedComparison>();
     std::optional<scenario::Scenario> explored;
@@ -44,7 +44,7 @@ struct Bench {
     QWidget* makePage() {
         return compareWorkspace(live, shared, [this](const scenario::Scenario& run) { explored = run; }).createView();
     }
-    Bench() {
+    Fixture() {
         page.comparison().setSpeed(20);
         page.resize(1280, 650);
         page.show();
@@ -54,14 +54,14 @@ struct Bench {
         QVERIFY2(button->isEnabled(), name);
         button->click();
     }
-    bool passes(VirtualTime time) {
+    bool waitUntil(VirtualTime time) {
         return QTest::qWaitFor([&] { return page.displayedState() && page.displayedState()->now >= time; }, TimeoutMs);
     }
     /// Lets the clients ask until that moment.
     void runTo(int ms) {
-        QVERIFY(passes(page.comparison().plan().load.from));
+        QVERIFY(waitUntil(page.comparison().plan().load.from));
         press("compareStart");
-        QVERIFY(passes(VirtualTime::ofMs(ms)));
+        QVERIFY(waitUntil(VirtualTime::ofMs(ms)));
     }
     /// Waits until the comparison thread has applied every earlier request. The first new moment may have been in
     /// progress already, so this waits for a second one.
@@ -79,21 +79,21 @@ struct Bench {
         const VirtualTime end = page.comparison().liveState()->now;
         QVERIFY(QTest::qWaitFor([&] { return page.displayedState()->now == end; }, TimeoutMs));
     }
-    bool showsCut(bool is) {
+    bool waitForPartition(bool isActive) {
         return QTest::qWaitFor(
-            [&] { return page.displayedState() && (page.displayedState()->activePartition() != nullptr) == is; },
+            [&] { return page.displayedState() && (page.displayedState()->activePartition() != nullptr) == isActive; },
             TimeoutMs);
     }
 };
 
-QString figuresOf(const compare::Availability& available, compare::Consistency consistency,
-                  const compare::StaleReads& old, std::size_t atRisk, const compare::LostWriteCounts& lost,
-                  const compare::Latency& writes, const compare::Latency& reads) {
+QString formatMetrics(const compare::Availability& available, compare::Consistency consistency,
+                      const compare::StaleReads& stale, std::size_t atRisk, const compare::LostWriteCounts& lost,
+                      const compare::Latency& writes, const compare::Latency& reads) {
     return u"%1 of %2, %3, %4 stale by %5, %6 at risk, %7 lost, %8 writes in %9, "_s.arg(available.overall.succeeded)
                .arg(available.overall.due)
                .arg(QLatin1String(toString(consistency).data()))
-               .arg(old.count)
-               .arg(old.maxStaleness.us)
+               .arg(stale.count)
+               .arg(stale.maxStaleness.us)
                .arg(atRisk)
                .arg(lost.count())
                .arg(writes.count)
@@ -110,36 +110,36 @@ signals:
     void opened(const QUrl& url);
 
 private slots:
-    void a_click_on_start_and_one_on_cut_give_the_figures_of_the_run_without_a_window() {
-        Bench b;
-        QVERIFY(b.passes(b.page.comparison().plan().load.from));
+    void metricsMatchHeadlessRun() {
+        Fixture b;
+        QVERIFY(b.waitUntil(b.page.comparison().plan().load.from));
         b.press("compareStart");
-        QVERIFY(b.passes(VirtualTime::ofMs(6000)));
+        QVERIFY(b.waitUntil(VirtualTime::ofMs(6000)));
         b.press("compareCut");
-        QVERIFY(b.showsCut(true));
+        QVERIFY(b.waitForPartition(true));
         const QList<QLabel*> labels = b.page.findChildren<QLabel*>();
         QVERIFY(std::ranges::any_of(labels, [](const QLabel* label) {
             return label->isVisible() && label->text() == u"Partitions happen. You only choose the trade-off."_s;
         }));
         const VirtualTime since = b.page.displayedState()->activePartition()->since;
-        QVERIFY(b.passes(since + VirtualTime::ofMs(6000)));
+        QVERIFY(b.waitUntil(since + VirtualTime::ofMs(6000)));
         const ComparisonStatePtr last = b.page.displayedState();
         compare::Plan plan = b.page.comparison().plan();
         plan.script.push_back({since, "cut 1,2<->3,4,5"});
-        compare::Comparison alone(plan);
-        alone.runUntil(last->now);
+        compare::Comparison headless(plan);
+        headless.runUntil(last->now);
         for (std::size_t i = 0; i < last->systems.size(); ++i) {
-            const compare::System& system = alone.systems()[i];
+            const compare::System& system = headless.systems()[i];
             const compare::History& history = system.history();
             const SystemMetrics& shown = last->systems[i].metrics;
             QVERIFY(system.rejections().empty());
-            QCOMPARE(
-                figuresOf(shown.overall, shown.consistency, shown.staleReads, shown.atRisk, shown.lost, shown.allWrites,
-                          shown.allReads),
-                figuresOf(compare::availabilityOf(history, plan.load.deadline, {}, last->now),
-                          compare::classifyConsistency(history, system.lineage()), compare::countStaleReads(history),
-                          system.atRisk(), compare::countLostWrites(history, system.lineage(), system.partitions()),
-                          compare::latencyOf(history, true), compare::latencyOf(history, false)));
+            QCOMPARE(formatMetrics(shown.overall, shown.consistency, shown.staleReads, shown.atRisk, shown.lost,
+                                   shown.allWrites, shown.allReads),
+                     formatMetrics(compare::availabilityOf(history, plan.load.deadline, {}, last->now),
+                                   compare::classifyConsistency(history, system.lineage()),
+                                   compare::countStaleReads(history), system.atRisk(),
+                                   compare::countLostWrites(history, system.lineage(), system.partitions()),
+                                   compare::latencyOf(history, true), compare::latencyOf(history, false)));
         }
         const SystemState& zab = last->systems.at(0);
         const SystemState& store = last->systems.at(1);
@@ -154,11 +154,11 @@ private slots:
     }
 
     /// Each entry of the menu makes the cut that it names, in both systems, also after another cut.
-    void every_cut_has_the_sides_that_it_names() {
-        Bench b;
-        QVERIFY(b.passes(b.page.comparison().plan().load.from));
+    void partitionPresetsMatchTheirLabels() {
+        Fixture b;
+        QVERIFY(b.waitUntil(b.page.comparison().plan().load.from));
         b.press("compareStart");
-        QVERIFY(b.passes(VirtualTime::ofMs(4000)));
+        QVERIFY(b.waitUntil(VirtualTime::ofMs(4000)));
         const QList<QAction*> entries = b.page.findChild<QMenu*>(u"compareFaults"_s)->actions();
         for (QAction* entry : entries.first(4)) {
             const std::size_t before = b.page.displayedState()->partitions.size();
@@ -168,21 +168,21 @@ private slots:
             QVERIFY2(entry->text().startsWith(sizes + u','), qPrintable(entry->text() + u" makes "_s + sizes));
             for (const SystemState& system : b.page.displayedState()->systems)
                 QCOMPARE(system.scene.sides.size(), b.page.displayedState()->activePartition()->sides.size());
-            QVERIFY(b.passes(b.page.displayedState()->now + VirtualTime::ofMs(4000)));
+            QVERIFY(b.waitUntil(b.page.displayedState()->now + VirtualTime::ofMs(4000)));
         }
         b.press("compareHeal");
-        QVERIFY(b.showsCut(false));
+        QVERIFY(b.waitForPartition(false));
         QVERIFY(!b.page.findChild<QAbstractButton*>(u"compareHeal"_s)->isEnabled());
         b.press("compareStart");
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->partitions.empty(); }, TimeoutMs));
     }
 
     /// The nodes move apart in steps, and both systems tell what each step costs.
-    void distance_is_a_fault_that_cuts_nothing() {
-        Bench b;
+    void distanceAddsLatencyWithoutPartition() {
+        Fixture b;
         b.runTo(4000);
         b.page.findChild<QMenu*>(u"compareFaults"_s)->actions().last()->trigger();
-        QVERIFY(b.passes(VirtualTime::ofMs(30'000)));
+        QVERIFY(b.waitUntil(VirtualTime::ofMs(30'000)));
         const ComparisonStatePtr state = b.page.displayedState();
         QVERIFY(!state->lastPartition());
         QCOMPARE(state->distances.size(), std::size_t{5});
@@ -195,23 +195,23 @@ private slots:
     }
 
     /// They would hide the names and the numbers of the axes.
-    void names_of_marks_stay_inside_the_plot() {
-        const QRectF room(44, 26, 300, 200);
-        for (const qreal x : {room.left(), room.center().x(), room.right()}) {
-            for (const qreal y : {room.top(), room.top() + 10, room.center().y(), room.bottom()}) {
-                const QRectF label = DistancePlots::pointLabelRect({x, y}, room);
-                QVERIFY(room.contains(label));
+    void markerLabelsStayInsidePlot() {
+        const QRectF plot(44, 26, 300, 200);
+        for (const qreal x : {plot.left(), plot.center().x(), plot.right()}) {
+            for (const qreal y : {plot.top(), plot.top() + 10, plot.center().y(), plot.bottom()}) {
+                const QRectF label = DistancePlots::pointLabelRect({x, y}, plot);
+                QVERIFY(plot.contains(label));
                 QVERIFY(!label.contains(QPointF(x, y)));
             }
         }
     }
 
     /// A proof of two to four lines. A click on one of them shows its moment, and time waits there.
-    void a_verdict_has_a_proof_that_leads_into_the_past() {
-        Bench b;
+    void counterexampleLinksToHistory() {
+        Fixture b;
         b.runTo(5000);
         b.press("compareCut");
-        QVERIFY(b.passes(VirtualTime::ofMs(12'000)));
+        QVERIFY(b.waitUntil(VirtualTime::ofMs(12'000)));
         auto* why = b.page.findChild<QAction*>(u"compareWhy"_s);
         QVERIFY(why->isEnabled());
         why->trigger();
@@ -227,17 +227,17 @@ private slots:
         const VirtualTime newest = b.page.displayedState()->liveTime;
         QVERIFY(b.page.displayedState()->now < newest);
         QVERIFY(!b.page.findChild<QAbstractButton*>(u"compareCut"_s)->isEnabled());
-        auto* present = b.page.findChild<QAction*>(u"comparePresent"_s);
-        QVERIFY(present->isEnabled());
-        present->trigger();
-        QVERIFY(b.passes(newest + VirtualTime::ofMs(1000)));  // time goes on, as before
+        auto* goToLive = b.page.findChild<QAction*>(u"comparePresent"_s);
+        QVERIFY(goToLive->isEnabled());
+        goToLive->trigger();
+        QVERIFY(b.waitUntil(newest + VirtualTime::ofMs(1000)));  // time goes on, as before
 
         b.pause();
         const VirtualTime end = b.page.displayedState()->now;
         why->trigger();
         b.page.findChildren<QMenu*>(u"compareReasons"_s).last()->actions().at(1)->trigger();
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
-        present->trigger();
+        goToLive->trigger();
         QVERIFY(QTest::qWaitFor([&] { return !b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
         QTest::qWait(200);
         QVERIFY(b.page.displayedState()->now == end);  // the user had stopped it
@@ -264,7 +264,7 @@ private slots:
         QVERIFY2(anomalyText(zab).endsWith(u"had already been overwritten"_s), qPrintable(anomalyText(zab)));
     }
 
-    void a_link_that_is_cut_makes_no_leader_where_nobody_leads() {
+    void cutLinkTextMentionsNoLeaderForStore() {
         SharedComparison shared;
         compare::Plan plan = shared.run().thread.plan();
         const auto textFor = [&plan](std::size_t system) {
@@ -280,7 +280,7 @@ private slots:
     }
 
     /// The clients do not tell whether one order explains the reads, so the window leaves that open.
-    void what_is_not_decided_is_not_denied() {
+    void undecidedConsistencyIsPossiblySequential() {
         ComparisonState state;
         SystemState system;
         system.metrics.consistency = compare::Consistency::Undecided;
@@ -289,11 +289,11 @@ private slots:
     }
 
     /// As for another language: the page is made anew, and the run goes on.
-    void a_new_page_shows_the_same_run() {
-        Bench b;
+    void recreatedPageShowsSameRun() {
+        Fixture b;
         b.runTo(5000);
         b.press("compareCut");
-        QVERIFY(b.showsCut(true));
+        QVERIFY(b.waitForPartition(true));
         const VirtualTime since = b.page.displayedState()->activePartition()->since;
         const std::unique_ptr<QWidget> next(b.makePage());
         b.widget->hide();
@@ -307,7 +307,7 @@ private slots:
 
     /// Whatever breaks, also a single link: no sentence speaks of the time before it, and a node that still answers
     /// reads is not called silent.
-    void a_sentence_speaks_of_the_time_that_it_names() {
+    void captionCoversOnlyItsTimeRange() {
         for (const char* fault : {"cut 1,2<->3,4,5", "cut 1<->5", "cut 1,2<->3,4,5; cut 3,4<->5"}) {
             SharedComparison shared;
             IndexedRun run(shared.run().thread.plan());
@@ -331,7 +331,7 @@ private slots:
     }
 
     /// After a cut into three, too, one lost write is named beside the number of all.
-    void what_a_cut_has_cost_is_named() {
+    void reportsWritesLostToPartition() {
         SharedComparison shared;
         IndexedRun run(shared.run().thread.plan());
         run.runFor(VirtualTime::ofMs(2000));
@@ -349,15 +349,15 @@ private slots:
                                                 value.endsWith(u' ' + QString::fromStdString(lost.write.value));
                                      }),
                  qPrintable(value));
-        const CaptionContent sentence = comparisonCaption(*state, true);
-        QVERIFY2(sentence.why.startsWith(u"For example, "_s + value), qPrintable(sentence.why));
-        QVERIFY2(sentence.what.contains(u"the AP store lost %1 acknowledged write"_s.arg(
+        const CaptionContent caption = comparisonCaption(*state, true);
+        QVERIFY2(caption.why.startsWith(u"For example, "_s + value), qPrintable(caption.why));
+        QVERIFY2(caption.what.contains(u"the AP store lost %1 acknowledged write"_s.arg(
                      state->systems[1].metrics.lost.countExcludingConcurrent())),
-                 qPrintable(sentence.what));
+                 qPrintable(caption.what));
     }
 
     /// A node that is alone confirms no write and keeps it all the same, so that it can win when the cut heals.
-    void a_write_that_was_never_confirmed_can_win() {
+    void unacknowledgedWriteCanWin() {
         SharedComparison shared;
         compare::Plan plan = shared.run().thread.plan();
         plan.systems[1].config.eventual.rules = {2, 2};
@@ -369,11 +369,11 @@ private slots:
         run.execute({{{}, "heal all"}});
         run.runFor(VirtualTime::ofMs(3000));
         const std::vector<compare::LostWrite> lost = run.buildState()->systems[1].lost;
-        const auto toNodeAlone = std::ranges::find_if(lost, &compare::LostWrite::toOtherSide);
-        QVERIFY(toNodeAlone != lost.end());
-        QVERIFY(toNodeAlone->toUnacknowledged);
-        QVERIFY2(lostWriteText(*toNodeAlone).contains(u"overwritten by the unacknowledged write"_s),
-                 qPrintable(lostWriteText(*toNodeAlone)));
+        const auto lostToIsolatedNode = std::ranges::find_if(lost, &compare::LostWrite::toOtherSide);
+        QVERIFY(lostToIsolatedNode != lost.end());
+        QVERIFY(lostToIsolatedNode->toUnacknowledged);
+        QVERIFY2(lostWriteText(*lostToIsolatedNode).contains(u"overwritten by the unacknowledged write"_s),
+                 qPrintable(lostWriteText(*lostToIsolatedNode)));
     }
 
     /// At the moment to which a line of Why? leads, the figures and the picture already know of the read.
@@ -386,32 +386,32 @@ private slots:
             run.runFor(VirtualTime::ofMs(250));
             run.buildState();
         }
-        const ComparisonStatePtr present = run.buildState();
-        for (std::size_t i = 0; i < present->systems.size(); ++i) {
-            QVERIFY(!present->systems[i].counterexample.empty());
-            const compare::Operation& proof = present->systems[i].counterexample.back();
-            const ComparisonStatePtr past = run.buildState(HistoryCursor{proof.completedAt, proof.key});
+        const ComparisonStatePtr latest = run.buildState();
+        for (std::size_t i = 0; i < latest->systems.size(); ++i) {
+            QVERIFY(!latest->systems[i].counterexample.empty());
+            const compare::Operation& read = latest->systems[i].counterexample.back();
+            const ComparisonStatePtr past = run.buildState(HistoryCursor{read.completedAt, read.key});
             const SystemState& then = past->systems[i];
-            QVERIFY(past->isViewingHistory() && past->now == proof.completedAt);
+            QVERIFY(past->isViewingHistory() && past->now == read.completedAt);
             QVERIFY(then.metrics.consistency != compare::Consistency::Linearizable);
-            QVERIFY(std::ranges::any_of(then.values, [&proof](const std::optional<QStringList>& values) {
-                return values && values->contains(QString::fromStdString(proof.value));
+            QVERIFY(std::ranges::any_of(then.values, [&read](const std::optional<QStringList>& values) {
+                return values && values->contains(QString::fromStdString(read.value));
             }));
         }
     }
 
     /// After two cuts, more writes are lost than Why? lists. The one that the sentence names is among them.
-    void why_lists_the_example_of_the_sentence() {
-        Bench b;
+    void whyMenuListsCaptionExample() {
+        Fixture b;
         b.runTo(4000);
         const QList<QAction*> faults = b.page.findChild<QMenu*>(u"compareFaults"_s)->actions();
         for (const int cut : {0, 3}) {
             faults.at(cut)->trigger();
-            QVERIFY(b.showsCut(true));
-            QVERIFY(b.passes(b.page.displayedState()->now + VirtualTime::ofMs(9000)));
+            QVERIFY(b.waitForPartition(true));
+            QVERIFY(b.waitUntil(b.page.displayedState()->now + VirtualTime::ofMs(9000)));
             b.press("compareHeal");
-            QVERIFY(b.showsCut(false));
-            QVERIFY(b.passes(b.page.displayedState()->now + VirtualTime::ofMs(3000)));
+            QVERIFY(b.waitForPartition(false));
+            QVERIFY(b.waitUntil(b.page.displayedState()->now + VirtualTime::ofMs(3000)));
         }
         b.press("comparePause");
         const compare::LostWrite* example =
@@ -425,8 +425,8 @@ private slots:
     }
 
     /// Between two breaks nothing is broken, and Heal still takes back the next one.
-    void a_link_that_flaps_can_be_healed_between_two_breaks() {
-        Bench b;
+    void flappingLinkCanBeHealedBetweenOutages() {
+        Fixture b;
         b.runTo(4000);
         b.page.comparison().setSpeed(4);  // so that the window sees each break
         b.page.findChild<QMenu*>(u"compareFaults"_s)->actions().at(5)->trigger();
@@ -441,24 +441,24 @@ private slots:
     }
 
     /// Without a cut, writes give way to others that crossed them. That is told apart from a loss, and nothing is red.
-    void writes_that_crossed_others_are_no_losses() {
+    void concurrentOverwritesAreNotLosses() {
         SharedComparison shared;
         IndexedRun run(shared.run().thread.plan());
         run.execute(commandsOf(FaultPreset::TwoDistantNodes, *run.buildState()));
         run.runFor(VirtualTime::ofMs(20'000));
         const ComparisonStatePtr state = run.buildState();
-        const std::size_t crossed = state->systems[1].metrics.lost.toOwnSide;
-        QVERIFY(crossed > 1);
+        const std::size_t concurrent = state->systems[1].metrics.lost.toOwnSide;
+        QVERIFY(concurrent > 1);
         const MetricRow line = metricRowsOf(state->systems[1], *state)[3];
         QVERIFY(line.value == u"0"_s && !line.isBad);
-        QCOMPARE(line.details, u"overwritten by concurrent writes: %1"_s.arg(crossed));
-        const CaptionContent sentence = comparisonCaption(*state, true);
-        QVERIFY2(!sentence.why.contains(u"lost"_s), qPrintable(sentence.why));
-        QVERIFY2(sentence.title.contains(u"nodes 1 and 2"_s), qPrintable(sentence.title));
-        QVERIFY2(sentence.what.contains(u"on nodes 1 and 2); a write to the AP store"_s), qPrintable(sentence.what));
+        QCOMPARE(line.details, u"overwritten by concurrent writes: %1"_s.arg(concurrent));
+        const CaptionContent caption = comparisonCaption(*state, true);
+        QVERIFY2(!caption.why.contains(u"lost"_s), qPrintable(caption.why));
+        QVERIFY2(caption.title.contains(u"nodes 1 and 2"_s), qPrintable(caption.title));
+        QVERIFY2(caption.what.contains(u"on nodes 1 and 2); a write to the AP store"_s), qPrintable(caption.what));
     }
 
-    void writes_overwritten_by_earlier_ones_are_lost() {
+    void writesOverwrittenByEarlierOnesAreLost() {
         SharedComparison shared;
         IndexedRun run(shared.run().thread.plan());
         run.execute({{{}, "skew 1 5s"}, {{}, "delay all<->all 500ms"}});
@@ -495,7 +495,7 @@ private slots:
         }
     }
 
-    void stopped_nodes_are_distinguished_from_the_partition() {
+    void distinguishesStoppedNodesFromPartition() {
         for (const std::string fault : {"kill", "freeze"}) {
             SharedComparison shared;
             IndexedRun run(shared.run().thread.plan());
@@ -513,18 +513,18 @@ private slots:
                      qPrintable(latestCapConclusion(*state)));
             QCOMPARE(availabilityText(state->systems[0].availability.back(), 5), u"no node responds"_s);
             QCOMPARE(availabilityText(state->systems[1].availability.back(), 5), u"all running nodes respond"_s);
-            CompareTimeline band;
-            band.resize(1000, 90);
-            band.showComparison(state);
-            const QImage image = band.grab().toImage();
-            const Theme theme = themeOf(band.palette());
+            CompareTimeline timeline;
+            timeline.resize(1000, 90);
+            timeline.showComparison(state);
+            const QImage image = timeline.grab().toImage();
+            const Theme theme = themeOf(timeline.palette());
             const int x = image.width() * 2 / 5;  // late in the partition
             QCOMPARE(image.pixelColor(x, image.height() * 36 / 90).rgb(), theme.badSoft.rgb());
             QCOMPARE(image.pixelColor(x, image.height() * 66 / 90).rgb(), theme.goodSoft.rgb());
         }
     }
 
-    void a_side_without_running_nodes_does_not_refuse() {
+    void labelsSideWithoutRunningNodes() {
         SharedComparison shared;
         IndexedRun run(shared.run().thread.plan());
         run.execute({{{}, "kill 1,2"}, {{}, "cut 1,2<->3,4,5"}});
@@ -537,7 +537,7 @@ private slots:
         }
     }
 
-    void earlier_losses_are_not_attributed_to_the_last_partition() {
+    void earlierLossesAreNotAttributedToLastPartition() {
         SharedComparison shared;
         compare::Plan plan = shared.run().thread.plan();
         plan.load.until = plan.load.from + VirtualTime::ofMs(15'000);  // no writes during the third partition
@@ -555,7 +555,7 @@ private slots:
         QVERIFY2(third.endsWith(u"in total, none due to the last partition."_s), qPrintable(third));
     }
 
-    void the_age_of_a_stale_read_is_not_rounded_to_zero() {
+    void stalenessIsNotRoundedToZero() {
         const auto details = [](std::int64_t us) {
             SystemState system;
             system.metrics.overall.overall.due = 1;
@@ -567,7 +567,7 @@ private slots:
         QCOMPARE(details(1'400'000), u"1.4 s stale"_s);
     }
 
-    void a_sparse_workload_claims_nothing_that_it_did_not_measure() {
+    void sparseWorkloadReportsOnlyWhatWasMeasured() {
         SharedComparison shared;
         compare::Plan plan = shared.run().thread.plan();
         plan.load.rate = 1;
@@ -583,7 +583,7 @@ private slots:
         QCOMPARE(store.availability.size(), std::size_t{1});
     }
 
-    void the_conclusion_follows_the_run_data() {
+    void conclusionMatchesRun_data() {
         QTest::addColumn<int>("preset");
         QTest::addColumn<bool>("isOtherPair");  // ZAB with sync, and the store with siblings
         QTest::addColumn<QString>("expected");
@@ -600,7 +600,7 @@ private slots:
             "up consistency.");
     }
     /// The conclusion waits for answers, and stands after the healing. The past has the conclusion of its time.
-    void the_conclusion_follows_the_run() {
+    void conclusionMatchesRun() {
         QFETCH(int, preset);
         QFETCH(bool, isOtherPair);
         QFETCH(QString, expected);
@@ -624,28 +624,28 @@ private slots:
         QCOMPARE(latestCapConclusion(*run.buildState(HistoryCursor{VirtualTime::ofMs(5000)})), before);
     }
 
-    void a_side_that_refuses_shows_no_value() {
+    void sideWithoutQuorumShowsNoValue() {
         SharedComparison shared;
         IndexedRun run(shared.run().thread.plan());
         run.runFor(VirtualTime::ofMs(4000));
         run.execute(commandsOf(FaultPreset::NoMajority, *run.buildState()));
-        int refusing = 0;
+        int withoutQuorum = 0;
         for (int ms = 0; ms < 8000; ms += 100) {
             run.runFor(VirtualTime::ofMs(100));
             const ComparisonStatePtr state = run.buildState();
             const SystemState& zab = state->systems[0];
             for (std::size_t side = 0; side < zab.scene.sides.size(); ++side) {
                 if (zab.scene.sides[side].state != SideStatus::NoQuorum) continue;
-                ++refusing;
+                ++withoutQuorum;
                 QVERIFY(zab.values[side] && zab.values[side]->isEmpty());
             }
         }
-        QVERIFY(refusing > 100);
+        QVERIFY(withoutQuorum > 100);
         const ComparisonStatePtr last = run.buildState();
         QCOMPARE(metricRowsOf(last->systems[0], *last).front().details, u"no node responds"_s);
     }
 
-    void a_saved_report_can_be_opened() {
+    void opensSavedReport() {
         CompareButtonRow row({});
         row.show();
         auto* open = row.findChild<QAbstractButton*>(u"compareOpenReport"_s);
@@ -659,7 +659,7 @@ private slots:
         QCOMPARE(asked.value(0).value(0).toUrl().toLocalFile(), u"/some/report.html"_s);
     }
 
-    void siblings_are_shown_in_full() {
+    void showsSiblingsInFull() {
         SharedComparison shared;
         compare::Plan plan = shared.run().thread.plan();
         plan.systems[1].config.eventual.rules.keepsSiblings = true;
@@ -676,7 +676,7 @@ private slots:
     }
 
     /// What a side has read before the cut says nothing about the sides: they would look as if they differed.
-    void a_side_shows_what_it_read_since_the_cut() {
+    void sideShowsOnlyReadsSincePartition() {
         SharedComparison shared;
         compare::Plan plan = shared.run().thread.plan();
         plan.systems[0].syncsReads = true;
@@ -697,14 +697,14 @@ private slots:
     }
 
     /// A tool tip stays open for as long as the mouse rests, and the numbers in it go on.
-    void an_open_tip_keeps_up() {
-        Bench b;
+    void openTooltipUpdates() {
+        Fixture b;
         b.runTo(5000);
-        auto* sentence = b.page.findChild<CaptionBar*>();
-        const QPoint at = sentence->rect().center();
-        QCursor::setPos(sentence->mapToGlobal(at));
-        QHelpEvent rests(QEvent::ToolTip, at, sentence->mapToGlobal(at));
-        QApplication::sendEvent(sentence, &rests);
+        auto* caption = b.page.findChild<CaptionBar*>();
+        const QPoint at = caption->rect().center();
+        QCursor::setPos(caption->mapToGlobal(at));
+        QHelpEvent hover(QEvent::ToolTip, at, caption->mapToGlobal(at));
+        QApplication::sendEvent(caption, &hover);
         QVERIFY(QToolTip::isVisible());
         QVERIFY(!QToolTip::text().contains(u"Partition 3 | 2"_s));
         b.press("compareCut");
@@ -715,11 +715,11 @@ private slots:
     /// The menu below the name of a system has the others. The new one goes through the same run, so that nothing is
     /// lost of the other one, and Start begins without the faults.
     void replacesOneSystem() {
-        Bench b;
+        Fixture b;
         b.runTo(5000);
         b.press("compareCut");
-        QVERIFY(b.showsCut(true));
-        QVERIFY(b.passes(b.page.displayedState()->now + VirtualTime::ofMs(4000)));
+        QVERIFY(b.waitForPartition(true));
+        QVERIFY(b.waitUntil(b.page.displayedState()->now + VirtualTime::ofMs(4000)));
         b.pause();
         const ComparisonStatePtr before = b.page.displayedState();
         auto* name = b.page.findChild<QToolButton*>(u"comparedSystem"_s);
@@ -740,8 +740,8 @@ private slots:
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->partitions.empty(); }, TimeoutMs));
     }
 
-    void a_system_goes_on_in_explore() {
-        Bench b;
+    void opensSystemInExplore() {
+        Fixture b;
         b.runTo(5000);
         b.press("comparePause");
         b.press("compareExplore");
@@ -750,11 +750,11 @@ private slots:
         QVERIFY(b.explored->file.empty() && !b.explored->name.text.empty());
     }
 
-    void time_stands_while_the_page_is_hidden() {
-        Bench b;
-        QVERIFY(b.passes(b.page.comparison().plan().load.from));
+    void pausesWhilePageIsHidden() {
+        Fixture b;
+        QVERIFY(b.waitUntil(b.page.comparison().plan().load.from));
         b.press("compareStart");
-        QVERIFY(b.passes(VirtualTime::ofMs(4000)));
+        QVERIFY(b.waitUntil(VirtualTime::ofMs(4000)));
         b.press("comparePause");
         b.press("comparePause");
         b.page.hide();
@@ -763,7 +763,7 @@ private slots:
         QTest::qWait(400);
         QVERIFY(b.page.comparison().liveState()->now == hidden->now);
         b.page.show();
-        QVERIFY(b.passes(hidden->now + VirtualTime::ofMs(1000)));
+        QVERIFY(b.waitUntil(hidden->now + VirtualTime::ofMs(1000)));
     }
 
     void reportsElidedMetricText() {

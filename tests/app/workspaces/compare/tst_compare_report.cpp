@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString Supplied = QStringLiteral(QS_SOURCE_DIR "/resources/comparisons/%1.comparison");
+const QString BuiltInPath = QStringLiteral(QS_SOURCE_DIR "/resources/comparisons/%1.comparison");
 
 QByteArray contentOf(const QString& name) {
     QFile file(name);
@@ -34,10 +34,10 @@ class TstCompareReport : public QObject {
     Q_OBJECT
 
 private slots:
-    void it_names_what_was_given_up() {
+    void describesTradeOffs() {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"report.html"_s);
-        QCOMPARE(runAndWriteReport(Supplied.arg(u"one_cut_two_answers"_s), file), QString());
+        QCOMPARE(runAndWriteReport(BuiltInPath.arg(u"one_cut_two_answers"_s), file), QString());
         const QString html = QString::fromUtf8(contentOf(file));
         for (const QString& expected :
              {u"One partition, two outcomes"_s, u"What does each system give up during a network partition?"_s,
@@ -48,8 +48,8 @@ private slots:
         QVERIFY(!html.contains(u"http"_s));  // nothing in the page is somewhere else
     }
 
-    void a_run_that_is_still_cut_names_what_is_at_risk() {
-        IndexedRun run(*compare::parsePlan(contentOf(Supplied.arg(u"one_cut_two_answers"_s)).toStdString(), "f"));
+    void reportsWritesAtRiskDuringPartition() {
+        IndexedRun run(*compare::parsePlan(contentOf(BuiltInPath.arg(u"one_cut_two_answers"_s)).toStdString(), "f"));
         run.runFor(VirtualTime::ofMs(12'000));
         const ComparisonStatePtr moment = run.buildState();
         const QString html = reportHtml(*moment);
@@ -60,8 +60,8 @@ private slots:
         QVERIFY(html.contains(u"A fault was still active when the run ended: Partition 3 | 2."_s));
     }
 
-    void each_cut_has_a_conclusion_and_a_row() {
-        IndexedRun run(*compare::parsePlan(contentOf(Supplied.arg(u"by_hand"_s)).toStdString(), "f"));
+    void eachPartitionHasConclusionAndRow() {
+        IndexedRun run(*compare::parsePlan(contentOf(BuiltInPath.arg(u"by_hand"_s)).toStdString(), "f"));
         std::vector<std::size_t> atRisk;
         for (const FaultPreset preset : {FaultPreset::LeaderWithThree, FaultPreset::NoMajority}) {
             run.runFor(VirtualTime::ofMs(6000));
@@ -91,15 +91,16 @@ private slots:
         QVERIFY(html.contains(u"ZAB (CP for writes only) is not linearizable"_s));
     }
 
-    void its_lines_repeat_the_run() {
-        IndexedRun run(*compare::parsePlan(contentOf(Supplied.arg(u"no_fault_still_a_price"_s)).toStdString(), "f"));
+    void embeddedPlanReproducesRun() {
+        IndexedRun run(*compare::parsePlan(contentOf(BuiltInPath.arg(u"no_fault_still_a_price"_s)).toStdString(), "f"));
         run.runFor(VirtualTime::ofMs(11'995));  // between two requests
         const QString html = reportHtml(*run.buildState());
         QString lines = lastIn(html, u"pre"_s);
         lines.replace(u"&lt;"_s, u"<"_s).replace(u"&gt;"_s, u">"_s).replace(u"&quot;"_s, u"\""_s);
-        constexpr int PaperLetters = 125;  // a longer line is wrapped in a PDF, and then no longer a line of the format
+        constexpr int MaxLineLength =
+            125;  // a longer line is wrapped in a PDF, and then no longer a line of the format
         for (const QString& line : lines.split(u'\n'))
-            QVERIFY2(line.size() <= PaperLetters, qPrintable(line));
+            QVERIFY2(line.size() <= MaxLineLength, qPrintable(line));
         const auto plan = compare::parsePlan(lines.toStdString(), "report");
         QVERIFY2(plan.ok(), qPrintable(lines));
         IndexedRun again(*plan);
@@ -126,18 +127,18 @@ private slots:
         QVERIFY(run.buildState()->liveTime == VirtualTime::ofMs(5000));
     }
 
-    void it_can_be_a_pdf() {
+    void writesPdf() {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"report.pdf"_s);
-        QCOMPARE(runAndWriteReport(Supplied.arg(u"no_fault_still_a_price"_s), file), QString());
+        QCOMPARE(runAndWriteReport(BuiltInPath.arg(u"no_fault_still_a_price"_s), file), QString());
         QVERIFY(contentOf(file).startsWith("%PDF"));
     }
 
-    void what_goes_wrong_is_said() {
+    void reportsFileErrors() {
         const QTemporaryDir folder;
         QVERIFY(runAndWriteReport(folder.filePath(u"none"_s), folder.filePath(u"r.html"_s)).contains(u"none"_s));
         QCOMPARE(runAndWriteReport(u"/dev/null"_s, folder.filePath(u"r.html"_s)), u"/dev/null: not a regular file"_s);
-        const QString good = Supplied.arg(u"one_cut_two_answers"_s);
+        const QString good = BuiltInPath.arg(u"one_cut_two_answers"_s);
         QVERIFY(!runAndWriteReport(good, folder.filePath(u"no/folder/r.html"_s)).isEmpty());
     }
 };

@@ -29,7 +29,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Bench : RunFixture {
+struct Fixture : RunFixture {
     QStringList chosen;  ///< znodes that the page has gone to
     QStringList locks;   ///< locks whose pictures the page has asked for
     DebugPage page{
@@ -39,11 +39,11 @@ struct Bench : RunFixture {
     QTableView* requests = page.findChild<QTableView*>(u"requestTable"_s);
     QTreeView* sessions = page.findChild<QTreeView*>(u"sessionTree"_s);
 
-    Bench() {
+    Fixture() {
         page.resize(1280, 500);
         page.show();
     }
-    void after(int millis) {
+    void advance(int millis) {
         pass(millis);
         emit live.refreshRequested();
     }
@@ -55,7 +55,7 @@ struct Bench : RunFixture {
             out << requests->model()->index(row, column).data().toString();
         return out.join(u" | "_s);
     }
-    QString took() const {
+    QString latency() const {
         return requests->model()->index(requests->model()->rowCount() - 1, RequestModel::Latency).data().toString();
     }
     QString session(const std::string& client, int column) const {
@@ -66,7 +66,7 @@ struct Bench : RunFixture {
     void press(const char* name) {
         QVERIFY2(button(name).isEnabled(), qPrintable(button(name).toolTip()));
         button(name).click();
-        after(10);
+        advance(10);
     }
     QString tested() const { return page.findChild<QLabel*>(u"testedClient"_s)->text(); }
 };
@@ -78,16 +78,16 @@ class TstDebug : public QObject {
 
 private slots:
     void listsRequestsWithResults() {
-        Bench b;
+        Fixture b;
         const QAbstractItemModelTester tester(b.requests->model(),
                                               QAbstractItemModelTester::FailureReportingMode::QtTest);
         QVERIFY(b.page.findChild<QLabel*>(u"noRequests"_s)->isVisible());
         b.executeCommand("client billing at 1");
-        b.after(1000);
+        b.advance(1000);
         QCOMPARE(b.last(), u"billing | connect node 1 | new session"_s);
         const auto send = [&b](const std::string& what) {
             b.executeCommand("client billing: " + what);
-            b.after(1000);
+            b.advance(1000);
             return b.last();
         };
         QCOMPARE(send("create /a x"), u"billing | create /a | created"_s);
@@ -99,7 +99,7 @@ private slots:
         QCOMPARE(send("multi create /m; delete /b"), u"billing | multi | no such znode"_s);
         b.executeCommand("client you at 1");
         b.executeCommand("client you: set /a z");
-        b.after(1000);
+        b.advance(1000);
         const auto* model = static_cast<const RequestModel*>(b.requests->model());
         QStringList who;
         for (int row = model->rowCount() - 3; row < model->rowCount(); ++row)
@@ -112,17 +112,17 @@ private slots:
     }
 
     void pendingRequestShowsElapsedTime() {
-        Bench b;
+        Fixture b;
         b.executeCommand("client billing at 1");
         b.executeCommand("client billing: create /a");
-        b.after(1000);
+        b.advance(1000);
         b.executeCommand("cut all<->all");
         b.executeCommand("client billing: set /a y");
-        b.after(300);
+        b.advance(300);
         QCOMPARE(b.last(), u"billing | set /a | pending"_s);
-        QVERIFY2(b.took().endsWith(u" ms"), qPrintable(b.took()));
+        QVERIFY2(b.latency().endsWith(u" ms"), qPrintable(b.latency()));
         const VirtualTime then = b.run.index.now();
-        b.after(60'000);
+        b.advance(60'000);
         const auto* model = b.requests->model();
         QStringList results;
         for (int row = 0; row < model->rowCount(); ++row)
@@ -137,32 +137,32 @@ private slots:
     }
 
     void delayedResponseIsShownInFlight() {
-        Bench b;
+        Fixture b;
         b.executeCommand("client billing at 1");
         b.executeCommand("client billing: create /a");
-        b.after(1000);
+        b.advance(1000);
         b.run.state.selectClient("billing");
         b.press("faultDelay");
         QCOMPARE(b.lines.last(), u"delay client billing 500ms"_s);
         QCOMPARE(b.button("faultDelay").plainText(), u"Remove delay"_s);
         b.executeCommand("client billing: set /a y");
-        b.after(700);
+        b.advance(700);
         QCOMPARE(b.last(), u"billing | set /a | in flight, delayed"_s);
-        b.after(500);
+        b.advance(500);
         QCOMPARE(b.last(), u"billing | set /a | version 1"_s);
-        QVERIFY2(b.took().startsWith(u"1.0 s"), qPrintable(b.took()));
+        QVERIFY2(b.latency().startsWith(u"1.0 s"), qPrintable(b.latency()));
         b.press("faultDelay");
         QCOMPARE(b.lines.last(), u"delay client billing ok"_s);
         QVERIFY(!b.button("faultHeal").isEnabled());
     }
 
     /// Nothing may hit another client than the one that was chosen, even if that one has gone.
-    void the_chosen_client_stays_the_same_everywhere() {
-        Bench b;
+    void selectedClientIsSharedAndStable() {
+        Fixture b;
         b.executeCommand("client billing at 1");
         b.executeCommand("client worker at 2");
         b.executeCommand("client billing: create -e /a");
-        b.after(1000);
+        b.advance(1000);
         QVERIFY(!b.button("faultExpire").isEnabled());
         const auto* model = b.requests->model();
         b.requests->selectRow(model->rowCount() - 1);
@@ -175,7 +175,7 @@ private slots:
         b.press("faultExpire");
         QCOMPARE(b.lines.last(), u"expire client billing"_s);
         b.executeCommand("kill client billing");
-        b.after(20'000);
+        b.advance(20'000);
         QCOMPARE(b.run.state.selectedClient(), std::string("billing"));
         QVERIFY(!b.sessions->currentIndex().isValid());
         QVERIFY(!b.button("faultBreak").isEnabled());
@@ -183,29 +183,29 @@ private slots:
         QCOMPARE(b.run.state.selectedClient(), std::string("billing"));
     }
 
-    void a_client_that_is_cut_off_goes_to_another_node() {
-        Bench b;
+    void cutOffClientFailsOverToAnotherNode() {
+        Fixture b;
         b.executeCommand("client billing at 1,2,3");
         b.executeCommand("client billing: create /a");
-        b.after(1000);
+        b.advance(1000);
         b.run.state.selectClient("billing");
         const QString before = b.session("billing", SessionModel::ServerColumn);
         b.press("faultCut");
-        b.after(20'000);
+        b.advance(20'000);
         QVERIFY(b.session("billing", SessionModel::ServerColumn) != before);
         QCOMPARE(b.button("faultCut").plainText(), u"Reconnect"_s);
         b.press("faultCrash");
         QCOMPARE(b.lines.last(), u"kill leader"_s);
         b.press("faultHeal");
-        b.after(5000);
+        b.advance(5000);
         QVERIFY2(!b.button("faultHeal").isEnabled(), qPrintable(b.button("faultHeal").note()));
     }
 
-    void the_story_of_a_holder_that_is_cut_off_from_all_servers() {
-        Bench b;
+    void isolatedLockHolderLosesSessionAndLock() {
+        Fixture b;
         b.executeCommand("client billing at 1,2,3");
         b.executeCommand("client billing: create -e -s /a-lock-");
-        b.after(1000);
+        b.advance(1000);
         const auto* status = b.page.findChild<QLabel*>(u"lockWords"_s);
         QCOMPARE(status->text(), u"billing holds lock /."_s);
         b.run.state.selectClient("billing");
@@ -214,7 +214,7 @@ private slots:
         QVERIFY(!b.button("faultCut").isEnabled());
         QVERIFY2(b.session("billing", SessionModel::StateColumn).startsWith(u"isolated, "_s),
                  "the session should be expiring");
-        b.after(30'000);
+        b.advance(30'000);
         QVERIFY2(status->text().startsWith(u"Lock / is not held.\nbilling lost it earlier."_s),
                  qPrintable(status->text()));
         QVERIFY2(status->text().contains(u"has not been notified"_s), qPrintable(status->text()));
@@ -222,7 +222,7 @@ private slots:
         QCOMPARE(b.sessions->currentIndex().data().toString(), u"billing"_s);
         QCOMPARE(b.button("faultCutAll").plainText(), u"Reconnect"_s);
         b.press("faultCutAll");
-        b.after(10'000);
+        b.advance(10'000);
         QVERIFY2(status->text().contains(u"was notified at"_s), qPrintable(status->text()));
         QCOMPARE(b.sessions->model()->rowCount(), 1);
         QCOMPARE(b.session("billing", SessionModel::StateColumn), u"connected"_s);
@@ -238,16 +238,16 @@ private slots:
         QCOMPARE(b.locks, QStringList{u"/"_s});
     }
 
-    void the_list_says_what_server_processes_do_not_record() {
-        Bench b;
+    void notesRequestsOmittedByLocalCluster() {
+        Fixture b;
         const auto* omitted = b.page.findChild<QLabel*>(u"omittedRequests"_s);
         QVERIFY(!omitted->isVisible());
         b.live.setCapabilities({});
-        b.after(0);
+        b.advance(0);
         QVERIFY(omitted->isVisible());
     }
 
-    void five_nodes_stand_in_a_ring() {
+    void fiveNodesFormARing() {
         RunFixture b(5);
         EnsembleOverview sketch(b.context);
         sketch.setFixedSize(320, 160);
@@ -261,11 +261,11 @@ private slots:
         QVERIFY(lefts.at(NodeId{2}) - lefts.at(NodeId{5}) > 90);
     }
 
-    void no_button_is_cut_in_large_type() {
-        Bench b;
+    void buttonsFitWithLargeFont() {
+        Fixture b;
         const ScopedFontScale large(1.25);
         QCoreApplication::processEvents();
-        b.after(0);
+        b.advance(0);
         for (const PageButton* button : b.page.findChildren<PageButton*>()) {
             QVERIFY2(!button->isElided(), qPrintable(button->plainText()));
             QCOMPARE(button->font().pixelSize(), uiFont(FontSize::Body).pixelSize());
@@ -273,16 +273,16 @@ private slots:
         }
     }
 
-    void a_broken_connection_names_who_broke_it() {
-        Bench b;
+    void droppedConnectionShowsCause() {
+        Fixture b;
         b.executeCommand("client billing at 1");
         b.executeCommand("client billing: create /a");
-        b.after(1000);
+        b.advance(1000);
         b.run.state.selectClient("billing");
         b.press("faultBreak");
-        b.after(1000);
+        b.advance(1000);
         b.executeCommand("client billing: close");
-        b.after(1000);
+        b.advance(1000);
         QStringList ends;
         for (int row = 0; row < b.requests->model()->rowCount(); ++row)
             if (b.requests->model()->index(row, RequestModel::Request).data().toString() == u"disconnect node 1"_s)
@@ -292,11 +292,11 @@ private slots:
     }
 
     /// Without its rows, the keyboard would go on to the search, and Space would be typed instead of pausing the run.
-    void the_sessions_stay_when_the_leader_crashes() {
-        Bench b;
+    void sessionsRemainWhenLeaderCrashes() {
+        Fixture b;
         b.executeCommand("client billing at 1,2,3");
         b.executeCommand("client billing: create /a");
-        b.after(1000);
+        b.advance(1000);
         b.press("faultCrash");
         QVERIFY(!b.run.index.leader());
         QVERIFY(b.sessions->isVisible());
@@ -304,11 +304,11 @@ private slots:
     }
 
     /// A program of another user has no name that commands know. Its buttons must not act on the client before it.
-    void a_client_without_a_name_is_the_one_that_is_hit() {
-        Bench b;
+    void faultsTargetSelectedUnnamedClient() {
+        Fixture b;
         b.executeCommand("client billing at 1");
         b.executeCommand("client billing: create /a");
-        b.after(1000);
+        b.advance(1000);
         const ConnectionId connection{901};
         const SessionId session{0x77};
         std::uint64_t seq = b.run.index.records().size();
@@ -338,10 +338,10 @@ private slots:
                 return false;
             }
         } paints;
-        Bench b;
+        Fixture b;
         b.executeCommand("client billing at 1");
         b.executeCommand("client worker at 2");
-        b.after(1000);
+        b.advance(1000);
         b.run.state.selectClient("billing");
         QVERIFY(QTest::qWaitForWindowExposed(&b.page));
         QTest::qWait(100);
@@ -352,11 +352,11 @@ private slots:
 
     /// There the requests stand that came before what the user looks into.
     void cursorRowStaysVisibleAfterClearingSearch() {
-        Bench b;
+        Fixture b;
         b.executeCommand("client billing at 1");
         for (int i = 0; i < 60; ++i)
             b.executeCommand("client billing: create /a" + std::to_string(i));
-        b.after(3000);
+        b.advance(3000);
         auto* search = b.page.findChild<QLineEdit*>(u"requestSearch"_s);
         const auto find = [search](const QString& text) {
             search->setText(text);
@@ -377,18 +377,19 @@ private slots:
     }
 
     /// The list holds no text, and a search in it does not block the window.
-    void a_hundred_thousand_requests_are_searched() {
-        Bench b;
+    void searchesLargeRequestListInBackground() {
+        Fixture b;
         b.executeCommand("client billing at 1");
         b.executeCommand("client billing: create /a");
-        b.after(1000);
+        b.advance(1000);
         const auto session = b.run.index.live().clients().begin()->second;
         std::uint64_t seq = b.run.index.records().size();
         trace::Batch batch;
         batch.endTime = b.run.index.now();
-        constexpr int Many = 100'000;
-        for (int i = 0; i < Many; ++i) {
-            const trace::ClientCall call{session.connection, session.session, 1000 + i, i == Many / 2 ? 2 : 4, {}};
+        constexpr int RequestCount = 100'000;
+        for (int i = 0; i < RequestCount; ++i) {
+            const trace::ClientCall call{
+                session.connection, session.session, 1000 + i, i == RequestCount / 2 ? 2 : 4, {}};
             const trace::ClientReturn response{
                 session.connection, session.session, 1000 + i, call.opcode, tree::ErrorCode::NoNode, {}, 0};
             batch.records.push_back({++seq, batch.endTime, 0, session.node, trace::Event{call}});
@@ -397,18 +398,18 @@ private slots:
         b.run.append(batch);
         emit b.live.refreshRequested();
         auto* model = static_cast<RequestModel*>(b.requests->model());
-        QVERIFY(model->rowCount() > Many);
+        QVERIFY(model->rowCount() > RequestCount);
         static_assert(sizeof(Call) <= 20);
         model->setFilter(u"DELETE"_s);
         QVERIFY2(model->rowCount() < 2, "the search blocked until it had scanned all rows");
         QTRY_COMPARE_WITH_TIMEOUT(model->rowCount(), 1, 60'000);
         QCOMPARE(model->index(0, RequestModel::Result).data().toString(), u"no such znode"_s);
         model->setFilter({});
-        QVERIFY(model->rowCount() > Many);
+        QVERIFY(model->rowCount() > RequestCount);
     }
 
-    void the_address_can_be_copied() {
-        Bench b;
+    void copiesConnectString() {
+        Fixture b;
         b.live.setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}});
         b.live.setEndpoints({{NodeId{1}, 0}, {NodeId{2}, 2182}});  // a crashed node is needed after its return
         b.page.findChild<QAbstractButton*>(u"debugAddressCopy"_s)->click();

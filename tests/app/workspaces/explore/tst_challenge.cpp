@@ -20,7 +20,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// A Lab in which no time passes, with the box of a challenge over it.
-struct Table : CommandSink {
+struct Fixture : CommandSink {
     sim::Simulator lab;
     Run run{lab.setting()};
     LiveStatus live;
@@ -28,7 +28,7 @@ struct Table : CommandSink {
     ChallengeBox box;
     int moves = 0;  ///< number of commands submitted
 
-    explicit Table(const Challenge& challenge, int best = 0)
+    explicit Fixture(const Challenge& challenge, int best = 0)
         : lab(configOf(challenge.variant)), box(context, challenge, best) {
         observe();
     }
@@ -54,11 +54,11 @@ struct Table : CommandSink {
     /// "PREPARE P1->A1" delivers that message; all else is a command.
     void play(std::initializer_list<const char*> texts) {
         for (const std::string move : texts) {
-            const InFlightMessage* flight = underWay(move);
+            const InFlightMessage* flight = findInFlight(move);
             submit(flight ? deliverCommand(flight->from, flight->message, flight->sent) : command::parse(move).value());
         }
     }
-    const InFlightMessage* underWay(const std::string& move) const {
+    const InFlightMessage* findInFlight(const std::string& move) const {
         const trace::Tables& tables = run.index.tables();
         for (const auto& [sent, flight] : run.index.inFlightMessages())
             if (move == std::string(toString(flight.message.kind)) + " " + tables.nameOf(flight.from) + "->" +
@@ -70,7 +70,7 @@ struct Table : CommandSink {
     QPushButton& button(const QString& name) const { return *box.findChild<QPushButton*>(name); }
 };
 
-Challenge breaking(ProtocolVariant variant = ProtocolVariant::None) {
+Challenge breakChallenge(ProtocolVariant variant = ProtocolVariant::None) {
     Challenge out;
     out.kind = Challenge::Kind::BreakIt;
     out.variant = variant;
@@ -78,7 +78,7 @@ Challenge breaking(ProtocolVariant variant = ProtocolVariant::None) {
 }
 
 PaxosRules rulesOf(ProtocolVariant variant) {
-    return Table::configOf(variant).paxos.rules;
+    return Fixture::configOf(variant).paxos.rules;
 }
 
 /// P1 gets tea chosen by A1 and A2.
@@ -91,58 +91,60 @@ constexpr std::initializer_list<const char*> TeaIsChosen{"propose P1 tea", "PREP
 class TstChallenge : public QObject {
     Q_OBJECT
 private slots:
-    void aLostTrySaysWhoToldWhom() {
-        Table table(breaking());
-        table.play(TeaIsChosen);
-        QVERIFY2(table.text(u"challengeState"_s).contains(u"Every quorum includes A1 or A2, which will report tea."_s),
-                 qPrintable(table.text(u"challengeState"_s)));
-        table.play({"propose P2 coffee", "PREPARE P2->A2", "PREPARE P2->A3", "PROMISE A3->P2", "PROMISE A2->P2"});
-        QCOMPARE(table.text(u"challengeState"_s),
+    void failedAttemptExplainsReportedValue() {
+        Fixture fixture(breakChallenge());
+        fixture.play(TeaIsChosen);
+        QVERIFY2(
+            fixture.text(u"challengeState"_s).contains(u"Every quorum includes A1 or A2, which will report tea."_s),
+            qPrintable(fixture.text(u"challengeState"_s)));
+        fixture.play({"propose P2 coffee", "PREPARE P2->A2", "PREPARE P2->A3", "PROMISE A3->P2", "PROMISE A2->P2"});
+        QCOMPARE(fixture.text(u"challengeState"_s),
                  u"This attempt can no longer succeed. A2 reported tea to P2, so P2 proposes tea."_s);
-        QSignalSpy asked(&table.live, &LiveStatus::challengeRequested);
-        table.button(u"challengeAgain"_s).click();
+        QSignalSpy asked(&fixture.live, &LiveStatus::challengeRequested);
+        fixture.button(u"challengeAgain"_s).click();
         const auto next = asked.takeFirst().first().value<Challenge>();
         QCOMPARE(next.attempt, 2);
-        Table again(next);
+        Fixture again(next);
         QCOMPARE(again.text(u"challengeState"_s), u"Last time, A2 reported tea to P2, so P2 had to propose tea."_s);
     }
 
-    void theHintLeadsToTwoValuesIfTheRulesHaveAMistake() {
-        Table table(breaking(ProtocolVariant::IgnoreAccepted));
+    void hintsViolateSafetyInBuggyVariant() {
+        Fixture fixture(breakChallenge(ProtocolVariant::IgnoreAccepted));
         int moves = 0;
-        while (table.button(u"challengeHelp"_s).isEnabled() && ++moves < 20) {
-            table.button(u"challengeHelp"_s).click();
-            QTRY_VERIFY(table.text(u"challengeHint"_s).contains(moves < 14 ? u"more move(s)."_s : u"the last move."_s));
-            QVERIFY(!table.box.findChild<QLabel*>(u"challengeHint"_s)->isHidden());
-            if (moves == 1) QCOMPARE(table.text(u"challengeHint"_s), u"Have P1 propose tea. Then 13 more move(s)."_s);
-            ChallengeEvaluator evaluator(table.run.index, Challenge::Kind::BreakIt);
+        while (fixture.button(u"challengeHelp"_s).isEnabled() && ++moves < 20) {
+            fixture.button(u"challengeHelp"_s).click();
+            QTRY_VERIFY(
+                fixture.text(u"challengeHint"_s).contains(moves < 14 ? u"more move(s)."_s : u"the last move."_s));
+            QVERIFY(!fixture.box.findChild<QLabel*>(u"challengeHint"_s)->isHidden());
+            if (moves == 1) QCOMPARE(fixture.text(u"challengeHint"_s), u"Have P1 propose tea. Then 13 more move(s)."_s);
+            ChallengeEvaluator evaluator(fixture.run.index, Challenge::Kind::BreakIt);
             evaluator.update();
             const std::string advised = evaluator.coach().solve().front().command;
-            QCOMPARE(table.live.hintedStep().toStdString(), advised);  // the primary button does that step
-            table.submit(command::parse(advised).value());
-            QCOMPARE(table.live.hintedStep(), QString());
+            QCOMPARE(fixture.live.hintedStep().toStdString(), advised);  // the primary button does that step
+            fixture.submit(command::parse(advised).value());
+            QCOMPARE(fixture.live.hintedStep(), QString());
         }
         QCOMPARE(moves, 14);
-        QVERIFY(table.text(u"challengeState"_s).contains(u"two values were chosen"_s));
-        QTRY_VERIFY2(
-            table.text(u"challengeSchedule"_s).contains(u"Deliver ACCEPT 1.1 to A1 and A2\nHave P2 propose coffee\n"_s),
-            qPrintable(table.text(u"challengeSchedule"_s)));
+        QVERIFY(fixture.text(u"challengeState"_s).contains(u"two values were chosen"_s));
+        QTRY_VERIFY2(fixture.text(u"challengeSchedule"_s)
+                         .contains(u"Deliver ACCEPT 1.1 to A1 and A2\nHave P2 propose coffee\n"_s),
+                     qPrintable(fixture.text(u"challengeSchedule"_s)));
     }
 
     /// Where an acceptor may still forget its promise, only the search tells whether the try is lost.
-    void aDoubtfulTryIsOpenUntilNoWayIsFound() {
-        Table table(breaking(ProtocolVariant::HalfQuorum));
-        table.play({"propose P1 tea", "PREPARE P1->A1", "PREPARE P1->A2", "PREPARE P1->A3", "PROMISE A1->P1",
-                    "PROMISE A2->P1", "ACCEPT P1->A1", "ACCEPT P1->A2", "ACCEPT P1->A3"});
-        ChallengeEvaluator evaluator(table.run.index, Challenge::Kind::BreakIt);
+    void undecidedAttemptStaysOpenUntilSolverFails() {
+        Fixture fixture(breakChallenge(ProtocolVariant::HalfQuorum));
+        fixture.play({"propose P1 tea", "PREPARE P1->A1", "PREPARE P1->A2", "PREPARE P1->A3", "PROMISE A1->P1",
+                      "PROMISE A2->P1", "ACCEPT P1->A1", "ACCEPT P1->A2", "ACCEPT P1->A3"});
+        ChallengeEvaluator evaluator(fixture.run.index, Challenge::Kind::BreakIt);
         evaluator.update();
         QCOMPARE(evaluator.verdict(), ChallengeEvaluator::Verdict::Undetermined);
-        QVERIFY(table.button(u"challengeHelp"_s).isEnabled());
-        QTRY_VERIFY_WITH_TIMEOUT(table.text(u"challengeState"_s).contains(u"can no longer succeed"_s), 60'000);
-        QVERIFY(!table.button(u"challengeHelp"_s).isEnabled());
+        QVERIFY(fixture.button(u"challengeHelp"_s).isEnabled());
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.text(u"challengeState"_s).contains(u"can no longer succeed"_s), 60'000);
+        QVERIFY(!fixture.button(u"challengeHelp"_s).isEnabled());
     }
 
-    void aSearchIsCancelledByTheNext() {
+    void newSearchCancelsPreviousOne() {
         const PaxosRules rules = rulesOf(ProtocolVariant::Forgetful);
         Solver search;
         search.solve(explorer::PaxosCoach(rules));
@@ -156,57 +158,57 @@ private slots:
     }
 
     /// Whoever selects another message goes a way of his own.
-    void anotherSelectionEndsTheHint() {
-        Table table(breaking(ProtocolVariant::IgnoreAccepted));
-        table.play({"propose P1 tea"});
-        table.button(u"challengeHelp"_s).click();
-        QTRY_VERIFY(!table.live.hintedStep().isEmpty());
-        const quint64 hinted = table.run.state.selectedRecord();
-        QVERIFY(table.run.index.inFlightMessages().contains(hinted));
-        table.run.state.selectNode(NodeId{3});
-        QVERIFY(!table.live.hintedStep().isEmpty());
-        table.run.state.selectRecord(table.run.index.inFlightMessages().rbegin()->first);
-        QVERIFY(table.run.state.selectedRecord() != hinted);
-        QCOMPARE(table.live.hintedStep(), QString());
-        QVERIFY(table.text(u"challengeHint"_s).isEmpty());
+    void changingSelectionClearsHint() {
+        Fixture fixture(breakChallenge(ProtocolVariant::IgnoreAccepted));
+        fixture.play({"propose P1 tea"});
+        fixture.button(u"challengeHelp"_s).click();
+        QTRY_VERIFY(!fixture.live.hintedStep().isEmpty());
+        const quint64 hinted = fixture.run.state.selectedRecord();
+        QVERIFY(fixture.run.index.inFlightMessages().contains(hinted));
+        fixture.run.state.selectNode(NodeId{3});
+        QVERIFY(!fixture.live.hintedStep().isEmpty());
+        fixture.run.state.selectRecord(fixture.run.index.inFlightMessages().rbegin()->first);
+        QVERIFY(fixture.run.state.selectedRecord() != hinted);
+        QCOMPARE(fixture.live.hintedStep(), QString());
+        QVERIFY(fixture.text(u"challengeHint"_s).isEmpty());
     }
 
-    void aMoveCanBeTakenBackOnceThereIsOne() {
-        Table table(breaking());
-        QSignalSpy asked(&table.live, &LiveStatus::undoMoveRequested);
-        QVERIFY(!table.button(u"challengeBack"_s).isEnabled());
-        table.play(TeaIsChosen);
-        QVERIFY(table.button(u"challengeBack"_s).isEnabled());
-        table.button(u"challengeBack"_s).click();
+    void undoIsEnabledAfterFirstMove() {
+        Fixture fixture(breakChallenge());
+        QSignalSpy asked(&fixture.live, &LiveStatus::undoMoveRequested);
+        QVERIFY(!fixture.button(u"challengeBack"_s).isEnabled());
+        fixture.play(TeaIsChosen);
+        QVERIFY(fixture.button(u"challengeBack"_s).isEnabled());
+        fixture.button(u"challengeBack"_s).click();
         QCOMPARE(asked.count(), 1);
     }
 
     /// Half is a quorum of an even number alone, so these rules bring one more acceptor. The choice says so.
-    void theRulesSayHowManyAcceptorsTheyTake() {
+    void variantLabelShowsAcceptorCount() {
         for (const auto& [acceptors, expected] : {std::pair(3, u"2 of 4 acceptors"_s), {5, u"3 of 6 acceptors"_s}}) {
-            Challenge challenge = breaking();
+            Challenge challenge = breakChallenge();
             challenge.acceptors = static_cast<std::uint8_t>(acceptors);
-            const Table table(challenge);
-            const auto* rules = table.box.findChild<QComboBox*>(u"challengeRules"_s);
+            const Fixture fixture(challenge);
+            const auto* rules = fixture.box.findChild<QComboBox*>(u"challengeRules"_s);
             QVERIFY2(rules->itemText(rules->count() - 1).endsWith(expected), qPrintable(expected));
         }
     }
 
-    void theHintSaysWhyPaxosCannotBeBroken() {
-        Table table(breaking());
-        table.button(u"challengeHelp"_s).click();
-        QVERIFY(table.text(u"challengeHint"_s).startsWith(u"Try this:"_s));  // the end is not given away at once
-        table.play({"propose P1 tea"});
-        table.button(u"challengeHelp"_s).click();
-        QVERIFY(table.text(u"challengeHint"_s).startsWith(u"This is impossible in correct Paxos."_s));
+    void hintExplainsWhyPaxosIsSafe() {
+        Fixture fixture(breakChallenge());
+        fixture.button(u"challengeHelp"_s).click();
+        QVERIFY(fixture.text(u"challengeHint"_s).startsWith(u"Try this:"_s));  // the end is not given away at once
+        fixture.play({"propose P1 tea"});
+        fixture.button(u"challengeHelp"_s).click();
+        QVERIFY(fixture.text(u"challengeHint"_s).startsWith(u"This is impossible in correct Paxos."_s));
     }
 
-    void theInboxDeliversAndDropsWithOneClick() {
-        Table table(breaking());
-        PaxosInbox inbox(table.context);
+    void deliversAndDropsWithOneClick() {
+        Fixture fixture(breakChallenge());
+        PaxosInbox inbox(fixture.context);
         inbox.resize(360, 500);
         inbox.show();
-        table.play({"propose P1 tea"});
+        fixture.play({"propose P1 tea"});
         auto& list = *inbox.findChild<MessageList*>();
         QCOMPARE(list.messages().messageCount(), 3);
         QVERIFY(!inbox.grab().isNull());
@@ -222,15 +224,15 @@ private slots:
 
     /// In a window of 1280x720 the panel has room for six messages beside the game, and for the one that the hint
     /// names.
-    void sixMessagesAreInViewWhileAGameIsPlayed() {
-        constexpr int Low = 416;
-        Table table(breaking(ProtocolVariant::IgnoreAccepted));
-        PaxosInbox inbox(table.context);
-        auto* box = new ChallengeBox(table.context, breaking(ProtocolVariant::IgnoreAccepted), 0);
+    void sixMessagesAreVisibleDuringChallenge() {
+        constexpr int PanelHeight = 416;
+        Fixture fixture(breakChallenge(ProtocolVariant::IgnoreAccepted));
+        PaxosInbox inbox(fixture.context);
+        auto* box = new ChallengeBox(fixture.context, breakChallenge(ProtocolVariant::IgnoreAccepted), 0);
         inbox.addFooter(box);
-        inbox.resize(360, Low);
+        inbox.resize(360, PanelHeight);
         inbox.show();
-        table.play({"propose P1 tea", "propose P2 coffee", "PREPARE P1->A1", "PREPARE P2->A2"});
+        fixture.play({"propose P1 tea", "propose P2 coffee", "PREPARE P1->A1", "PREPARE P2->A2"});
         auto& list = *inbox.findChild<MessageList*>();
         const auto rowsInView = [&] {
             int out = 0;
@@ -240,22 +242,22 @@ private slots:
         };
         QTRY_VERIFY2(rowsInView() >= 6, qPrintable(QString::number(rowsInView())));
         box->findChild<QPushButton*>(u"challengeHelp"_s)->click();
-        QTRY_VERIFY(!table.live.hintedStep().isEmpty());
+        QTRY_VERIFY(!fixture.live.hintedStep().isEmpty());
         QTRY_VERIFY2(rowsInView() >= 6, qPrintable(QString::number(rowsInView())));
-        const int hinted = list.messages().indexOf(table.run.state.selectedRecord()).row();
+        const int hinted = list.messages().indexOf(fixture.run.state.selectedRecord()).row();
         QVERIFY(hinted >= 0);
         QTRY_VERIFY(list.viewport()->rect().contains(list.visualRect(list.model()->index(hinted, 0))));
-        QVERIFY2(inbox.minimumSizeHint().height() <= Low,
+        QVERIFY2(inbox.minimumSizeHint().height() <= PanelHeight,
                  qPrintable(QString::number(inbox.minimumSizeHint().height())));
     }
 
     /// Two clicks at one place deliver the last message, and do not fire the timer that then stands there.
     void aSecondClickFiresNoTimer() {
-        Table table(breaking());
-        PaxosInbox inbox(table.context);
+        Fixture fixture(breakChallenge());
+        PaxosInbox inbox(fixture.context);
         inbox.resize(360, 700);
         inbox.show();
-        table.play({"propose P1 tea", "PREPARE P1->A1", "PREPARE P1->A2", "PROMISE A1->P1", "PREPARE P1->A3"});
+        fixture.play({"propose P1 tea", "PREPARE P1->A1", "PREPARE P1->A2", "PROMISE A1->P1", "PREPARE P1->A3"});
         auto& list = *inbox.findChild<MessageList*>();
         const auto click = [&](int row) {
             const QRect rect = list.visualRect(list.model()->index(row, 0));
@@ -263,74 +265,74 @@ private slots:
         };
         const int last = list.messages().messageCount() - 1;
         click(last);
-        const int moves = table.moves;
+        const int moves = fixture.moves;
         const int timer = list.messages().messageCount();
         QVERIFY(list.messages().itemAt(list.model()->index(timer, 0))->isTimer());
         click(timer);
-        QCOMPARE(table.moves, moves);
+        QCOMPARE(fixture.moves, moves);
         QTest::qWait(1100);
         click(timer);
-        QCOMPARE(table.moves, moves + 1);
+        QCOMPARE(fixture.moves, moves + 1);
     }
 
     /// The hint takes room from the list, and the message of which it speaks stays in view.
     void theSelectedMessageStaysInView() {
-        Table table(breaking());
-        PaxosInbox inbox(table.context);
+        Fixture fixture(breakChallenge());
+        PaxosInbox inbox(fixture.context);
         inbox.resize(360, 700);
         inbox.show();
-        table.play({"propose P1 tea", "propose P2 coffee"});
+        fixture.play({"propose P1 tea", "propose P2 coffee"});
         auto& list = *inbox.findChild<MessageList*>();
         const int last = list.messages().messageCount() - 1;
-        table.run.state.selectRecord(list.messages().itemAt(list.model()->index(last, 0))->sent);
+        fixture.run.state.selectRecord(list.messages().itemAt(list.model()->index(last, 0))->sent);
         inbox.resize(360, 200);
         QTRY_VERIFY(list.viewport()->height() < 200);
         QVERIFY(list.viewport()->rect().intersects(list.visualRect(list.model()->index(last, 0))));
     }
 
     /// Whoever does what the hints say keeps any value from being chosen.
-    void theHintsStallForEver() {
+    void hintsSustainLivelock() {
         Challenge stall;
         stall.kind = Challenge::Kind::StallIt;
-        Table table(stall);
-        table.play({"propose P1 tea"});
+        Fixture fixture(stall);
+        fixture.play({"propose P1 tea"});
         for (int i = 0; i < 100; ++i) {
-            table.button(u"challengeHelp"_s).click();
-            QVERIFY(!table.live.hintedStep().isEmpty());
-            table.submit(command::parse(table.live.hintedStep().toStdString()).value());
+            fixture.button(u"challengeHelp"_s).click();
+            QVERIFY(!fixture.live.hintedStep().isEmpty());
+            fixture.submit(command::parse(fixture.live.hintedStep().toStdString()).value());
         }
-        QVERIFY2(table.text(u"challengeState"_s).contains(u"no value chosen yet"_s),
-                 qPrintable(table.text(u"challengeState"_s)));
-        QVERIFY(table.run.index.live().paxos().ballots().size() > 5);
+        QVERIFY2(fixture.text(u"challengeState"_s).contains(u"no value chosen yet"_s),
+                 qPrintable(fixture.text(u"challengeState"_s)));
+        QVERIFY(fixture.run.index.live().paxos().ballots().size() > 5);
     }
 
     void stallingIsCountedInDeliveries() {
         Challenge stall;
         stall.kind = Challenge::Kind::StallIt;
-        Table table(stall, 5);
-        QSignalSpy best(&table.box, &ChallengeBox::bestScoreChanged);
-        table.play(TeaIsChosen);
+        Fixture fixture(stall, 5);
+        QSignalSpy best(&fixture.box, &ChallengeBox::bestScoreChanged);
+        fixture.play(TeaIsChosen);
         // 2 PREPARE, 2 PROMISE and 2 ACCEPT. What is sent again and never delivered counts for nothing.
-        QCOMPARE(table.text(u"challengeState"_s),
+        QCOMPARE(fixture.text(u"challengeState"_s),
                  u"A value was chosen after you delivered 6 message(s). Your best: 6."_s);
         QCOMPARE(best.count(), 1);
-        QVERIFY(table.text(u"challengeHint"_s).contains(u"preempt each other forever"_s));  // what it means
-        Table broken(stall);
+        QVERIFY(fixture.text(u"challengeHint"_s).contains(u"preempt each other forever"_s));  // what it means
+        Fixture broken(stall);
         broken.play({"kill A1", "kill A2"});
         QVERIFY(broken.text(u"challengeState"_s).contains(u"does not count"_s));
     }
 
     /// Both would make the number grow without any skill.
-    void neitherHintsNorLostMessagesMakeABest() {
+    void hintsAndDroppedMessagesSetNoRecord() {
         Challenge stall;
         stall.kind = Challenge::Kind::StallIt;
-        Table helped(stall);
+        Fixture helped(stall);
         QSignalSpy best(&helped.box, &ChallengeBox::bestScoreChanged);
         helped.button(u"challengeHelp"_s).click();
         helped.play(TeaIsChosen);
         QVERIFY(helped.text(u"challengeState"_s).endsWith(u"Attempts with hints set no record."_s));
         QCOMPARE(best.count(), 0);
-        Table lossy(stall);
+        Fixture lossy(stall);
         lossy.play({"propose P1 tea", "drop PREPARE P1->A1"});
         QVERIFY(lossy.text(u"challengeState"_s).startsWith(u"A message was dropped"_s));
     }

@@ -7,8 +7,8 @@
 #include "app/model/run/live_command_sink.h"
 #include "app/views/topology/scene.h"
 #include "app/workspaces/explore/zab_button_row.h"
-#include "tests/support/run_bench.h"
 #include "tests/support/slow_motion_player.h"
+#include "tests/support/writer_fixture.h"
 
 namespace tst_explore {
 
@@ -18,22 +18,22 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Bench : RunBench {
-    using RunBench::RunBench;
+struct Fixture : WriterFixture {
+    using WriterFixture::WriterFixture;
 
-    Scene scene(bool stands = false) const {
+    Scene scene(bool isPaused = false) const {
         SceneFocus focus;
-        focus.isPaused = stands;
+        focus.isPaused = isPaused;
         return sceneOf(run.index, run.state, focus, run.clients.requests);
     }
     /// The cards, each as its client and its answer.
-    QStringList cards(bool stands = false) const {
+    QStringList cards(bool isPaused = false) const {
         QStringList out;
-        for (const ClientCard& card : scene(stands).cards)
+        for (const ClientCard& card : scene(isPaused).cards)
             out << card.client + u": "_s + card.response;
         return out;
     }
-    NodeId outcast() const { return simulator.nodes(command::parseSelection("minority").value()).front(); }
+    NodeId minorityNode() const { return simulator.nodes(command::parseSelection("minority").value()).front(); }
 };
 
 }  // namespace
@@ -43,8 +43,8 @@ class TstExplore : public QObject {
 
 private slots:
     /// A click in a pause is seen before any time has passed.
-    void a_write_in_a_pause_is_seen_at_once() {
-        Bench b;
+    void writeWhilePausedAppearsImmediately() {
+        Fixture b;
         b.writer.writeNext();
         b.pass(0);
         QCOMPARE(b.cards(true), QStringList{u"you, not connected: pending: paused"_s});
@@ -59,10 +59,10 @@ private slots:
     }
 
     /// The refusal stands for as long as the class talks about it. After healing, its card folds like any other.
-    void a_refusal_stays_until_the_client_is_served_again() {
-        Bench b(5);
+    void refusalStaysUntilClientIsServedAgain() {
+        Fixture b(5);
         const QString where = u"client %1, on node %2: "_s;
-        const NodeId node = b.outcast();
+        const NodeId node = b.minorityNode();
         const QString client = where.arg(QString::fromStdString(clientNameAt(node, 1))).arg(node.value);
         b.executeCommand("cut minority<->majority");
         b.pass(5000);
@@ -80,8 +80,8 @@ private slots:
 
     /// The client of a crashed node has its card while it looks for another one. Only a look tells what became of the
     /// write.
-    void an_unknown_write_stays_until_the_client_asks_again() {
-        Bench b;
+    void unknownOutcomeStaysUntilNextRequest() {
+        Fixture b;
         b.writer.writeNext();
         b.pass(1000);
         b.writer.writeNext();
@@ -99,35 +99,35 @@ private slots:
     }
 
     /// A frozen node keeps its connections, while the client goes on at another node.
-    void the_client_of_a_frozen_node_has_one_card() {
-        Bench b;
+    void clientOfFrozenNodeHasOneCard() {
+        Fixture b;
         b.writer.writeNext();
         b.pass(1000);
         b.executeCommand("freeze 1");
         b.writer.writeNext();
-        int together = 0;
+        int maxConnections = 0;
         for (int i = 0; i < 60; ++i) {
             b.pass(500);
             QCOMPARE(clientsAt(b.run.index.live(), b.run.clients.requests).size(), std::size_t{1});
-            together = std::max(together, static_cast<int>(b.run.index.clients().size()));
+            maxConnections = std::max(maxConnections, static_cast<int>(b.run.index.clients().size()));
         }
-        QCOMPARE(together, 2);
+        QCOMPARE(maxConnections, 2);
         QVERIFY(b.writer.nextNode() != NodeId{1});
     }
 
     /// The point of the program: two of three are enough. In an ensemble of equal nodes the third ack follows at once.
-    void the_quorum_of_the_first_write_can_be_seen() {
-        Bench b;
+    void quorumOfFirstWriteIsVisible() {
+        Fixture b;
         test::SlowMotionPlayer play{b.simulator};
         b.writer.writeNext();
         std::map<QString, qint64> since;  // wall time at which the picture began to say this
-        const auto look = [&] {
+        const auto observe = [&] {
             const Scene scene = b.scene();
             if (!scene.pies.empty())
                 since.emplace(scene.pies.back().title + u", "_s + scene.pies.back().details, play.wallUs);
             return since.contains(u"1:2 committed, 3 of 3 ACKs"_s);
         };
-        play.secondsUntil(look, [&b](const trace::Batch& news) { b.run.append(news); });
+        play.secondsUntil(observe, [&b](const trace::Batch& batch) { b.run.append(batch); });
         QVERIFY(since.contains(u"1:2 proposed, 1 of 3 ACKs"_s));
         QVERIFY(since.contains(u"1:2 committed, 2 of 3 ACKs"_s));
         const qint64 seen = since[u"1:2 committed, 3 of 3 ACKs"_s] - since[u"1:2 committed, 2 of 3 ACKs"_s];
@@ -135,26 +135,26 @@ private slots:
     }
 
     /// The number says how many acks the leader has, before the commit as after it, and so does the sentence.
-    void the_counter_of_a_write_has_one_meaning() {
-        Bench b(5);
+    void writeCounterAlwaysCountsAcks() {
+        Fixture b(5);
         b.writer.writeNext();
-        QStringList said;
+        QStringList counters;
         for (int i = 0; i < 2000; ++i) {
             b.pass(1);
             const Scene scene = b.scene();
             if (scene.pies.empty()) continue;
             const PieItem& pie = scene.pies.back();
-            const auto have = std::ranges::count_if(pie.slices, &SliceItem::confirmed);
-            QCOMPARE(pie.details, u"%1 of 5 ACKs"_s.arg(have));
-            if (said.isEmpty() || said.last() != pie.details) said << pie.details;
+            const auto acks = std::ranges::count_if(pie.slices, &SliceItem::confirmed);
+            QCOMPARE(pie.details, u"%1 of 5 ACKs"_s.arg(acks));
+            if (counters.isEmpty() || counters.last() != pie.details) counters << pie.details;
         }
-        QVERIFY(said.size() > 3 && std::ranges::is_sorted(said));
-        QCOMPARE(said.last(), u"5 of 5 ACKs"_s);
+        QVERIFY(counters.size() > 3 && std::ranges::is_sorted(counters));
+        QCOMPARE(counters.last(), u"5 of 5 ACKs"_s);
     }
 
     /// Only the picture says that the ensemble is split. Other faults have their words in the row.
-    void a_split_is_named() {
-        Bench b(5);
+    void statusDescribesActiveFaults() {
+        Fixture b(5);
         ZabButtonRow row(b.context, b.writer);
         const auto status = [&row, &b] {
             emit b.live.refreshRequested();
@@ -175,8 +175,8 @@ private slots:
         QCOMPARE(status(), u"2 active fault(s)"_s);
     }
 
-    void the_past_says_what_the_present_does() {
-        Bench b;
+    void historyStatusDescribesLiveRun() {
+        Fixture b;
         ZabButtonRow row(b.context, b.writer);
         LiveCommandSink sink(b, b.run.index);
         const auto* status = row.findChild<QLabel*>();
@@ -184,12 +184,12 @@ private slots:
         b.run.index.seekToTime(VirtualTime::ofMs(1000));
         QVERIFY2(status->text().isEmpty(), qPrintable(status->text()));  // this sink takes commands in the past, too
         ZabButtonRow real(Context{b.run, sink, b.live}, b.writer);
-        const auto* said = real.findChild<QLabel*>();
-        QCOMPARE(said->text(), u"Viewing history. The simulation is still running."_s);
+        const auto* realStatus = real.findChild<QLabel*>();
+        QCOMPARE(realStatus->text(), u"Viewing history. The simulation is still running."_s);
         b.live.setSpeedSetting({true, true, 1});
-        QCOMPARE(said->text(), u"Viewing history. The simulation is paused."_s);
+        QCOMPARE(realStatus->text(), u"Viewing history. The simulation is paused."_s);
         b.live.setCapabilities({});
-        QCOMPARE(said->text(), u"Viewing history. The servers are still running."_s);
+        QCOMPARE(realStatus->text(), u"Viewing history. The servers are still running."_s);
     }
 };
 

@@ -12,7 +12,7 @@
 #include "app/workspaces/learn/lesson_progress.h"
 #include "app/workspaces/learn/task_hint.h"
 #include "app/workspaces/learn/worksheet.h"
-#include "tests/support/own_settings.h"
+#include "tests/support/temporary_settings.h"
 
 namespace tst_learn {
 
@@ -31,7 +31,7 @@ LessonPage page(const char* question, const char* task) {
 struct Fixture {
     LessonState state{Lesson{u"/somewhere/two.scenario"_s, {"Two"}, {page("first", "crash it"), page("second", "")}}};
     LessonPanel column{state};
-    QSignalSpy wentOn{&state, &LessonState::continueRequested};
+    QSignalSpy advanced{&state, &LessonState::continueRequested};
 
     Fixture() {
         column.resize(column.width(), 700);
@@ -47,18 +47,18 @@ struct Fixture {
 
 class TestLearn : public QObject {
     Q_OBJECT
-    const test::OwnSettings m_settings;
+    const test::TemporarySettings m_settings;
 
 private slots:
     void init() { QSettings().clear(); }
 
-    void next_waits_for_the_guess_and_the_task() {
+    void nextRequiresAnswerAndTask() {
         Fixture d;
         QVERIFY(!d.button("lessonNext").isEnabled());
         QVERIFY(!d.button("lessonDoIt").isVisible());
         d.click("lessonChoice1");
         d.click("lessonChoice2");  // may be changed until the task is done
-        QCOMPARE(d.wentOn.count(), 1);
+        QCOMPARE(d.advanced.count(), 1);
         QVERIFY(!d.button("lessonNext").isEnabled());
         d.state.setPosition({1, Stage::Task, {"kill 3"}});
         QVERIFY(d.button("lessonDoIt").isVisible());
@@ -74,11 +74,11 @@ private slots:
         QVERIFY(d.button("lessonNext").isEnabled());
         d.click("lessonNext");
         d.click("lessonNext");  // a double click leaves one place, not two
-        QCOMPARE(d.wentOn.count(), 2);
+        QCOMPARE(d.advanced.count(), 2);
     }
 
     /// A presentation remote has no other key than Page Down.
-    void keys_lead_through_a_step() {
+    void stepCanBeCompletedWithKeyboard() {
         Fixture d;
         d.column.activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&d.column));
@@ -96,21 +96,21 @@ private slots:
         QTest::keyClick(&d.column, Qt::Key_1);
         QCOMPARE(d.state.guess(), 1);
         QTest::keyClick(&d.column, Qt::Key_PageDown);
-        QCOMPARE(d.wentOn.count(), 2);
+        QCOMPARE(d.advanced.count(), 2);
     }
 
-    void a_page_without_a_task_waits_for_next() {
+    void pageWithoutTaskWaitsForNext() {
         Fixture d;
         d.state.setPosition({2, Stage::Question});
         QVERIFY(!d.button("lessonNext").isEnabled());
         d.click("lessonChoice1");
-        QCOMPARE(d.wentOn.count(), 0);
+        QCOMPARE(d.advanced.count(), 0);
         QVERIFY(d.button("lessonNext").isEnabled());
         d.click("lessonNext");
-        QCOMPARE(d.wentOn.count(), 1);
+        QCOMPARE(d.advanced.count(), 1);
     }
 
-    void each_guess_has_its_answer_data() {
+    void eachAnswerHasFeedback_data() {
         QTest::addColumn<int>("choice");
         QTest::addColumn<QString>("title");
         QTest::addColumn<QString>("feedback");
@@ -118,7 +118,7 @@ private slots:
         QTest::newRow("right") << 1 << u"Correct."_s << u"explanation"_s;
         QTest::newRow("also wrong") << 2 << u"Not quite."_s << u"since\n\nexplanation"_s;
     }
-    void each_guess_has_its_answer() {
+    void eachAnswerHasFeedback() {
         QFETCH(int, choice);
         QFETCH(QString, title);
         QFETCH(QString, feedback);
@@ -139,7 +139,7 @@ private slots:
         QCOMPARE(correctAnswerCount(d.state.lesson().file), choice == 1 ? 1 : 0);
     }
 
-    void a_pause_and_the_past_say_what_leads_on() {
+    void explainsHowToContinueFromPauseAndHistory() {
         Fixture d;
         d.state.setPosition({1, Stage::Task, {"kill 3"}});
         d.column.setPlaybackState(LessonPanel::PlaybackState::ViewingHistory);
@@ -150,7 +150,7 @@ private slots:
         QVERIFY(d.text("lessonVerdict").contains(u"Resume"_s));
     }
 
-    void back_leads_to_the_begin_of_a_step() {
+    void backReturnsToStartOfStep() {
         Fixture d;
         QSignalSpy back(&d.column, &LessonPanel::backRequested);
         QVERIFY(!d.button("lessonBack").isEnabled());
@@ -170,7 +170,7 @@ private slots:
     }
 
     /// In the words of the node's menu.
-    void a_hint_names_node_and_entry() {
+    void hintNamesNodeAndMenuItem() {
         const auto hintText = [](const std::vector<std::string>& task) { return hintFor(task, trace::Tables()).text; };
         QCOMPARE(hintText({"cut 3<->1,2,3"}), u"Right-click, then Isolate"_s);
         QCOMPARE(hintText({"client amy at 1", "client amy: create /hello a"}), u"Right-click, then Write here"_s);
@@ -197,11 +197,11 @@ private slots:
     }
 
     void worksheetPutsAnswerKeyAfterQuestions() {
-        const QString paper = worksheetHtml(Fixture().state.lesson());
-        const qsizetype answers = paper.indexOf(u"Answer key: Two"_s);
-        QVERIFY(paper.indexOf(u"second"_s) < answers);
-        for (const QString& told : {u"because"_s, u"explanation"_s})
-            QVERIFY(paper.indexOf(told) > answers);
+        const QString html = worksheetHtml(Fixture().state.lesson());
+        const qsizetype answers = html.indexOf(u"Answer key: Two"_s);
+        QVERIFY(html.indexOf(u"second"_s) < answers);
+        for (const QString& solution : {u"because"_s, u"explanation"_s})
+            QVERIFY(html.indexOf(solution) > answers);
     }
 
     void shortPanelKeepsCorrectAndSelectedAnswers() {

@@ -20,19 +20,19 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Bench : RunFixture {
-    QStringList begun;  ///< commands by which the page has begun recipes
+struct Fixture : RunFixture {
+    QStringList started;  ///< commands by which the page has begun recipes
     int explored = 0;
     std::shared_ptr<RecipeSelection> shown = std::make_shared<RecipeSelection>();
-    int goneOn = 0;
+    int resumed = 0;
     int hurried = 0;
     RecipePage page{context,
                     shown,
-                    {[this](const command::RunRecipe& recipe) { begun << commandText(recipe); }, [this] { ++explored; },
-                     [this] { ++goneOn; }, [this](command::Recipe) { ++hurried; }}};
+                    {[this](const command::RunRecipe& recipe) { started << commandText(recipe); },
+                     [this] { ++explored; }, [this] { ++resumed; }, [this](command::Recipe) { ++hurried; }}};
     RecipeButtonRow row{context, shown};
 
-    Bench() {
+    Fixture() {
         page.resize(1360, 600);
         page.show();
         QCoreApplication::processEvents();
@@ -55,8 +55,8 @@ struct Bench : RunFixture {
             out << card.title + u": "_s + card.state;
         return out;
     }
-    static qsizetype count(const RecipeScene& scene, RecipeArrow::Style look) {
-        return std::ranges::count(scene.arrows, look, &RecipeArrow::style);
+    static qsizetype count(const RecipeScene& scene, RecipeArrow::Style style) {
+        return std::ranges::count(scene.arrows, style, &RecipeArrow::style);
     }
 };
 
@@ -67,33 +67,33 @@ class TstRecipes : public QObject {
 
 private slots:
     /// A page makes its first scene after it is shown, and a paint event may come in between.
-    void a_canvas_without_a_scene_is_painted() {
+    void paintsCanvasWithoutScene() {
         RecipeCanvas canvas(nullptr);
         QVERIFY(!canvas.grab().isNull());
     }
 
-    void the_page_begins_once_and_shows_the_queue() {
-        Bench b;
-        QCOMPARE(b.begun, QStringList{u"recipe lock /lock"_s});
+    void startsRecipeOnceAndShowsQueue() {
+        Fixture b;
+        QCOMPARE(b.started, QStringList{u"recipe lock /lock"_s});
         b.page.hide();
         b.page.show();
         QCoreApplication::processEvents();
-        QCOMPARE(b.begun, QStringList{u"recipe lock /lock"_s});
+        QCOMPARE(b.started, QStringList{u"recipe lock /lock"_s});
         b.press("lockAdd");
         QCOMPARE(b.lines.last(), u"recipe lock /lock"_s);
         const RecipeScene& scene = b.after(2000);
-        QCOMPARE(Bench::cards(scene),
+        QCOMPARE(Fixture::cards(scene),
                  (QStringList{u"ada: holds the lock"_s, u"bob: waiting"_s, u"cem: waiting"_s, u"dan: waiting"_s}));
-        QCOMPARE(Bench::count(scene, RecipeArrow::Style::Watch), 3);
-        QCOMPARE(Bench::count(scene, RecipeArrow::Style::Written), 1);
+        QCOMPARE(Fixture::count(scene, RecipeArrow::Style::Watch), 3);
+        QCOMPARE(Fixture::count(scene, RecipeArrow::Style::Written), 1);
         b.press("lockRelease");
-        QCOMPARE(Bench::cards(b.after(2000)).first(), u"bob: holds the lock"_s);
+        QCOMPARE(Fixture::cards(b.after(2000)).first(), u"bob: holds the lock"_s);
         b.press("openInExplore");
         QCOMPARE(b.explored, 1);
     }
 
-    void an_expired_client_is_not_said_to_hold_the_lock() {
-        Bench b;
+    void expiredClientIsNotReportedAsHolder() {
+        Fixture b;
         b.executeCommand("recipe lock /lock");
         b.pass(2000);
         b.executeCommand("delay client bob 400ms");
@@ -113,12 +113,12 @@ private slots:
 
     /// A look at the recipes writes nothing into a run that the user works with.
     void asksBeforeStartingRecipeInModifiedRun() {
-        Bench b;
+        Fixture b;
         b.executeCommand("client eve at 1");
         b.executeCommand("client eve: create /a");
         b.pass(1000);
         b.press("recipe-registry");
-        QCOMPARE(b.begun, QStringList{u"recipe lock /lock"_s});  // by itself, when nobody had done anything
+        QCOMPARE(b.started, QStringList{u"recipe lock /lock"_s});  // by itself, when nobody had done anything
         const RecipeScene offered = b.after(0);
         QVERIFY2(offered.showsStartButton && offered.placeholder.contains(u"/services"_s),
                  qPrintable(offered.placeholder));
@@ -131,12 +131,12 @@ private slots:
         QVERIFY(!b.after(2000).showsStartButton);
         QCOMPARE(b.page.focusWidget(), b.page.findChild<RecipeCanvas*>());
         b.press("recipe-names");  // recipes are wanted by now
-        QCOMPARE(b.begun.last(), u"recipe names /names"_s);
+        QCOMPARE(b.started.last(), u"recipe names /names"_s);
     }
 
     /// The story of the mock: the holder is frozen, loses the lock, wakes up, and is refused.
-    void a_frozen_holder_is_refused() {
-        Bench b;
+    void fencingRejectsThawedHolder() {
+        Fixture b;
         b.executeCommand("recipe lock /lock clients=3");
         b.after(2000);
         b.press("lockFreeze");
@@ -147,31 +147,31 @@ private slots:
                  qPrintable(frozen.cards.back().state));
         b.press("lockFreeze");
         QCOMPARE(b.lines.last(), u"thaw client ada"_s);
-        const RecipeScene woken = b.after(1000);
-        QCOMPARE(Bench::count(woken, RecipeArrow::Style::Rejected), 1);
-        QCOMPARE(Bench::count(b.after(30'000), RecipeArrow::Style::Rejected), 0);
+        const RecipeScene thawed = b.after(1000);
+        QCOMPARE(Fixture::count(thawed, RecipeArrow::Style::Rejected), 1);
+        QCOMPARE(Fixture::count(b.after(30'000), RecipeArrow::Style::Rejected), 0);
     }
 
     /// The old holder runs again before the next one has heard that the lock is free.
-    void a_holder_that_wakes_at_once_writes_too_late() {
-        Bench b;
+    void staleWriteBeforeNewHolderGoesUndetected() {
+        Fixture b;
         b.executeCommand("recipe lock /lock clients=3");
         b.after(2000);
         b.press("lockFreeze");
         for (int ms = 0; ms < 8000 && b.after(1).cards.front().title == u"ada"_s; ++ms)
             ;
-        QCOMPARE(Bench::cards(b.after(0)).first(), u"bob: first, not notified"_s);
+        QCOMPARE(Fixture::cards(b.after(0)).first(), u"bob: first, not notified"_s);
         QVERIFY(!b.row.findChild<QAbstractButton*>(u"lockCrash"_s)->isEnabled());
         b.press("lockFreeze");
         QCOMPARE(b.lines.last(), u"thaw client ada"_s);
-        const RecipeScene& woken = b.after(3000);
-        QCOMPARE(Bench::count(woken, RecipeArrow::Style::StaleWrite), 1);
-        QCOMPARE(woken.cards.back().style, RecipeCard::Style::Stale);
-        QVERIFY(woken.cards.back().state.contains(u"had not written yet"_s));
+        const RecipeScene& thawed = b.after(3000);
+        QCOMPARE(Fixture::count(thawed, RecipeArrow::Style::StaleWrite), 1);
+        QCOMPARE(thawed.cards.back().style, RecipeCard::Style::Stale);
+        QVERIFY(thawed.cards.back().state.contains(u"had not written yet"_s));
     }
 
-    void without_its_fence_the_file_takes_the_late_write() {
-        Bench b;
+    void acceptsStaleWriteWithoutFencing() {
+        Fixture b;
         b.executeCommand("recipe lock /lock clients=3");
         b.after(2000);
         b.press("lockFence");
@@ -179,30 +179,30 @@ private slots:
         b.press("lockFreeze");
         b.after(8000);
         b.press("lockFreeze");
-        const RecipeScene& woken = b.after(1000);
-        QCOMPARE(Bench::count(woken, RecipeArrow::Style::StaleWrite), 1);
-        QVERIFY(woken.cards.back().state.contains(u"overwrote"_s));
+        const RecipeScene& thawed = b.after(1000);
+        QCOMPARE(Fixture::count(thawed, RecipeArrow::Style::StaleWrite), 1);
+        QVERIFY(thawed.cards.back().state.contains(u"overwrote"_s));
         b.press("lockFence");
         QCOMPARE(b.lines.last(), u"recipe lock /lock fence=on"_s);
     }
 
     /// Until its znode is gone, the client that releases the lock looks like the holder.
-    void a_release_and_a_crash_do_not_look_like_a_beginner() {
-        Bench b;
+    void releasingOrCrashedHolderKeepsHolderStyle() {
+        Fixture b;
         b.executeCommand("recipe lock /lock clients=3");
         b.after(2000);
         b.press("lockRelease");
-        QCOMPARE(Bench::cards(b.after(1)).first(), u"ada: releasing the lock"_s);
+        QCOMPARE(Fixture::cards(b.after(1)).first(), u"ada: releasing the lock"_s);
         QCOMPARE(b.after(0).cards.front().style, RecipeCard::Style::Holder);
         b.after(2000);
         b.press("lockCrash");
-        QCOMPARE(Bench::cards(b.after(1)).first(), u"bob: crashed"_s);
+        QCOMPARE(Fixture::cards(b.after(1)).first(), u"bob: crashed"_s);
         QCOMPARE(b.after(0).cards.front().style, RecipeCard::Style::Holder);
     }
 
     /// The lock of clients that tell nothing of what they take for true, as those of other programs do.
     void externalClientStaysVisibleAfterLosingLock() {
-        Bench b;
+        Fixture b;
         b.executeCommand("client zoe at 1");
         b.executeCommand("client zoe: create /jobs");
         b.executeCommand("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
@@ -224,8 +224,8 @@ private slots:
         QVERIFY(b.after(600'000).cards.back().style != RecipeCard::Style::Stale);
     }
 
-    void a_holder_that_is_cut_off_stays_in_sight_without_a_queue() {
-        Bench b;
+    void isolatedHolderStaysVisibleWithEmptyQueue() {
+        Fixture b;
         b.executeCommand("client zoe at 1");
         b.executeCommand("client zoe: create /jobs");
         b.executeCommand("client zoe: create -e -s /jobs/zoe-lock- \"zoe\"");
@@ -243,15 +243,15 @@ private slots:
                  qPrintable(b.after(0).cards.at(0).state));
     }
 
-    void a_connected_program_has_no_bar_for_its_session() {
+    void connectedClientHasNoSessionBar() {
         RecipeCard card;
         card.setSessionState({SessionLifetime::State::Renewed, VirtualTime::ofMs(6000), false, true}, 6000);
         QVERIFY(!card.timeoutFraction);
         QCOMPARE(card.sessionText, u"session timeout 6 s"_s);
     }
 
-    void a_narrow_page_has_brief_names() {
-        Bench b;
+    void narrowPageUsesShortNames() {
+        Fixture b;
         const auto* button = b.page.findChild<QAbstractButton*>(u"recipe-config"_s);
         b.page.setFixedWidth(800);
         QCOMPARE(button->text(), u"Config"_s);
@@ -260,13 +260,13 @@ private slots:
     }
 
     void herdPanelSwitchesWakeMode() {
-        Bench b;
+        Fixture b;
         b.executeCommand("recipe lock /lock");
         b.after(2000);
         b.press("wakeAll");
         QCOMPARE(b.lines.last(), u"recipe lock /lock wake=all"_s);
         const RecipeScene herd = b.after(1000);
-        QVERIFY(Bench::count(herd, RecipeArrow::Style::Herd) >= 2);
+        QVERIFY(Fixture::count(herd, RecipeArrow::Style::Herd) >= 2);
         b.press("wakeMany");
         QCOMPARE(b.lines.last(), u"recipe lock /lock clients=50"_s);
         QCOMPARE(b.after(3000).overflows.size(), std::size_t{1});
@@ -275,8 +275,8 @@ private slots:
     }
 
     /// A long queue has no card for everybody, but one for the program that the user runs.
-    void the_program_of_the_user_is_not_left_out() {
-        Bench b;
+    void longQueueKeepsUserClientVisible() {
+        Fixture b;
         b.executeCommand("recipe lock /lock clients=12");
         b.after(2000);
         b.executeCommand("client zoe at 1");
@@ -289,7 +289,7 @@ private slots:
     }
 
     /// No card lies over another one or leaves the picture, in any size of the window.
-    void cards_have_room_data() {
+    void cardsFitWithoutOverlap_data() {
         QTest::addColumn<QSize>("size");
         QTest::addColumn<QByteArray>("recipe");
         for (const QSize size :
@@ -299,17 +299,17 @@ private slots:
                 QTest::newRow(qPrintable(u"%1x%2 %3"_s.arg(size.width()).arg(size.height()).arg(QLatin1String(recipe))))
                     << size << QByteArray(recipe);
     }
-    void cards_have_room() {
+    void cardsFitWithoutOverlap() {
         QFETCH(QSize, size);
         QFETCH(QByteArray, recipe);
-        Bench b;
+        Fixture b;
         b.page.resize(size);
         b.press("recipe-" + recipe.left(recipe.indexOf(' ')));
         b.executeCommand("recipe " + recipe.toStdString() + " clients=20");
         b.after(2000);
         b.executeCommand(recipe.startsWith("registry") ? "freeze client web-1" : "freeze client ada");
         const RecipeScene scene = b.after(8000);
-        const QRectF room({}, b.page.findChild<RecipeCanvas*>()->sceneSize());
+        const QRectF bounds({}, b.page.findChild<RecipeCanvas*>()->sceneSize());
         std::vector<QRectF> boxes;
         if (scene.resource) boxes.push_back(scene.resource->box);
         for (const RecipeOverflow& rest : scene.overflows)
@@ -317,53 +317,53 @@ private slots:
         for (const RecipeCard& card : scene.cards)
             boxes.push_back(card.box);
         for (std::size_t i = 0; i < boxes.size(); ++i) {
-            QVERIFY2(room.contains(boxes[i]), qPrintable(QString::number(i)));
+            QVERIFY2(bounds.contains(boxes[i]), qPrintable(QString::number(i)));
             for (std::size_t j = 0; j < i; ++j)
                 QVERIFY2(!boxes[i].intersects(boxes[j]), qPrintable(u"%1 %2"_s.arg(i).arg(j)));
         }
     }
 
-    void a_leader_that_was_frozen_still_believes_that_it_leads() {
-        Bench b;
+    void frozenLeaderStillBelievesItIsLeader() {
+        Fixture b;
         b.press("recipe-election");
-        QCOMPARE(b.begun.last(), u"recipe election /election"_s);
+        QCOMPARE(b.started.last(), u"recipe election /election"_s);
         b.executeCommand("recipe lock /lock clients=2");
         b.press("electionAdd");
-        QCOMPARE(Bench::cards(b.after(2000)).first(), u"cem: leader"_s);
+        QCOMPARE(Fixture::cards(b.after(2000)).first(), u"cem: leader"_s);
         b.press("electionResign");
-        QCOMPARE(Bench::cards(b.after(2000)).first(), u"dan: leader"_s);
+        QCOMPARE(Fixture::cards(b.after(2000)).first(), u"dan: leader"_s);
         b.press("electionFreeze");
         const RecipeScene& scene = b.after(8000);
         QCOMPARE(scene.cards.front().title, u"eve"_s);
         QVERIFY2(scene.cards.back().state.endsWith(u"believes it is the leader."_s),
                  qPrintable(scene.cards.back().state));
         b.press("recipe-lock");
-        QCOMPARE(Bench::cards(b.after(0)).first(), u"ada: holds the lock"_s);
+        QCOMPARE(Fixture::cards(b.after(0)).first(), u"ada: holds the lock"_s);
     }
 
     /// ada and bob look services up.
-    void a_registry_forgets_slowly() {
-        Bench b;
+    void crashedInstanceStaysRegisteredUntilExpiry() {
+        Fixture b;
         b.press("recipe-registry");
         b.press("registryAdd");
         QCOMPARE(b.lines.last(), u"recipe registry /services"_s);
-        QCOMPARE(Bench::cards(b.after(2000)),
+        QCOMPARE(Fixture::cards(b.after(2000)),
                  (QStringList{u"orders-1: registered"_s, u"orders-2: registered"_s, u"orders-3: registered"_s,
                               u"web-1: Up to date with 3 instance(s)."_s, u"web-2: Up to date with 3 instance(s)."_s}));
         b.press("registryCrash");
-        QCOMPARE(Bench::cards(b.after(2000)).at(2), u"orders-3: crashed, registered"_s);
+        QCOMPARE(Fixture::cards(b.after(2000)).at(2), u"orders-3: crashed, registered"_s);
         b.press("registryFreeze");
         QCOMPARE(b.lines.last(), u"freeze client web-2"_s);
-        QCOMPARE(Bench::cards(b.after(6000)),
+        QCOMPARE(Fixture::cards(b.after(6000)),
                  (QStringList{u"orders-1: registered"_s, u"orders-2: registered"_s,
                               u"web-1: Up to date with 2 instance(s)."_s, u"web-2: Still sees orders-3 as up."_s}));
         b.press("registryFreeze");
-        QCOMPARE(Bench::cards(b.after(2000)).last(), u"web-2: Up to date with 2 instance(s)."_s);
+        QCOMPARE(Fixture::cards(b.after(2000)).last(), u"web-2: Up to date with 2 instance(s)."_s);
     }
 
     /// The registry of clients that are not told to run a recipe.
-    void the_registry_of_another_program_appears_by_itself() {
-        Bench b;
+    void detectsExternalRegistry() {
+        Fixture b;
         b.press("recipe-registry");
         b.executeCommand("client zoe at 1");
         b.executeCommand("client zoe: create /apps");
@@ -371,27 +371,27 @@ private slots:
         b.executeCommand("client yan at 2");
         b.pass(500);
         b.executeCommand("client yan: ls -w /apps");
-        QCOMPARE(Bench::cards(b.after(500)),
+        QCOMPARE(Fixture::cards(b.after(500)),
                  (QStringList{u"billing: registered"_s, u"yan: Up to date with 1 instance(s)."_s}));
         QVERIFY(b.row.findChild<QAbstractButton*>(u"registryAdd"_s)->isEnabled());
     }
 
-    void values_that_nobody_saw() {
-        Bench b;
+    void showsSkippedConfigValues() {
+        Fixture b;
         b.press("recipe-config");
         b.press("configAdd");
-        QCOMPARE(Bench::cards(b.after(2000)),
+        QCOMPARE(Fixture::cards(b.after(2000)),
                  (QStringList{u"(empty): no longer in use"_s, u"v1: cached by 3 client(s)"_s, u"bob: up to date"_s,
                               u"cem: up to date"_s, u"dan: up to date"_s}));
         b.press("configFreeze");
         b.press("configBurst");
-        const QStringList cards = Bench::cards(b.after(2000));
+        const QStringList cards = Fixture::cards(b.after(2000));
         QCOMPARE(cards.mid(2, 2), (QStringList{u"v3: never read"_s, u"v4: cached by 2 client(s)"_s}));
         QCOMPARE(cards.last(), u"dan: still has v1"_s);
     }
 
-    void names_come_twice_below_a_new_parent() {
-        Bench b;
+    void namesRepeatUnderRecreatedParent() {
+        Fixture b;
         b.press("recipe-names");
         b.press("namesTake");
         QCOMPARE(b.after(2000).cards.size(), std::size_t{4});
@@ -407,8 +407,8 @@ private slots:
         QCOMPARE(std::ranges::count(again.cards, RecipeCard::Style::Bad, &RecipeCard::style), 8);
     }
 
-    void names_that_are_deleted_do_not_look_alive() {
-        Bench b;
+    void marksDeletedNames() {
+        Fixture b;
         b.press("recipe-names");
         b.executeCommand("client zoe at 1");
         b.executeCommand("client zoe: create /names");
@@ -416,44 +416,45 @@ private slots:
         b.executeCommand("client zoe: create -s /names/zoe-");
         b.pass(500);
         b.executeCommand("client zoe: delete /names/zoe-0000000000");
-        QCOMPARE(Bench::cards(b.after(500)), (QStringList{u"1: zoe-0000000001"_s, u"0: deleted"_s}));
+        QCOMPARE(Fixture::cards(b.after(500)), (QStringList{u"1: zoe-0000000001"_s, u"0: deleted"_s}));
     }
 
-    void an_empty_value_is_said_to_be_empty() {
-        Bench b;
+    void labelsEmptyValue() {
+        Fixture b;
         b.press("recipe-config");
         b.executeCommand("recipe config /config clients=2");
         b.after(2000);
         b.executeCommand("freeze client bob");
         b.executeCommand("recipe config /config value=blue");
-        QCOMPARE(Bench::cards(b.after(1000)).last(), u"bob: still has (empty)"_s);
+        QCOMPARE(Fixture::cards(b.after(1000)).last(), u"bob: still has (empty)"_s);
     }
 
     /// The panel beside the picture, too, speaks of what is shown.
-    void an_election_speaks_of_leader_and_candidates() {
-        Bench b;
+    void electionUsesLeaderTerminology() {
+        Fixture b;
         b.press("recipe-election");
         b.press("electionAdd");
         QVERIFY(b.after(2000).resource->note.contains(u"leader"_s));
         const auto* panel = b.page.findChild<QWidget*>(u"wakePanel"_s);
-        QStringList said;
+        QStringList texts;
         for (const QLabel* each : panel->findChildren<QLabel*>())
-            said << each->text();
+            texts << each->text();
         for (const QAbstractButton* each : panel->findChildren<QAbstractButton*>())
-            said << each->text() << each->accessibleDescription() << each->toolTip();
-        QVERIFY2(said.filter(u"leader"_s).size() == 2, qPrintable(said.join(u'\n')));
-        QVERIFY2(said.filter(u"lock"_s).isEmpty() && said.filter(u"holder"_s).isEmpty(), qPrintable(said.join(u'\n')));
+            texts << each->text() << each->accessibleDescription() << each->toolTip();
+        QVERIFY2(texts.filter(u"leader"_s).size() == 2, qPrintable(texts.join(u'\n')));
+        QVERIFY2(texts.filter(u"lock"_s).isEmpty() && texts.filter(u"holder"_s).isEmpty(),
+                 qPrintable(texts.join(u'\n')));
     }
 
     /// While time stands still, new clients cannot arrive.
-    void a_pause_is_named_and_can_be_ended() {
-        Bench b;
+    void showsPauseAndOffersResume() {
+        Fixture b;
         b.live.setSpeedSetting({true});
         b.press("lockAdd");
         QVERIFY2(b.after(0).placeholder.contains(u"4 client(s) still connecting"_s),
                  qPrintable(b.after(0).placeholder));
         b.press("recipeGoOn");
-        QCOMPARE(b.goneOn, 1);
+        QCOMPARE(b.resumed, 1);
         b.live.setSpeedSetting({});
         QVERIFY(!b.after(2000).showsResumeButton);
         b.live.setSpeedSetting({true});
@@ -462,8 +463,8 @@ private slots:
         QVERIFY2(b.after(0).subtitle.contains(u"1 client(s) still connecting"_s), qPrintable(b.after(0).subtitle));
     }
 
-    void a_lock_of_two_libraries_warns() {
-        Bench b;
+    void warnsAboutMixedLockLibraries() {
+        Fixture b;
         b.executeCommand("recipe lock /lock clients=2");
         b.executeCommand("client zoe at 1");
         b.after(2000);
@@ -471,12 +472,12 @@ private slots:
         b.executeCommand("client zoe: create -e -s /lock/_c_1-lock- zoe");
         const RecipeScene& scene = b.after(500);
         QVERIFY(scene.isWarning && scene.subtitle.contains(u"do not exclude each other"_s));
-        QCOMPARE(Bench::cards(scene).last(), u"zoe: holds the lock"_s);
+        QCOMPARE(Fixture::cards(scene).last(), u"zoe: holds the lock"_s);
     }
 
     /// Where programs can connect, the code has their addresses. Elsewhere the panel says that nobody listens.
-    void the_code_names_ports_at_which_somebody_listens() {
-        Bench b;
+    void sampleCodeUsesOpenPorts() {
+        Fixture b;
         b.press("showCode");
         const auto* note = b.page.findChild<QWidget*>(u"recipeNoPorts"_s);
         QVERIFY(note->isVisible());
@@ -485,8 +486,8 @@ private slots:
         QVERIFY(b.page.findChild<QPlainTextEdit*>(u"recipeCode"_s)->toPlainText().contains(u"127.0.0.1:4181\""_s));
     }
 
-    void another_lock_can_be_chosen() {
-        Bench b;
+    void selectsAnotherLock() {
+        Fixture b;
         b.executeCommand("recipe lock /lock");
         b.executeCommand("client zoe at 1");
         b.executeCommand("client zoe: create /jobs");

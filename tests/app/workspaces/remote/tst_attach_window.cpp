@@ -24,8 +24,8 @@
 #include "app/workspaces/remote/session_table.h"
 #include "app/workspaces/remote/subtree_walk.h"
 #include "tests/support/attach_driver.h"
-#include "tests/support/folder_server.h"
-#include "tests/support/own_settings.h"
+#include "tests/support/fake_zookeeper_server.h"
+#include "tests/support/temporary_settings.h"
 
 namespace tst_attach_window {
 
@@ -54,58 +54,58 @@ private slots:
         connect(&m_simulator->backend(), &Backend::endpointsChanged, this,
                 [this](const QList<Endpoint>& now) { m_endpoints = now; });
         m_simulator->start();
-        tell("client ada at 1,2,3");
-        tell("client ada: create /app \"one\"");
-        tell("client ada: create /app/child \"two\"");
-        tell("client ada: create /secret \"three\"");
-        tell("client ada: setacl /secret digest:bob:x:cdrwa");
+        execute("client ada at 1,2,3");
+        execute("client ada: create /app \"one\"");
+        execute("client ada: create /app/child \"two\"");
+        execute("client ada: create /secret \"three\"");
+        execute("client ada: setacl /secret digest:bob:x:cdrwa");
         QTRY_VERIFY_WITH_TIMEOUT(m_endpoints.size() == 3 && m_endpoints[0].port != 0, WaitTimeoutMs);
         QStringList addresses;
         for (const Endpoint& each : std::as_const(m_endpoints))
             addresses << u"127.0.0.1:%1"_s.arg(each.port);
         open(Connection{addresses.join(u',')});
-        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"secret"_s), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"secret"_s), WaitTimeoutMs);
     }
     void cleanup() {
         delete m_window;
         m_simulator.reset();
     }
 
-    void theNamesBelowAZnodeAreReadWhenItIsOpened() {
-        QCOMPARE(below("/app"), QStringList());
+    void loadsChildrenOnExpand() {
+        QCOMPARE(childNamesOf("/app"), QStringList());
         m_tree->expand(rowOf("/app"));
-        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"child"_s}, WaitTimeoutMs);
-        tell("client ada: create /app/second \"\"");
-        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), (QStringList{u"child"_s, u"second"_s}), WaitTimeoutMs);
-        tell("client ada: delete /app/child");
-        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"second"_s}, WaitTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(childNamesOf("/app"), QStringList{u"child"_s}, WaitTimeoutMs);
+        execute("client ada: create /app/second \"\"");
+        QTRY_COMPARE_WITH_TIMEOUT(childNamesOf("/app"), (QStringList{u"child"_s, u"second"_s}), WaitTimeoutMs);
+        execute("client ada: delete /app/child");
+        QTRY_COMPARE_WITH_TIMEOUT(childNamesOf("/app"), QStringList{u"second"_s}, WaitTimeoutMs);
     }
 
     void recreatedZnodeIsListedAgain() {
         m_tree->expand(rowOf("/app"));
-        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"child"_s}, WaitTimeoutMs);
-        tell("client ada: delete /app/child");
-        tell("client ada: delete /app");
+        QTRY_COMPARE_WITH_TIMEOUT(childNamesOf("/app"), QStringList{u"child"_s}, WaitTimeoutMs);
+        execute("client ada: delete /app/child");
+        execute("client ada: delete /app");
         QTRY_VERIFY_WITH_TIMEOUT(!rowOf("/app").isValid(), WaitTimeoutMs);
-        tell("client ada: create /app \"\"");
-        tell("client ada: create /app/other \"\"");
+        execute("client ada: create /app \"\"");
+        execute("client ada: create /app/other \"\"");
         QTRY_VERIFY_WITH_TIMEOUT(rowOf("/app").isValid(), WaitTimeoutMs);
         QCOMPARE(rowOf("/app").siblingAtColumn(1).data().toString(), QString());
         m_tree->expand(rowOf("/app"));
-        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList{u"other"_s}, WaitTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(childNamesOf("/app"), QStringList{u"other"_s}, WaitTimeoutMs);
     }
 
-    void aTypedPathIsFound() {
+    void navigatesToTypedPath() {
         type(u"/app/child"_s);
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), WaitTimeoutMs);
         type(u"/app/none"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"/app/none"_s), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(statusMessage().contains(u"/app/none"_s), WaitTimeoutMs);
         QCOMPARE(editor().path(), std::string("/app/child"));
         QCOMPARE(m_window->findChild<QLineEdit*>(u"attachPath"_s)->text(), u"/app/none"_s);
     }
 
-    void aPathThatIsTypedWhileALongListIsTakenInIsFound() {
-        test::FolderServer server;
+    void navigatesToPathWhileChildrenAreLoading() {
+        test::FakeZooKeeperServer server;
         std::vector<std::string> names;
         for (int i = 60'000; i > 10'000; --i)
             names.push_back(std::to_string(i));
@@ -143,14 +143,14 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(window->isActiveWindow(), WaitTimeoutMs);
     }
 
-    void nothingIsChangedUntilItIsAllowed() {
-        choose("/app");
+    void isReadOnlyUntilChangesAreAllowed() {
+        selectZnode("/app");
         auto* create = m_window->findChild<QAction*>(u"attachCreate"_s);
         QVERIFY(!create->isEnabled());
         auto* text = editor().findChild<QPlainTextEdit*>(u"znodeData"_s);
         QTest::keyClicks(text, u"new"_s);
         QVERIFY(!editor().canSave());
-        allow();
+        allowChanges();
         QVERIFY(create->isEnabled());
         QTest::keyClicks(text, u"new"_s);
         QVERIFY(editor().canSave());
@@ -158,16 +158,16 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(editor().exactUnsavedPaths().empty(), WaitTimeoutMs);
     }
 
-    void keysSaveOrSayWhyNot() {
+    void shortcutsSaveOrExplainReadOnly() {
         QVERIFY(QTest::qWaitForWindowActive(m_window));
-        choose("/app");
+        selectZnode("/app");
         auto* text = part<QPlainTextEdit>("znodeData");
         text->setFocus();
         QTest::keyClick(text, Qt::Key_A);
         QVERIFY(part<QLabel>("znodeNotice")->text().contains(u"Allow changes"_s));
         QTest::keyClick(text, Qt::Key_S, Qt::ControlModifier);
-        QVERIFY(said().contains(u"Allow changes"_s));
-        allow();
+        QVERIFY(statusMessage().contains(u"Allow changes"_s));
+        allowChanges();
         QVERIFY(!part<QLabel>("znodeNotice")->isVisible());
         QVERIFY(part<QLabel>("attachLock")->isVisible());
         QTest::keyClick(text, Qt::Key_A);
@@ -180,9 +180,9 @@ private slots:
         QVERIFY(inSearch<QLineEdit>("znodeFind")->hasFocus());
     }
 
-    void namesAndDataAreSearchedBelowTheChosenZnode() {
-        tell("client ada: create /twofold \"\"");
-        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"twofold"_s), WaitTimeoutMs);
+    void searchesNamesAndDataInSelectedSubtree() {
+        execute("client ada: create /twofold \"\"");
+        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"twofold"_s), WaitTimeoutMs);
         auto* hits = part<QTreeView>("znodeResults");
         search(u"TWO"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), WaitTimeoutMs);
@@ -199,22 +199,22 @@ private slots:
         QTest::keyClick(inSearch<QLineEdit>("znodeFind"), Qt::Key_Escape);
         QTRY_VERIFY_WITH_TIMEOUT(m_tree->currentIndex().isValid(), WaitTimeoutMs);
         QVERIFY(m_tree->isVisible() && m_tree->currentIndex() == rowOf("/app/child"));
-        choose("/app");
+        selectZnode("/app");
         search(u"two"_s);
         QTRY_VERIFY_WITH_TIMEOUT(!isSearching(), WaitTimeoutMs);
         QCOMPARE(test::textsOf(*hits->model()), QStringList{u"/app/child"_s});
     }
 
     /// The request that ends the session comes after all others, so the count is final then.
-    void aSearchAsksOnDemandAndFewAtATime_data() {
+    void searchStartsOnEnterAndLimitsRequestsInFlight_data() {
         QTest::addColumn<bool>("isAsked");
         QTest::newRow("typed without Enter") << false;
         QTest::newRow("stalled server") << true;
     }
-    void aSearchAsksOnDemandAndFewAtATime() {
+    void searchStartsOnEnterAndLimitsRequestsInFlight() {
         QFETCH(bool, isAsked);
-        test::FolderServer server;
-        server.holdsChildren = true;
+        test::FakeZooKeeperServer server;
+        server.stallsChildRequests = true;
         openFolder(server);
         part<QAction>("attachSearch")->trigger();
         QTest::keyClicks(inSearch<QLineEdit>("znodeFind"), u"7"_s);
@@ -226,8 +226,8 @@ private slots:
         QCOMPARE(server.childRequests.load(), isAsked ? SubtreeWalk::MaxInFlight : 0);
     }
 
-    void aStoppedSearchAsksNoMoreAndKeepsItsHits() {
-        test::FolderServer server;
+    void stoppedSearchKeepsResultsAndSendsNoRequests() {
+        test::FakeZooKeeperServer server;
         openFolder(server);
         search(u"1"_s);
         connect(m_window->findChild<SubtreeWalk*>(), &SubtreeWalk::visited, this, [this](const std::string& path) {
@@ -255,16 +255,16 @@ private slots:
     }
 
     void invalidAndDuplicateChildrenAreIgnored() {
-        test::FolderServer server;
+        test::FakeZooKeeperServer server;
         openFolder(server);
         server.setNames({"b", "", "a", "b", "..", "x/y"});
         m_tree->expand(rowOf("/folder"));
-        QTRY_VERIFY_WITH_TIMEOUT(!below("/folder").isEmpty(), WaitTimeoutMs);
-        QCOMPARE(below("/folder"), (QStringList{u"a"_s, u"b"_s}));
+        QTRY_VERIFY_WITH_TIMEOUT(!childNamesOf("/folder").isEmpty(), WaitTimeoutMs);
+        QCOMPARE(childNamesOf("/folder"), (QStringList{u"a"_s, u"b"_s}));
     }
 
     void aWatchFiresOnlyOnce() {
-        test::FolderServer server;
+        test::FakeZooKeeperServer server;
         server.setNames({"a"});
         RemoteClient remote(client::parseConnectString(server.address().toStdString()).value(), {});
         int events = 0;
@@ -284,7 +284,7 @@ private slots:
     }
 
     void aWalkOfAnEndlessTreeStops() {
-        test::FolderServer server;
+        test::FakeZooKeeperServer server;
         server.isEndless = true;
         std::vector<std::string> names;
         for (int i = 0; i < 1000; ++i)
@@ -299,7 +299,7 @@ private slots:
     }
 
     void closingTheWindowEndsItsSession() {
-        test::FolderServer server;
+        test::FakeZooKeeperServer server;
         openFolder(server);
         std::exchange(m_window, nullptr)->close();
         QTRY_COMPARE_WITH_TIMEOUT(server.closedSessions.load(), 1, WaitTimeoutMs);
@@ -308,8 +308,8 @@ private slots:
 
     /// The end of the program goes on only if the window closes at the first request.
     void discardedTextLetsTheWindowCloseAtOnce() {
-        allow();
-        choose("/app");
+        allowChanges();
+        selectZnode("/app");
         QTest::keyClick(part<QPlainTextEdit>("znodeData"), Qt::Key_A);
         m_window->setAttribute(Qt::WA_DeleteOnClose, false);
         QTimer::singleShot(0, m_window, [this] {
@@ -321,25 +321,25 @@ private slots:
     }
 
     /// A znode that was created again can have the version of the old one.
-    void aSaveIsForTheZnodeThatTheTextBeganFrom() {
-        allow();
-        choose("/app");
+    void saveDoesNotOverwriteRecreatedZnode() {
+        allowChanges();
+        selectZnode("/app");
         emit editor().saveRequested("/app/child", "mine", 0, Zxid{});
-        QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"/app/child"_s), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(statusMessage().contains(u"/app/child"_s), WaitTimeoutMs);
         type(u"/app/child"_s);
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), WaitTimeoutMs);
         QCOMPARE(editor().findChild<QPlainTextEdit*>(u"znodeData"_s)->toPlainText(), u"two"_s);
     }
 
-    void theTextOfADeletedZnodeIsFoundAgain() {
-        allow();
+    void keepsUnsavedTextOfDeletedZnode() {
+        allowChanges();
         type(u"/app/child"_s);
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), WaitTimeoutMs);
         auto* text = editor().findChild<QPlainTextEdit*>(u"znodeData"_s);
         QTest::keyClicks(text, u"my "_s);
-        tell("client ada: delete /app/child");
-        QTRY_COMPARE_WITH_TIMEOUT(below("/app"), QStringList(), WaitTimeoutMs);
-        choose("/app");
+        execute("client ada: delete /app/child");
+        QTRY_COMPARE_WITH_TIMEOUT(childNamesOf("/app"), QStringList(), WaitTimeoutMs);
+        selectZnode("/app");
         auto* unsaved = m_window->findChild<QLabel*>(u"znodeUnsaved"_s);
         QVERIFY(unsaved->isVisible());
         emit unsaved->linkActivated(u"/app/child"_s);
@@ -348,18 +348,18 @@ private slots:
         QVERIFY(text->isVisible() && !unsaved->isVisible());
     }
 
-    void nothingIsDeletedOnceChangesAreNotAllowed() {
-        allow();
-        choose("/app");
+    void disallowingChangesCancelsDelete() {
+        allowChanges();
+        selectZnode("/app");
         m_window->findChild<QAction*>(u"attachDelete"_s)->trigger();
         QVERIFY(m_window->findChild<SubtreeWalk*>());
-        allow();  // takes it back
+        allowChanges();  // takes it back
         QTRY_VERIFY_WITH_TIMEOUT(!m_window->findChild<SubtreeWalk*>(), WaitTimeoutMs);
         QVERIFY(!m_window->findChild<DeleteDialog*>());
     }
 
     /// What was asked meanwhile is withdrawn after ten seconds.
-    void anEnsembleThatStartsLateIsReadAllTheSame() {
+    void loadsEnsembleThatStartsLate() {
         SimulatorBackendOptions options = simulatorOptions();
         options.clientPort = 21'720;
         AttachWindow window(Connection{u"127.0.0.1:21720"_s});
@@ -386,24 +386,24 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(test::textsOf(tree, tree.index(0, 0)).contains(u"zookeeper"_s), WaitTimeoutMs);
     }
 
-    void aDeletionTakesWhatIsBelowAndNamesTheNumber() {
-        tell("client ada: create /app/child/leaf \"\"");
-        tell("client ada: create /later \"\"");
-        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"later"_s),
+    void deletesRecursivelyAndShowsCount() {
+        execute("client ada: create /app/child/leaf \"\"");
+        execute("client ada: create /later \"\"");
+        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"later"_s),
                                  WaitTimeoutMs);  // so the window's server has the leaf
-        allow();
-        choose("/app");
+        allowChanges();
+        selectZnode("/app");
         m_window->findChild<QAction*>(u"attachDelete"_s)->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<DeleteDialog*>(), WaitTimeoutMs);
         const QString question = m_window->findChild<QLabel*>(u"deleteQuestion"_s)->text();
         QVERIFY2(question.contains(u"/app"_s) && question.contains(u'2'), qPrintable(question));
         m_window->findChild<QPushButton*>(u"deleteConfirm"_s)->click();
-        QTRY_VERIFY_WITH_TIMEOUT(!below("/").contains(u"app"_s), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(!childNamesOf("/").contains(u"app"_s), WaitTimeoutMs);
     }
 
-    void aNewZnodeIsChosen() {
-        allow();
-        choose("/app");
+    void selectsCreatedZnode() {
+        allowChanges();
+        selectZnode("/app");
         m_window->findChild<QAction*>(u"attachCreate"_s)->trigger();
         auto* name = m_window->findChild<QLineEdit*>(u"newZnodeName"_s);
         name->setText(u"new"_s);
@@ -411,9 +411,9 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/new"), WaitTimeoutMs);
     }
 
-    void theAclIsChanged() {
-        allow();
-        choose("/app");
+    void changesAcl() {
+        allowChanges();
+        selectZnode("/app");
         auto* change = m_window->findChild<QAction*>(u"attachChangeAcl"_s);
         QTRY_VERIFY_WITH_TIMEOUT(change->isEnabled(), WaitTimeoutMs);
         change->trigger();
@@ -426,40 +426,40 @@ private slots:
         QCOMPARE(part<QLabel>("stat4")->text(), u"world:anyone:r, version 1"_s);
     }
 
-    void aLateCreationLeavesTheUserAtTheText() {
-        allow();
-        choose("/app");
+    void lateCreateDoesNotInterruptEditing() {
+        allowChanges();
+        selectZnode("/app");
         m_tree->expand(rowOf("/app"));
         part<QAction>("attachCreate")->trigger();
         QTest::keyClicks(part<QLineEdit>("newZnodeName"), u"late\r"_s);
         QTest::keyClicks(part<QPlainTextEdit>("znodeData"), u"the quick"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(said().contains(u"/app/late"_s), WaitTimeoutMs);
-        QTRY_VERIFY_WITH_TIMEOUT(below("/app").contains(u"late"_s), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(statusMessage().contains(u"/app/late"_s), WaitTimeoutMs);
+        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/app").contains(u"late"_s), WaitTimeoutMs);
         QCOMPARE(part<QLineEdit>("attachPath")->text(), u"/app"_s);
     }
 
     void showsUnsavedTextWhileDisconnected() {
-        allow();
+        allowChanges();
         type(u"/app/child"_s);
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/app/child"), WaitTimeoutMs);
         QTest::keyClicks(part<QPlainTextEdit>("znodeData"), u"mine "_s);
-        choose("/app");
-        tell("kill all");
+        selectZnode("/app");
+        execute("kill all");
         emit part<QLabel>("znodeUnsaved")->linkActivated(u"/app/child"_s);
         QVERIFY(editor().isVisible());
         QVERIFY(part<QPlainTextEdit>("znodeData")->toPlainText().contains(u"mine "_s));
     }
 
-    void aRefusedAclComesBack() {
-        allow();
-        choose("/app");
+    void reopensAclDialogAfterRejection() {
+        allowChanges();
+        selectZnode("/app");
         QTRY_VERIFY_WITH_TIMEOUT(part<QAction>("attachChangeAcl")->isEnabled(), WaitTimeoutMs);
         part<QAction>("attachChangeAcl")->trigger();
         auto* dialog = m_window->findChild<AclDialog*>();
         part<QPushButton>("world:anyone:r")->click();
-        tell("client ada: setacl /app world:anyone:cdra");
-        tell("client ada: create /done \"\"");
-        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"done"_s), WaitTimeoutMs);
+        execute("client ada: setacl /app world:anyone:cdra");
+        execute("client ada: create /done \"\"");
+        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"done"_s), WaitTimeoutMs);
         part<QPushButton>("aclSave")->click();
         QTRY_VERIFY_WITH_TIMEOUT(dialog->isVisible(), WaitTimeoutMs);
         QVERIFY(part<QLabel>("aclRefusal")->text().endsWith(u"world:anyone:cdra"_s));
@@ -469,9 +469,9 @@ private slots:
 
     /// A znode with an ACL opens to its user, and closes once he has signed out.
     void aUserSignsInAndOut() {
-        tell("client ada: create /closed \"hidden\"");
-        tell("client ada: setacl /closed digest:bob:fyVmFCwVbTJYrznoSu1koqYEYF0=:cdrwa");  // bob:secret
-        QTRY_VERIFY_WITH_TIMEOUT(below("/").contains(u"closed"_s), WaitTimeoutMs);
+        execute("client ada: create /closed \"hidden\"");
+        execute("client ada: setacl /closed digest:bob:fyVmFCwVbTJYrznoSu1koqYEYF0=:cdrwa");  // bob:secret
+        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"closed"_s), WaitTimeoutMs);
         m_tree->setCurrentIndex(rowOf("/closed"));
         auto* label = m_window->findChild<QLabel*>(u"attachUnread"_s);
         QTRY_VERIFY_WITH_TIMEOUT(label->text().startsWith(u"/closed"_s), WaitTimeoutMs);
@@ -487,22 +487,22 @@ private slots:
                                  WaitTimeoutMs);
     }
 
-    void aSessionShowsWhatItOwns() {
-        tell("client ada: create -e /app/mine \"\"");
+    void sessionShowsEphemeralCount() {
+        execute("client ada: create -e /app/mine \"\"");
         showSessions();
         QTRY_VERIFY_WITH_TIMEOUT(columnOf("attachSessions", SessionTable::Ephemerals).contains(u"1"_s), WaitTimeoutMs);
     }
 
-    void anUnreadableZnodeSaysWhy() {
+    void unreadableZnodeShowsReason() {
         m_tree->setCurrentIndex(rowOf("/secret"));
         auto* label = m_window->findChild<QLabel*>(u"attachUnread"_s);
         QTRY_VERIFY_WITH_TIMEOUT(label->text().startsWith(u"/secret"_s), WaitTimeoutMs);
     }
 
 private:
-    void tell(const char* text) { m_simulator->execute(command::parse(text).value(), trace::CommandSource::User); }
+    void execute(const char* text) { m_simulator->execute(command::parse(text).value(), trace::CommandSource::User); }
     /// Replaces the window by one into `server`, whose folder gets the children 1000 to 1999.
-    void openFolder(test::FolderServer& server) {
+    void openFolder(test::FakeZooKeeperServer& server) {
         std::vector<std::string> names;
         for (int i = 1000; i < 2000; ++i)
             names.push_back(std::to_string(i));
@@ -522,7 +522,7 @@ private:
     }
     bool isSearching() const { return m_window->findChild<ZnodeSearch*>()->isRunning(); }
 
-    test::OwnSettings m_settings;
+    test::TemporarySettings m_settings;
     std::unique_ptr<BackendHandle> m_simulator;
     QList<Endpoint> m_endpoints;
 };

@@ -5,7 +5,7 @@
 #include <QTest>
 
 #include "app/workspaces/remote/connect_dialog.h"
-#include "tests/support/own_settings.h"
+#include "tests/support/temporary_settings.h"
 
 namespace tst_connect_dialog {
 
@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 class TstConnectDialog : public QObject {
     Q_OBJECT
 private slots:
-    void anAddressThatIsNone() {
+    void rejectsInvalidAddress() {
         ConnectDialog dialog;
         auto* connect = dialog.findChild<QPushButton*>(u"attachConnect"_s);
         QVERIFY(!connect->isEnabled() && problem(dialog).isEmpty());
@@ -27,7 +27,7 @@ private slots:
     }
 
     /// The dialog stays open with all that was typed, and nothing is saved.
-    void aFileThatIsMissing() {
+    void rejectsMissingTlsFile() {
         ConnectDialog dialog;
         dialog.open();
         dialog.setConnection({u"a:1"_s, u"Production"_s, Connection::Color::Red, {true, u"none.pem"_s, {}, {}}});
@@ -36,7 +36,7 @@ private slots:
         QVERIFY(savedConnections().isEmpty());
     }
 
-    void theNextDialogBeginsWithTheLastEnsemble() {
+    void remembersLastConnection() {
         ConnectDialog dialog;
         dialog.setConnection({u"a:1"_s, u"Production"_s, Connection::Color::Red});
         dialog.accept();
@@ -50,7 +50,7 @@ private slots:
 private:
     static QString problem(const QDialog& dialog) { return dialog.findChild<QLabel*>(u"attachProblem"_s)->text(); }
 
-    test::OwnSettings m_settings;
+    test::TemporarySettings m_settings;
 };
 
 QTEST_MAIN(TstConnectDialog)

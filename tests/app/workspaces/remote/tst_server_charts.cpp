@@ -14,7 +14,7 @@ class TstServerCharts : public QObject {
     Q_OBJECT
 private slots:
     /// A server that was away has one place in the legend, and its newest value stands there.
-    void aGapInTheCurve() {
+    void seriesWithGapHasOneLegendEntry() {
         ServerCharts charts({u"a:1"_s, u"b:1"_s});
         charts.resize(800, 500);
         charts.show();

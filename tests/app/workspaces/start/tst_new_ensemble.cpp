@@ -33,12 +33,12 @@ private slots:
         QVERIFY(QTest::qWaitForWindowExposed(m_dialog.get()));
     }
 
-    void typingBeginsWithTheVoters() {
+    void votersFieldHasInitialFocus() {
         QTest::keyClicks(m_dialog->focusWidget(), u"7"_s);
         QCOMPARE(m_dialog->options().simulator.voters, 7);
     }
 
-    void theTextsSayWhatTheFieldsSay() {
+    void previewsMatchFields() {
         QCOMPARE(line(), QString::fromStdString(scenario::formatEnsembleLine({})));
         QCOMPARE(shell(), u"quorumscope --replicas 3 --observers 0 --seed 1 --client-port 2181"_s);
         type(u"newVoters"_s, u"5"_s);
@@ -55,7 +55,7 @@ private slots:
 
     /// Each field reaches the ensemble: the scenario parser reads the same configuration from the line that the dialog
     /// shows.
-    void everySettingIsCarriedThrough() {
+    void appliesEverySetting() {
         const std::initializer_list<std::pair<QString, QString>> values{
             {u"newVoters"_s, u"5"_s},
             {u"newObservers"_s, u"1"_s},
@@ -88,7 +88,7 @@ private slots:
     }
 
     /// The page of Paxos makes an ensemble of Paxos.
-    void paxosIsCarriedThrough() {
+    void appliesPaxosSettings() {
         auto* tabs = m_dialog->findChild<QTabWidget*>();
         tabs->setCurrentIndex(tabs->count() - 2);
         QVERIFY(line().startsWith(u"ensemble paxos proposers=2 acceptors=3 learners=1 seed=1 "_s));
@@ -107,7 +107,7 @@ private slots:
         QVERIFY(line().startsWith(u"ensemble paxos proposers=2 "_s));
     }
 
-    void anApStoreIsCarriedThrough() {
+    void appliesApStoreSettings() {
         auto* tabs = m_dialog->findChild<QTabWidget*>();
         tabs->setCurrentIndex(tabs->count() - 1);
         QVERIFY(line().startsWith(u"ensemble eventual replicas=3 seed=1 "_s));
@@ -131,12 +131,12 @@ private slots:
         QVERIFY(problem().contains(u"Tombstone grace period"_s));
     }
 
-    void whatIsWrongIsNamedAndCannotBegin_data() {
+    void reportsInvalidFieldAndDisablesStart_data() {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("error");
-        const auto row = [](const char* tag, const QString& name, const QString& text, const QString& said) {
-            QTest::newRow(tag) << name << text << said;
+        const auto row = [](const char* tag, const QString& name, const QString& text, const QString& error) {
+            QTest::newRow(tag) << name << text << error;
         };
         row("seed", u"newSeed"_s, u"18446744073709551616"_s, u"Seed: enter a whole number from 0 to"_s);
         row("no seed", u"newSeed"_s, {}, u"Seed"_s);
@@ -152,7 +152,7 @@ private slots:
         row("groups", u"newGroups"_s, u"1|2"_s, u"a voter is not in any group"_s);
         row("port", u"newPort"_s, u"65534"_s, u"First client port: not enough ports below 65536 for 3 node"_s);
     }
-    void whatIsWrongIsNamedAndCannotBegin() {
+    void reportsInvalidFieldAndDisablesStart() {
         QFETCH(QString, name);
         QFETCH(QString, text);
         QFETCH(QString, error);
@@ -184,16 +184,16 @@ private slots:
         QFETCH(QString, name);
         QFETCH(QString, key);
         const auto* box = field<QSpinBox>(name);
-        const auto takes = [&](qint64 value) {
+        const auto accepts = [&](qint64 value) {
             return scenario::parseEnsembleLine(u"ensemble zab %1=%2"_s.arg(key).arg(value).toStdString()).ok();
         };
-        QVERIFY(takes(box->minimum()));
-        QVERIFY(takes(box->maximum()));
-        QVERIFY(!takes(qint64{box->minimum()} - 1));
-        QVERIFY(!takes(qint64{box->maximum()} + 1));
+        QVERIFY(accepts(box->minimum()));
+        QVERIFY(accepts(box->maximum()));
+        QVERIFY(!accepts(qint64{box->minimum()} - 1));
+        QVERIFY(!accepts(qint64{box->maximum()} + 1));
     }
 
-    void theDieDrawsAnotherSeed() {
+    void diceButtonGeneratesRandomSeed() {
         auto* dice = field<QToolButton>(u"newSeedDice"_s);
         QSet<QString> drawn;
         for (int i = 0; i < 8; ++i) {
@@ -211,7 +211,7 @@ private slots:
         QVERIFY(shell().isEmpty());
     }
 
-    void aDurationIsSteppedAndTyped() {
+    void durationBoxStepsFromTypedValue() {
         auto* box = field<DurationBox>(u"newLatency"_s);
         for (const auto& [key, want] : {std::pair(Qt::Key_Up, u"20ms"_s),
                                         {Qt::Key_Up, u"50ms"_s},
@@ -231,14 +231,14 @@ private slots:
         QCOMPARE(field<DurationBox>(u"newFinalizeWait"_s)->text(), u"60s"_s);
     }
 
-    void theTextsAreCopied() {
+    void copiesPreviews() {
         QTest::mouseClick(field<QPushButton>(u"newScenarioLineCopy"_s), Qt::LeftButton);
         QCOMPARE(QGuiApplication::clipboard()->text(), line());
         QTest::mouseClick(field<QPushButton>(u"newCommandLineCopy"_s), Qt::LeftButton);
         QCOMPARE(QGuiApplication::clipboard()->text(), shell());
     }
 
-    void whatWasDoneIsOfferedToBeSaved() {
+    void offersToSaveUnsavedRun() {
         const auto* warning = field<QWidget>(u"newWarning"_s);
         QVERIFY(!warning->isVisible());
         m_dialog->setUnsaved(true);
@@ -248,7 +248,7 @@ private slots:
         QCOMPARE(asked.count(), 1);
     }
 
-    void theLastOneIsRemembered() {
+    void remembersLastEnsemble() {
         const QTemporaryDir folder;
         QSettings settings(folder.filePath(u"some.ini"_s), QSettings::IniFormat);
         QCOMPARE(scenarioLine(lastEnsemble(settings)), scenarioLine({}));
@@ -278,8 +278,8 @@ private slots:
     void everyFieldHasAName() {
         for (const QWidget* each : m_dialog->findChildren<QWidget*>()) {
             if (!each->objectName().startsWith(u"new"_s) || each->focusPolicy() == Qt::NoFocus) continue;
-            const bool said = !each->accessibleName().isEmpty() || !each->property("text").toString().isEmpty();
-            QVERIFY2(said, qPrintable(each->objectName()));
+            const bool hasName = !each->accessibleName().isEmpty() || !each->property("text").toString().isEmpty();
+            QVERIFY2(hasName, qPrintable(each->objectName()));
             QVERIFY2(each->focusPolicy() & Qt::TabFocus, qPrintable(each->objectName()));
         }
     }

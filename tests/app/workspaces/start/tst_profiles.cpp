@@ -5,7 +5,7 @@
 #include <QTest>
 
 #include "app/workspaces/start/profiles.h"
-#include "tests/support/own_settings.h"
+#include "tests/support/temporary_settings.h"
 
 namespace tst_profiles {
 
@@ -37,7 +37,7 @@ private slots:
         QVERIFY(back.paused);
     }
 
-    void ofServers() {
+    void roundTripsLocalClusterProfile() {
         const ManagedServers own{5, 1, 4000, m_home->filePath(u"e"_s), u"tickTime=100\n# mine"_s};
         Profiles().save(u"b"_s, LocalBackendOptions{own});
         const auto read = Profiles().read(u"b"_s);
@@ -45,14 +45,14 @@ private slots:
         QVERIFY(std::get<ManagedServers>(std::get<LocalBackendOptions>(*read).servers) == own);
     }
 
-    void whatNoEnsembleCanBeginWith() {
+    void rejectsInvalidProfile() {
         Profiles().save(u"none"_s, LocalBackendOptions{ManagedServers{0, 0, 4000, u"/e"_s, {}}});
         QVERIFY(!Profiles().read(u"none"_s).ok());
     }
 
     /// If this program did not write the zoo.cfg files, the profile contains only the path of their folder. The files
     /// are read again when the profile is opened, because they may have changed.
-    void ofServersThatOthersConfigured() {
+    void rereadsExternalConfig() {
         QVERIFY(exportServers(m_home->filePath(u"e"_s), EnsembleOptions{}).ok());
         const auto set = openServerSet(m_home->filePath(u"e"_s));
         QVERIFY(set.ok());
@@ -67,7 +67,7 @@ private slots:
                  m_home->filePath(u"e"_s) + u": no configuration file found for server 2"_s);
     }
 
-    void replacedRemovedAndUnknown() {
+    void replacesAndRemovesProfiles() {
         EnsembleOptions ensemble;
         for (const int voters : {5, 7}) {
             ensemble.simulator.voters = voters;
@@ -114,7 +114,7 @@ private slots:
     }
 
     /// ZooKeeper ignores weights without groups, so the export puts all voters into one group.
-    void weightsWithoutGroups() {
+    void exportsWeightsWithoutGroups() {
         EnsembleOptions ensemble;
         ensemble.simulator.weights = {{NodeId{1}, 3}};
         QVERIFY(exportServers(m_home->filePath(u"e"_s), ensemble).ok());
@@ -124,7 +124,7 @@ private slots:
         QVERIFY(!(*found)->membership.isQuorum(NodeSet(0b1100)));
     }
 
-    void whatIsNotExported() {
+    void exportRejectsNonEmptyFolderAndHighPorts() {
         const QString folder = m_home->filePath(u"full"_s);
         QVERIFY(QDir().mkpath(folder + u"/mine"_s));
         const auto written = exportServers(folder, LocalBackendOptions{ManagedServers{}});
@@ -146,7 +146,7 @@ private:
     }
 
     std::unique_ptr<QTemporaryDir> m_home;
-    std::optional<test::OwnSettings> m_settings;
+    std::optional<test::TemporarySettings> m_settings;
 };
 
 QTEST_MAIN(TstProfiles)

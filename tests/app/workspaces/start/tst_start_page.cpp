@@ -43,7 +43,7 @@ private slots:
     }
     void cleanup() { m_page.reset(); }
 
-    void aClickOnAQuestionPlaysIt() {
+    void clickingQuestionPlaysIt() {
         QSignalSpy chosen(m_page.get(), &StartPage::questionSelected);
         QTest::mouseClick(m_list->viewport(), Qt::LeftButton, {}, m_list->visualRect(row(1)).center());
         QCOMPARE(chosen.count(), 1);
@@ -51,19 +51,19 @@ private slots:
     }
 
     /// A trainer before the class wants what plays, a pupil what asks.
-    void lessonsAndFilmsAreTwoLists() {
+    void listsLessonsAndDemosSeparately() {
         const auto icon = [this](int at) { return static_cast<Icon>(row(at).data(EntryList::IconRole).toInt()); };
         QCOMPARE(shown().size(), 3);
         QCOMPARE(icon(0), Icon::Question);
-        auto* films = m_page->findChild<QPushButton*>(u"startDemos"_s);
-        QTest::mouseClick(films, Qt::LeftButton);
+        auto* demos = m_page->findChild<QPushButton*>(u"startDemos"_s);
+        QTest::mouseClick(demos, Qt::LeftButton);
         QCOMPARE(shown(), QStringList{u"What if a disk is full?"_s});
         QCOMPARE(icon(0), Icon::Resume);
         auto* line = m_page->findChild<QLineEdit*>();
         line->setText(u"disk"_s);  // a search finds both, and files
         QCOMPARE(shown(), QStringList({u"What if a disk is full?"_s, u"Disk of ada"_s, u"Can a write get lost?"_s}));
         QCOMPARE(row(0).data(EntryList::NoteRole).toString(), u"demo"_s);
-        QVERIFY(!films->isVisible());
+        QVERIFY(!demos->isVisible());
         line->clear();
         QCOMPARE(shown().size(), 1);
         QTest::mouseClick(m_page->findChild<QPushButton*>(u"startLessons"_s), Qt::LeftButton);
@@ -71,13 +71,13 @@ private slots:
     }
 
     /// Words of the question count more than those of its scenario's name, which is hardly read.
-    void whatCanBeReadIsFoundFirst() {
+    void searchRanksQuestionMatchesFirst() {
         m_page->findChild<QLineEdit*>()->setText(u"lo"_s);
         QCOMPARE(shown(),
                  QStringList({u"Can a write get lost?"_s, u"Who wins an election?"_s, u"What if a disk is full?"_s}));
     }
 
-    void theKeyboardBeginsAtTheFirstQuestion() {
+    void firstQuestionHasInitialFocus() {
         QCOMPARE(QApplication::focusWidget(), m_list);
         QSignalSpy chosen(m_page.get(), &StartPage::questionSelected);
         QTest::keyClick(m_list, Qt::Key_Return);
@@ -88,7 +88,7 @@ private slots:
         QCOMPARE(chosen.last().first().toString(), u"/s/write"_s);
     }
 
-    void aSearchIsDoneByKeysAlone() {
+    void searchWorksWithKeyboardOnly() {
         m_page->find();
         auto* line = m_page->findChild<QLineEdit*>();
         QCOMPARE(QApplication::focusWidget(), line);
@@ -106,7 +106,7 @@ private slots:
         QCOMPARE(shown().size(), 3);
     }
 
-    void aSearchFindsExamplesAndFiles() {
+    void searchFindsScenariosAndFiles() {
         auto* line = m_page->findChild<QLineEdit*>();
         line->setText(u"disk"_s);
         QCOMPARE(shown().last(), u"Can a write get lost?"_s);
@@ -128,7 +128,7 @@ private slots:
         QCOMPARE(chosen.count(), 1);
     }
 
-    void eachButtonAsksForItsThing() {
+    void eachButtonEmitsItsRequest() {
         QStringList requests;
         const auto note = [&](const QString& what) { return [&requests, what] { requests << what; }; };
         connect(m_page.get(), &StartPage::ensembleRequested, this,
@@ -152,7 +152,7 @@ private slots:
                               u"open"_s, u"/r/friday"_s, u"/r/billing"_s, u"/r/three"_s}));
     }
 
-    void theProgressInALessonStandsAtItsQuestion() {
+    void showsLessonProgressNextToQuestion() {
         show({{{u"Who wins?"_s, u"Election"_s, u"/s/wins"_s, {}, 4, u"2 of 4 steps"_s},
                {u"Who can write?"_s, u"Partition"_s, u"/s/write"_s, {}, 4, u"done"_s, true}},
               {}});
@@ -162,22 +162,22 @@ private slots:
     }
 
     /// The buttons that begin an ensemble keep the room for their pictures, from a window of 720 pixels on.
-    void ensemblesHaveTheirPicturesInChinese() {
+    void ensembleButtonsFitIllustrationsInChinese() {
         Chinese chinese;
         QCoreApplication::installTranslator(&chinese);
         show({{{u"a"_s, u"b"_s, u"/s"_s, {}, 2}}, {{u"friday"_s, u"run"_s, u"/a"_s}}});
         constexpr int MinButtonHeight = 44 + 48;
         const auto* button = m_page->findChild<PageButton*>(u"startEnsemble3"_s);
-        QStringList low;
+        QStringList tooShort;
         for (int height = 620; height <= 900; height += 4) {
             m_page->resize(1280, height);
             QCoreApplication::processEvents();
-            if (button->height() < MinButtonHeight) low << u"%1: %2"_s.arg(height).arg(button->height());
+            if (button->height() < MinButtonHeight) tooShort << u"%1: %2"_s.arg(height).arg(button->height());
         }
-        QVERIFY2(low.isEmpty(), qPrintable(low.join(u", "_s)));
+        QVERIFY2(tooShort.isEmpty(), qPrintable(tooShort.join(u", "_s)));
     }
 
-    void longNamesWidenNothing() {
+    void longNamesDoNotWidenPage() {
         const int minimum = m_page->minimumSizeHint().width();
         const QString name(255, u'W');
         show({{{name, name, u"/s"_s, {}, 2}}, {{name, u"run"_s, u"/a"_s}, {name, u"run"_s, u"/b"_s}}});

@@ -11,7 +11,7 @@ class TestContender : public QObject {
     Q_OBJECT
 
 private slots:
-    void names_tell_number_and_kind_data() {
+    void parsesSequenceNumberAndKind_data() {
         QTest::addColumn<QString>("name");
         QTest::addColumn<qint64>("number");
         QTest::addColumn<int>("kind");
@@ -35,7 +35,7 @@ private slots:
         row("member-2147483647", 2147483647LL, Unknown);
         row("__lock__-000000005", -5, Writer);
     }
-    void names_tell_number_and_kind() {
+    void parsesSequenceNumberAndKind() {
         QFETCH(QString, name);
         QFETCH(qint64, number);
         QFETCH(int, kind);
@@ -45,7 +45,7 @@ private slots:
         QCOMPARE(static_cast<int>(found->kind), kind);
     }
 
-    void names_tell_the_library() {
+    void detectsClientLibrary() {
         using enum Contender::Family;
         QVERIFY(parseContender("6dbd__rlock__0000000004")->family == Kazoo);
         QVERIFY(parseContender("_c_6dbd-lock-0000000005")->family == Curator);
@@ -53,7 +53,7 @@ private slots:
         QVERIFY(parseContender("member_0000000008")->family == Other);
     }
 
-    void other_names_stand_in_no_queue() {
+    void rejectsOtherNames() {
         for (const char* name : {"", "lock", "lock-12", "lock-000000001x", "0000000001-lock"})
             QVERIFY2(!parseContender(name), name);
     }

@@ -11,12 +11,12 @@ using namespace qs::recipe;
 namespace {
 
 /// A publisher with the answers to its requests, in the order of the requests.
-struct Bench {
+struct Fixture {
     Publisher publisher{"ada", "/config"};
     Actions actions;
     std::uint64_t completed = 0;
 
-    Bench() { publisher.step(client::SessionEstablished{SessionId{1}, false, {}}, actions); }
+    Fixture() { publisher.step(client::SessionEstablished{SessionId{1}, false, {}}, actions); }
     client::Request last() const { return std::get<SendRequest>(actions.back()).request; }
     void respond(const std::string& data = {}, std::int32_t version = 0) {
         client::Response out;
@@ -25,7 +25,7 @@ struct Bench {
         out.stat.version = version;
         publisher.step(out, actions);
     }
-    void lose() {
+    void loseResponse() {
         client::Response out;
         out.request = ++completed;
         out.connectionLoss = true;
@@ -41,10 +41,10 @@ class TestPublisher : public QObject {
 private slots:
     /// The answer is lost, and the value was written: it is not written again.
     void doesNotRepeatAppliedWriteAfterConnectionLoss() {
-        Bench b;
+        Fixture b;
         b.respond("v0", 1);
         b.publisher.publish("v1", b.actions);
-        b.lose();
+        b.loseResponse();
         b.respond();  // to the sync
         const std::size_t sent = b.actions.size();
         b.respond("v1", 2);
@@ -52,16 +52,16 @@ private slots:
     }
 
     /// The client counts the version from a leader that has been deposed, and then sees its own earlier value there.
-    void anEarlierValueOfItsOwnIsReplaced() {
-        Bench b;
+    void overwritesItsOwnEarlierValue() {
+        Fixture b;
         b.respond("v0", 1);
         b.publisher.publish("v1", b.actions);
-        b.lose();
+        b.loseResponse();
         b.respond();
         b.publisher.publish("v2", b.actions);
         b.respond("v0", 1);  // from the server that is behind
         QCOMPARE(b.last().data, std::string("v2"));
-        b.lose();
+        b.loseResponse();
         b.respond();
         b.respond("v1", 2);
         QCOMPARE(b.last().verb, client::Verb::Set);

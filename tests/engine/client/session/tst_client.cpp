@@ -32,7 +32,7 @@ class TestClient : public QObject {
 private slots:
     // --- Connecting
 
-    void connectsAndIsGranted() {
+    void connectsAndEstablishesSession() {
         Script s;
         STEP(s.start(), "dial 1; timer 2000");  // a third of the timeout, because there are three servers
         s.at(1);
@@ -42,7 +42,7 @@ private slots:
         QVERIFY(s.machine().session() == Session);
     }
 
-    void refusedTriesTheNextServerAfterTheBackoff() {
+    void triesNextServerAfterBackoff() {
         Script s;
         s.start();
         s.at(5);
@@ -54,14 +54,14 @@ private slots:
         STEP(s.timerAt(305), "dial 1; timer 2305");
     }
 
-    void dialThatHangsIsGivenUp() {
+    void timesOutHangingConnect() {
         Script s;
         s.start();
         STEP(s.timerAt(2000), "close; timer 2100");
         STEP(s.timerAt(2100), "dial 2; timer 4100");
     }
 
-    void handshakeThatHangsIsGivenUp() {
+    void timesOutHangingHandshake() {
         Script s;
         s.start();
         s.at(500);
@@ -69,7 +69,7 @@ private slots:
         STEP(s.timerAt(2000), "close; timer 2100");
     }
 
-    void serverThatDoesNotServeCloses() {
+    void triesNextServerIfClosedDuringHandshake() {
         Script s;
         s.start();
         s.connected();
@@ -77,7 +77,7 @@ private slots:
         STEP(s.timerAt(100), "dial 2; timer 2100");
     }
 
-    void oneServerIsDialledAgain() {
+    void redialsSingleServer() {
         Script s(1);
         STEP(s.start(), "dial 1; timer 6000");
         s.disconnected();
@@ -86,7 +86,7 @@ private slots:
 
     // --- Time
 
-    void pingsAfterAThirdOfTheTimeoutInSilence() {
+    void pingsAfterOneThirdOfTimeout() {
         Script s;
         s.bringUp();
         STEP(s.timerAt(2000), "send #-2 ping; timer 4000");
@@ -95,20 +95,20 @@ private slots:
         STEP(s.timerAt(4000), "send #-2 ping; timer 6000");
     }
 
-    void requestPutsThePingOff() {
+    void requestPostponesPing() {
         Script s;
         s.bringUp();
         s.at(1500);
         STEP(s.submit(get("/a")), "send #1 get /a; timer 3500");
     }
 
-    void earlyTimerOnlyArmsAgain() {
+    void earlyTimerIsRearmed() {
         Script s;
         s.bringUp();
         STEP(s.timerAt(10), "timer 2000");
     }
 
-    void silentServerIsLeftAfterTwoThirdsOfTheTimeout() {
+    void disconnectsAfterTwoThirdsOfTimeout() {
         Script s;
         s.bringUp();
         s.timerAt(2000);  // a ping that nobody answers
@@ -116,7 +116,7 @@ private slots:
         STEP(s.timerAt(4100), "dial 2; timer 6100");
     }
 
-    void requestsDoNotHideThatTheServerIsSilent() {
+    void sendingDoesNotResetReadTimeout() {
         Script s;
         s.bringUp();
         s.at(1900);
@@ -172,7 +172,7 @@ private slots:
         STEP(s.submit(ephemeral), "send #2 create /e flags 1 ");
     }
 
-    void requestsWaitForTheSession() {
+    void queuesRequestsUntilSessionIsEstablished() {
         Script s;
         STEP(s.submit(get("/early")), "");
         s.start();
@@ -182,7 +182,7 @@ private slots:
         STEP(s.granted(), "session 0x1234 new at 1 timeout 6000; send #1 get /early; send #2 get /a; send #3 get /b");
     }
 
-    void requestsThatWereNotSentOutliveFailedAttempts() {
+    void keepsUnsentRequestsAcrossFailedConnects() {
         Script s;
         s.start();
         s.submit(get("/a"));
@@ -192,7 +192,7 @@ private slots:
         STEP(s.granted(), "session 0x1234 new at 2 timeout 6000; send #1 get /a");
     }
 
-    void repliesInPieces() {
+    void reassemblesFragmentedReply() {
         Script s;
         s.bringUp();
         s.submit(get("/a"));
@@ -218,20 +218,20 @@ private slots:
 
     // --- Invalid messages from the server
 
-    void replyToAnotherRequestIsFatal() {
+    void disconnectsOnXidMismatch() {
         Script s;
         s.bringUp();
         s.submit(get("/a"));
         STEP(s.replied(2, 5, Opcode::GetData, withData("d")), "close; response 1 connection loss; timer 100");
     }
 
-    void replyToNothingIsFatal() {
+    void disconnectsOnUnsolicitedReply() {
         Script s;
         s.bringUp();
         STEP(s.replied(1, 5, Opcode::Delete), "close; timer 100");
     }
 
-    void replyThatCannotBeReadIsFatal() {
+    void disconnectsOnMalformedReply() {
         Script s;
         s.bringUp();
         s.submit(get("/a"));
@@ -240,7 +240,7 @@ private slots:
              "close; response 1 connection loss; timer 100");
     }
 
-    void garbageInsteadOfAHandshakeIsNoExpiry() {
+    void malformedHandshakeDoesNotExpireSession() {
         Script s;
         s.bringUp();
         s.disconnected();
@@ -250,19 +250,19 @@ private slots:
         QVERIFY(s.machine().session() == Session);
     }
 
-    void frameAboveTheSizeLimitIsFatal() {
+    void disconnectsOnOversizedFrame() {
         Script s;
         s.bringUp();
         STEP(s.received(std::string("\x04\0\0\x01", 4)), "close; timer 100");
     }
 
-    void impossibleFrameLengthIsFatal() {
+    void disconnectsOnInvalidFrameLength() {
         Script s;
         s.bringUp();
         STEP(s.received("\xff\xff\xff\xff"), "close; timer 100");
     }
 
-    void whatDoesNotFitTheStateChangesNothing() {
+    void ignoresInputsInWrongState() {
         Script s;
         STEP(s.disconnected(), "");
         STEP(s.received("xxxx"), "");
@@ -276,7 +276,7 @@ private slots:
         STEP(s.received("xxxx"), "");
     }
 
-    void randomBytesNeverBreakIt() {
+    void survivesRandomBytes() {
         std::uint64_t state = 12345;
         const auto draw = [&](std::uint64_t below) {
             state = state * 6364136223846793005ULL + 1442695040888963407ULL;

@@ -23,13 +23,13 @@ client::Request watching(Verb verb, const std::string& path) {
     r.watch = true;
     return r;
 }
-client::ClientConfig patient() {
+client::ClientConfig withSendTimeout() {
     client::ClientConfig out = Script::config(1, true);
     out.backoff = VirtualTime::ofMs(500);
     out.sendTimeout = VirtualTime::ofMs(1000);
     return out;
 }
-const client::Request CloseIt = request(Verb::Close, "");
+const client::Request CloseRequest = request(Verb::Close, "");
 
 }  // namespace
 
@@ -39,7 +39,7 @@ class TestClientSession : public QObject {
 private slots:
     // --- Lost connections
 
-    void sameSessionOnTheNextServer() {
+    void resumesSessionOnNextServer() {
         Script s;
         s.bringUp();
         s.submit(get("/a"));
@@ -51,7 +51,7 @@ private slots:
         STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000");
     }
 
-    void outcomeOfWhatWasSentIsUnknown() {
+    void sentRequestsFailWithConnectionLoss() {
         Script s;
         s.bringUp();
         s.submit(request(Verb::Create, "/a"));
@@ -64,7 +64,7 @@ private slots:
         STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000; send #3 get /b");
     }
 
-    void halfAFrameDiesWithItsConnection() {
+    void discardsPartialFrameOnDisconnect() {
         Script s;
         s.bringUp();
         s.received(std::string("\0\0\0\x10\xff\xff", 6));
@@ -76,8 +76,8 @@ private slots:
 
     // --- Patience
 
-    void whatCouldNotBeSentIsWithdrawn() {
-        Script s(patient());
+    void cancelsUnsentRequestsAfterSendTimeout() {
+        Script s(withSendTimeout());
         s.start();
         s.submit(get("/a"));
         s.at(10);
@@ -91,16 +91,16 @@ private slots:
         STEP(s.granted(), "session 0x1234 new at 1 timeout 6000; timer 3010");
     }
 
-    void whatWasSentIsNeverWithdrawn() {
-        Script s(patient());
+    void neverCancelsSentRequest() {
+        Script s(withSendTimeout());
         s.bringUp();
         s.submit(get("/a"));
         STEP(s.timerAt(2000), "send #-2 ping; timer 4000");
         STEP(s.disconnected(), "response 1 connection loss; timer 2500");
     }
 
-    void aRequestThatWaitsOutlivesTheSession() {
-        Script s(patient());
+    void unsentRequestSurvivesSessionExpiry() {
+        Script s(withSendTimeout());
         s.bringUp();
         s.disconnected();
         s.at(200);
@@ -113,7 +113,7 @@ private slots:
         STEP(s.granted(), "session 0x1234 new at 1 timeout 6000; send #1 get /a; timer 2500");
     }
 
-    void connectionLossIsNoOrdinaryError() {
+    void flagsConnectionLoss() {
         Script s;
         s.bringUp();
         s.submit(get("/a"));
@@ -126,7 +126,7 @@ private slots:
         QCOMPARE(s.machine().pending(), 1);
     }
 
-    void zxidsThatAreNoneAreNotRemembered() {
+    void ignoresInvalidAndOlderZxids() {
         Script s;
         s.bringUp();
         s.submit(get("/a"));
@@ -143,7 +143,7 @@ private slots:
 
     // --- Expiry
 
-    void expiredSessionIsFollowedByANewOne() {
+    void opensNewSessionAfterExpiry() {
         Script s;
         s.bringUp();
         s.submit(watching(Verb::Exists, "/w"));
@@ -161,7 +161,7 @@ private slots:
         STEP(s.granted(SessionId{0x77}), "session 0x77 new at 3 timeout 6000; send #2 get /b");
     }
 
-    void expiredForGood() {
+    void staysClosedAfterExpiryWithoutRenewal() {
         Script s(3, false);
         s.bringUp();
         s.disconnected();
@@ -177,10 +177,10 @@ private slots:
 
     // --- Closing
 
-    void closedSession() {
+    void rejectsRequestsAfterClose() {
         Script s;
         s.bringUp();
-        STEP(s.submit(CloseIt), "send #1 closeSession");
+        STEP(s.submit(CloseRequest), "send #1 closeSession");
         STEP(s.submit(get("/late")), "response 2 SessionExpired 0:0");
         STEP(s.replied(1, 9, Opcode::CloseSession), "response 1 ok 0:9; close");
         QVERIFY(s.machine().closed());
@@ -189,30 +189,30 @@ private slots:
         STEP(s.submit(get("/later")), "response 3 SessionExpired 0:0");
     }
 
-    void closeWhoseReplyIsLostIsNotRepeated() {
+    void doesNotRetryCloseAfterConnectionLoss() {
         Script s;
         s.bringUp();
         s.submit(get("/a"));
-        s.submit(CloseIt);
+        s.submit(CloseRequest);
         STEP(s.disconnected(), "response 1 connection loss; response 2 connection loss");
         QVERIFY(s.machine().closed());
     }
 
-    void closeThatWasNotSentWaits() {
+    void sendsQueuedCloseAfterReconnect() {
         Script s;
         s.bringUp();
         s.disconnected();
-        STEP(s.submit(CloseIt), "");
+        STEP(s.submit(CloseRequest), "");
         s.timerAt(100);
         s.connected();
         STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000; send #1 closeSession");
     }
 
-    void closeOfAnExpiredSessionStartsNoNewOne() {
+    void closingExpiredSessionDoesNotRenewIt() {
         Script s;
         s.bringUp();
         s.disconnected();
-        s.submit(CloseIt);
+        s.submit(CloseRequest);
         s.timerAt(100);
         s.connected();
         STEP(s.expired(), "expired; response 1 SessionExpired 0:0; close");
@@ -221,7 +221,7 @@ private slots:
 
     // --- Watches
 
-    void watchesAreRegisteredAgain() {
+    void restoresWatchesAfterReconnect() {
         Script s;
         s.bringUp();
         s.submit(get("/data", true));
@@ -248,7 +248,7 @@ private slots:
         STEP(s.replied(7, 6, Opcode::GetData, withData("n")), "response 7 ok 0:6 data n");
     }
 
-    void watchIsRegisteredAgainOnlyUntilItFires_data() {
+    void doesNotRestoreFiredWatch_data() {
         QTest::addColumn<int>("event");
         QTest::addColumn<QString>("left");
         QTest::newRow("data changed") << 3 << "data  exist  child /a";
@@ -256,7 +256,7 @@ private slots:
         QTest::newRow("deleted") << 2 << "";
         QTest::newRow("created") << 1 << "data  exist  child /a";
     }
-    void watchIsRegisteredAgainOnlyUntilItFires() {
+    void doesNotRestoreFiredWatch() {
         QFETCH(int, event);
         QFETCH(QString, left);
         Script s;
@@ -273,7 +273,7 @@ private slots:
         STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000" + again);
     }
 
-    void existsWatchIsUsedUpByTheCreation() {
+    void creationConsumesExistsWatch() {
         Script s;
         s.bringUp();
         s.submit(watching(Verb::Exists, "/missing"));
@@ -285,7 +285,7 @@ private slots:
         STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000");
     }
 
-    void watchOfALostRequestIsNotRegistered() {
+    void doesNotRestoreWatchOfLostRequest() {
         Script s;
         s.bringUp();
         s.submit(get("/a", true));
@@ -295,7 +295,7 @@ private slots:
         STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000");
     }
 
-    void manyWatchesTravelInSeveralFrames() {
+    void splitsManyWatchesAcrossFrames() {
         client::WatchRegistry watches;
         const std::string longName(1000, 'x');
         for (int i = 0; i < 300; ++i) {

@@ -12,7 +12,7 @@ using tree::ErrorCode;
 
 namespace {
 
-client::ClientConfig below(const std::string& chroot) {
+client::ClientConfig chrootConfig(const std::string& chroot) {
     client::ClientConfig out = Script::config(3, true);
     out.chroot = chroot;
     return out;
@@ -48,7 +48,7 @@ private slots:
         STEP(s.replied(1, 5, Opcode::Multi, body), "response 1 ok 0:5 children /a");
     }
 
-    void multiFailsWithTheReasonOfItsCulprit() {
+    void multiFailsWithErrorOfFailingOperation() {
         Script s;
         s.bringUp();
         s.submit(multi());
@@ -71,7 +71,7 @@ private slots:
         STEP(s.replied(2, 5, Opcode::GetAcl, body), "response 2 ok 0:5 data digest:u:x:cdrwa");
     }
 
-    void createsOfEveryKind() {
+    void encodesContainerAndTtlCreates() {
         Script s;
         s.bringUp();
         client::Request container = request(Verb::Create, "/c");
@@ -84,7 +84,7 @@ private slots:
         STEP(s.submit(ttl), "send #3 create /t flags 6 ");
     }
 
-    void identitiesAreProvedOnEachConnection() {
+    void reauthenticatesOnEachConnection() {
         Script s;
         s.bringUp();
         STEP(s.submit(request(Verb::Auth, "", "u:p")), "send #-4 auth digest u:p");
@@ -98,7 +98,7 @@ private slots:
         STEP(s.replied(1, 7, Opcode::GetData), "response 2 ok 0:7");
     }
 
-    void persistentWatchesAreSetAgain() {
+    void restoresPersistentWatches() {
         Script s;
         s.bringUp();
         client::Request recursive = request(Verb::AddWatch, "/r");
@@ -126,8 +126,8 @@ private slots:
              "recursive /r");
     }
 
-    void chrootStandsBeforeEveryPath() {
-        Script s(below("/app"));
+    void prependsChrootToEveryPath() {
+        Script s(chrootConfig("/app"));
         s.bringUp();
         STEP(s.submit(request(Verb::Create, "/a", "x")), "send #1 create /app/a flags 0 x");
         codec::ReplyBody created;
@@ -145,7 +145,7 @@ private slots:
              "session 0x1234 resumed at 2 timeout 6000; send #-8 setWatches since 0:6 data /app/a exist  child ");
     }
 
-    void connectStrings() {
+    void parsesConnectStrings() {
         const auto one = client::parseConnectString("localhost");
         QVERIFY(one.ok());
         QVERIFY(one->servers == (std::vector<client::ServerAddress>{{"localhost", 2181}}));
@@ -156,16 +156,16 @@ private slots:
         QVERIFY(client::parseConnectString("a/")->chroot.empty());
         for (const char* bad : {"", "/app", "a:0", "a:65536", "a:x", ":2181", "[::1:2181", "a/b/", "a/b//c", ","})
             QVERIFY2(!client::parseConnectString(bad).ok(), bad);
-        const auto said = [](const char* text) { return client::parseConnectString(text).error().message(); };
-        QVERIFY(said("a:1; b:2").find("comma") != std::string::npos);
-        QVERIFY(said("http://a:1").find("http://") != std::string::npos);
+        const auto errorFor = [](const char* text) { return client::parseConnectString(text).error().message(); };
+        QVERIFY(errorFor("a:1; b:2").find("comma") != std::string::npos);
+        QVERIFY(errorFor("http://a:1").find("http://") != std::string::npos);
     }
 
-    void pathsAndChroot() {
+    void addsAndRemovesChroot() {
         QCOMPARE(client::withChroot("", "/a"), std::string("/a"));
         QCOMPARE(client::withChroot("/app", "/"), std::string("/app"));
-        for (const char* noPath : {"", "x", "x/y"})
-            QCOMPARE(client::withChroot("/app", noPath), std::string(noPath));
+        for (const char* invalidPath : {"", "x", "x/y"})
+            QCOMPARE(client::withChroot("/app", invalidPath), std::string(invalidPath));
         QCOMPARE(client::withoutChroot("/app", "/app"), std::string("/"));
         QCOMPARE(client::withoutChroot("/app", "/app/a"), std::string("/a"));
         QCOMPARE(client::withoutChroot("/app", "/apple"), std::string("/apple"));

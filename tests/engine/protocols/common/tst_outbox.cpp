@@ -41,7 +41,7 @@ private slots:
         QCOMPARE(sent(), (Sends{{1, 12}}));
     }
 
-    void keepsTheOrderOfEachConnection() {
+    void preservesPerConnectionOrder() {
         send(1, 1, 1, 10);
         send(1, 1, 0, 11);
         send(1, 2, 0, 20);
@@ -51,7 +51,7 @@ private slots:
         QCOMPARE(sent(), (Sends{{1, 10}, {1, 11}}));
     }
 
-    void dropsWhatWaitsOnAClosedConnection() {
+    void dropsMessagesQueuedForClosedConnection() {
         send(1, 1, 1, 10);
         send(1, 2, 1, 20);
         m_outbox.onClosed(NodeId{1}, 1);

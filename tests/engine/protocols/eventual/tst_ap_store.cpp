@@ -21,22 +21,22 @@ constexpr ConnectionId Client{1};
 
 class Ensemble {
 public:
-    explicit Ensemble(const Config& usual) : m_usual(usual) {
+    explicit Ensemble(const Config& baseConfig) : m_baseConfig(baseConfig) {
         for (std::uint16_t n = 1; n <= Servers; ++n)
-            m_usual.servers.insert(NodeId{n});
-        for (const NodeId node : m_usual.servers.nodes())
+            m_baseConfig.servers.insert(NodeId{n});
+        for (const NodeId node : m_baseConfig.servers.nodes())
             start(node);
     }
 
     void start(NodeId node) {
         Server& server = m_servers[node];
-        Config config = m_usual;
+        Config config = m_baseConfig;
         config.self = node;
         config.clockOriginMs += 700 * node.value;
         server = {Store(config, server.disk, m_now), std::move(server.disk), {}, {}, {}, 0};
         Effects out;
         server.store->start(out);
-        carryOut(node, out);
+        execute(node, out);
         step(node, ClientOpened{Client});
         step(node, ClientReceived{Client, codec::encodeConnectRequest({{}, 6000, {}, {}, false, true})});
     }
@@ -67,26 +67,26 @@ public:
         step(node, Persisted{last});
     }
 
-    std::size_t underWay() const { return m_flights.size(); }
-    void deliver(std::size_t which, bool again = false) {
-        const Flight flight = m_flights[which];
-        if (!again) lose(which);
+    std::size_t inFlight() const { return m_flights.size(); }
+    void deliver(std::size_t which, bool duplicate = false) {
+        const InFlightMessage flight = m_flights[which];
+        if (!duplicate) drop(which);
         step(flight.to, Received{flight.from, 0, flight.message});
     }
-    void lose(std::size_t which) { m_flights.erase(m_flights.begin() + static_cast<std::ptrdiff_t>(which)); }
+    void drop(std::size_t which) { m_flights.erase(m_flights.begin() + static_cast<std::ptrdiff_t>(which)); }
 
     /// Time passes, and nothing disturbs the servers.
     void settle(VirtualTime span) {
         const VirtualTime end = m_now + span;
         while (m_now < end) {
-            pass(VirtualTime::ofMs(10));
-            for (const NodeId node : m_usual.servers.nodes())
+            advance(VirtualTime::ofMs(10));
+            for (const NodeId node : m_baseConfig.servers.nodes())
                 sync(node);
             for (std::size_t i = m_flights.size(); i > 0 && !m_flights.empty(); --i)
                 deliver(0);
         }
     }
-    void pass(VirtualTime span) {
+    void advance(VirtualTime span) {
         m_now = m_now + span;
         for (auto& [node, server] : m_servers) {
             const std::map<TimerKind, VirtualTime> timers = server.timers;
@@ -113,7 +113,7 @@ private:
         std::map<TimerKind, VirtualTime> timers;
         std::int32_t xid = 0;
     };
-    struct Flight {
+    struct InFlightMessage {
         NodeId from;
         NodeId to;
         Message message;
@@ -122,9 +122,9 @@ private:
     void step(NodeId node, const Input& input) {
         Effects out;
         m_servers[node].store->step(input, m_now, out);
-        carryOut(node, out);
+        execute(node, out);
     }
-    void carryOut(NodeId node, Effects& effects) {
+    void execute(NodeId node, Effects& effects) {
         Server& server = m_servers[node];
         for (Effect& effect : effects) {
             std::visit(overload{
@@ -136,7 +136,7 @@ private:
                            [&](Persist& e) { server.saving.push_back(e); },
                            [&](SetTimer& e) { server.timers[e.timer] = m_now + e.delay; },
                            [&](CancelTimer& e) { server.timers.erase(e.timer); },
-                           [&](Emit& e) { note(node, e.event); },
+                           [&](Emit& e) { observe(node, e.event); },
                            [](ClientSend&) {},
                            [](ClientClose&) {},
                        },
@@ -144,7 +144,7 @@ private:
         }
     }
     /// An answered write is on the disk of its server, with its stamp or a later one.
-    void note(NodeId node, const trace::EmittedEvent& event) {
+    void observe(NodeId node, const trace::EmittedEvent& event) {
         const auto* response = std::get_if<trace::ClientReturn>(&event.event);
         const bool isWrite =
             response && codec::isWriteOpcode(response->opcode) && response->error == tree::ErrorCode::Ok;
@@ -158,10 +158,10 @@ private:
         });
     }
 
-    Config m_usual;
+    Config m_baseConfig;
     VirtualTime m_now;
     std::map<NodeId, Server> m_servers;
-    std::vector<Flight> m_flights;
+    std::vector<InFlightMessage> m_flights;
     std::map<std::string, Timestamp> m_acknowledged;
     std::set<std::tuple<NodeId, SessionId, std::int32_t>> m_written;  ///< writes on disk without an answer
     int m_unwritten = 0;
@@ -192,7 +192,7 @@ class TestStore : public QObject {
     }
 
 private slots:
-    void aWriteReachesAll() {
+    void replicatesWriteToAllServers() {
         Ensemble ensemble{Config{}};
         ensemble.sendRequest(NodeId{2}, create("/a", "x"));
         QCOMPARE(dataAt(ensemble, 2, "/a"), std::string("none"));  // not on disk yet
@@ -204,7 +204,7 @@ private slots:
     }
 
     /// The own disk is not enough where two servers take part in each write.
-    void aWriteWaitsForAnotherServer() {
+    void writeWaitsForQuorum() {
         Config config;
         config.rules = {2, 2};
         Ensemble ensemble(config);
@@ -218,7 +218,7 @@ private slots:
 
     /// The latest stamp need not have the greatest counter. A server that starts again goes on behind both, so that no
     /// zxid names two writes.
-    void aZxidIsUsedOnce() {
+    void neverReusesZxid() {
         Config config;
         config.self = NodeId{1};
         config.servers.insert(NodeId{1});
@@ -245,7 +245,7 @@ private slots:
     }
 
     /// One server still has many deletions that the others have forgotten, and lacks a znode with a name behind them.
-    void forgottenDeletionsHoldNothingUp() {
+    void purgedTombstonesDoNotBlockAntiEntropy() {
         Durable old;
         for (std::uint32_t i = 1; i <= 200; ++i)
             eventual::apply(SaveVersions{std::make_shared<const tree::Txn>(tree::Txn{
@@ -267,7 +267,7 @@ private slots:
             QCOMPARE(ensemble.store(NodeId{n}).versions().size(), 1U);
     }
 
-    void anyScheduleEndsInTheSameData_data() {
+    void convergesUnderAnySchedule_data() {
         QTest::addColumn<bool>("handoff");
         QTest::addColumn<int>("servers");
         QTest::addColumn<bool>("siblings");
@@ -277,7 +277,7 @@ private slots:
         QTest::newRow("siblings") << true << 1 << true;
         QTest::newRow("siblings without handoff") << false << 2 << true;
     }
-    void anyScheduleEndsInTheSameData() {
+    void convergesUnderAnySchedule() {
         QFETCH(bool, handoff);
         QFETCH(int, servers);
         QFETCH(bool, siblings);
@@ -288,17 +288,17 @@ private slots:
             config.rules = {servers, servers, siblings};
             Ensemble ensemble(config);
             for (int i = 0; i < 300; ++i) {
-                ensemble.pass(VirtualTime::ofMs(rng.between(0, 2)));
+                ensemble.advance(VirtualTime::ofMs(rng.between(0, 2)));
                 const NodeId node{static_cast<std::uint16_t>(rng.between(1, Servers))};
-                const std::size_t flights = ensemble.underWay();
+                const std::size_t flights = ensemble.inFlight();
                 const std::uint64_t what = rng.below(20);
                 if (what == 0) ensemble.start(node);
-                if (what == 1) ensemble.pass(VirtualTime::ofMs(rng.between(1, 400)));
+                if (what == 1) ensemble.advance(VirtualTime::ofMs(rng.between(1, 400)));
                 if (what >= 2 && what < 6) ensemble.sendRequest(node, anyRequest(rng, i));
                 if (what >= 6 && what < 10) ensemble.sync(node);
                 if (what >= 10 && flights > 0) {
                     const auto which = static_cast<std::size_t>(rng.below(flights));
-                    what < 13 ? ensemble.lose(which) : ensemble.deliver(which, what == 13);
+                    what < 13 ? ensemble.drop(which) : ensemble.deliver(which, what == 13);
                 }
             }
             ensemble.settle(VirtualTime::ofMs(12000));

@@ -26,7 +26,7 @@ class TestStoreLog : public QObject {
     }
 
 private slots:
-    void isReadBack() {
+    void roundTrips() {
         const Durable written = state();
         std::string log = encodeState(written);
         log += encodeWrite(encodeRecord(SaveVersions{write(5, "/a", "z")}));
@@ -38,7 +38,7 @@ private slots:
         QCOMPARE(read->state.versions.size(), 2U);
     }
 
-    void siblingsAreReadBack() {
+    void siblingsRoundTrip() {
         const VersionSet first = afterWrite(nullptr, write(1, "/a", "x"), {});
         const VersionSet both = afterWrite(&first, write(2, "/a", "y"), {});
         Durable written;
@@ -52,7 +52,7 @@ private slots:
         }
     }
 
-    void forgottenDeletionsStayForgotten() {
+    void purgedTombstonesStayPurged() {
         const auto deletion =
             std::make_shared<const tree::Txn>(tree::Txn{{}, 0, Zxid::of(Epoch{1}, 9), 5000, tree::DeleteTxn{"/a"}});
         std::string log = encodeState(state()) + encodeWrite(encodeRecord(SaveVersions{deletion}));
@@ -67,7 +67,7 @@ private slots:
     }
 
     /// Cut off at any byte, the log gives the writes that are whole.
-    void endsAtAWholeWrite() {
+    void recoversToLastCompleteWrite() {
         const std::string whole = encodeState(state());
         const std::string log = whole + encodeWrite(encodeRecord(SaveVersions{write(3, "/c", "w")}) +
                                                     encodeRecord(SaveVersions{write(4, "/d", "w")}));
@@ -81,7 +81,7 @@ private slots:
     }
 
     /// A changed bit in the last write looks like a write that was cut short. Before it, the file is refused.
-    void noBitPassesUnseen() {
+    void detectsEveryBitFlip() {
         const std::string first =
             encodeState(state()) + encodeWrite(encodeRecord(SaveVersions{write(3, "/c", std::string(300, 'w'))}));
         const std::string log = first + encodeWrite(encodeRecord(SaveVersions{write(4, "/d", "w")}));

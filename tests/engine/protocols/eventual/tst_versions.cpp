@@ -49,7 +49,7 @@ class TestVersions : public QObject {
     }
 
 private slots:
-    void theNewestWins() {
+    void lastWriterWins() {
         Versions v;
         QVERIFY(v.merge(set(at(5), "/a", "new")));
         QVERIFY(!v.merge(set(at(4, 9), "/a", "old")));
@@ -61,7 +61,7 @@ private slots:
         QVERIFY(!v.tree().find("/a"));
     }
 
-    void aParentExistsAsLongAsSomethingBelowIt() {
+    void parentExistsWhileItHasDescendants() {
         Versions v;
         v.merge(set(at(1), "/a/b/c", "x"));
         QCOMPARE(contentOf(v)["/a/b"], std::string("null"));
@@ -74,7 +74,7 @@ private slots:
 
     /// Merging is commutative, associative and idempotent: the order and the number of times in which versions
     /// come make no difference, neither to the data nor to the digests of any part.
-    void anyOrderGivesTheSameData() {
+    void mergeIsOrderIndependent() {
         Rng rng(3);
         for (int run = 0; run < 20'000; ++run) {
             std::vector<tree::TxnPtr> versions;
@@ -99,7 +99,7 @@ private slots:
 
     /// Two clients of one server have read the same, and both write: neither write knows of the other, so both stay.
     /// Who has read both replaces both.
-    void whatNobodyHasReadStays() {
+    void keepsConcurrentWritesAsSiblings() {
         const auto first = set(at(1, 1), "/a", "first");
         const eventual::VersionSet read = eventual::afterWrite(nullptr, first, {});
         const eventual::VersionSet one = eventual::afterWrite(&read, set(at(2, 2), "/a", "one"), read.seen);
@@ -121,16 +121,16 @@ private slots:
         for (int run = 0; run < 20'000; ++run) {
             constexpr std::size_t Servers = 3;
             std::array<std::optional<eventual::VersionSet>, Servers> at;
-            const auto learn = [&](std::size_t server, const eventual::VersionSet& news) {
-                const eventual::VersionSet after = at[server] ? eventual::merged(*at[server], news) : news;
+            const auto learn = [&](std::size_t server, const eventual::VersionSet& update) {
+                const eventual::VersionSet after = at[server] ? eventual::merged(*at[server], update) : update;
                 if (at[server]) {
                     const auto mark = eventual::revisionOf(after);
-                    QVERIFY(mark >= eventual::revisionOf(*at[server]) && mark >= eventual::revisionOf(news));
-                    QVERIFY(eventual::revisionOf(eventual::merged(news, *at[server])) == mark);
-                    QCOMPARE(eventual::digestOf(eventual::merged(news, *at[server]).versions),
+                    QVERIFY(mark >= eventual::revisionOf(*at[server]) && mark >= eventual::revisionOf(update));
+                    QVERIFY(eventual::revisionOf(eventual::merged(update, *at[server])) == mark);
+                    QCOMPARE(eventual::digestOf(eventual::merged(update, *at[server]).versions),
                              eventual::digestOf(after.versions));
                 }
-                QCOMPARE(eventual::digestOf(eventual::merged(after, news).versions),
+                QCOMPARE(eventual::digestOf(eventual::merged(after, update).versions),
                          eventual::digestOf(after.versions));
                 at[server] = after;
             };
@@ -152,7 +152,7 @@ private slots:
         }
     }
 
-    void forgottenDeletionsLeaveNoTrace() {
+    void purgedTombstonesLeaveNoTrace() {
         Versions v;
         v.merge(set(at(1), "/a", "x"));
         const std::uint64_t before = v.digest();
@@ -168,7 +168,7 @@ private slots:
         QVERIFY(v.oldestTombstone() == Timestamp{});
     }
 
-    void aCopyStaysAsItWas() {
+    void copiesAreIndependent() {
         Versions v;
         v.merge(set(at(1), "/a", "x"));
         const Versions copy = v;

@@ -26,11 +26,11 @@ public:
         Config config;
         Durable disk;
         bool again = false;
-        config.self = nodeIn(words);
+        config.self = readNode(words);
         for (std::string word; words >> word;) {
             if (word == "round") words >> disk.round;
-            if (word == "promised") disk.promised = ballotIn(words);
-            if (word == "accepted") disk.accepted = proposalIn(words);
+            if (word == "promised") disk.promised = readBallot(words);
+            if (word == "accepted") disk.accepted = readProposal(words);
             if (word == "faulty") disk.isFaulty = true;
             if (word == "again") again = true;
             if (word == "at-once") config.backoff = Backoff::None;
@@ -44,7 +44,7 @@ public:
     /// Executes a line of input, and returns the effects, one a line.
     std::string take(const std::string& line) {
         std::istringstream words(line);
-        const Input input = inputIn(words);
+        const Input input = readInput(words);
         m_out.clear();
         m_node->step(input, m_out);
         std::string out;
@@ -61,48 +61,49 @@ private:
         words >> out;
         return out;
     }
-    NodeId nodeIn(std::istream& words) const {
+    NodeId readNode(std::istream& words) const {
         const std::string name = next(words);
         for (const NodeId node : m_rules.all().nodes())
             if (m_rules.nameOf(node) == name) return node;
         return {};
     }
-    static Ballot ballotIn(std::istream& words) {
+    static Ballot readBallot(std::istream& words) {
         std::uint32_t round = 0;
         char dot = 0;
         unsigned proposer = 0;
         words >> round >> dot >> proposer;
         return Ballot::of(round, NodeId{static_cast<std::uint8_t>(proposer)});
     }
-    static Proposal proposalIn(std::istream& words) {
-        const Ballot ballot = ballotIn(words);
+    static Proposal readProposal(std::istream& words) {
+        const Ballot ballot = readBallot(words);
         return {ballot, next(words)};
     }
     /// Reads "propose VALUE", "fire TIMER", or "NODE: MESSAGE".
-    Input inputIn(std::istream& words) const {
+    Input readInput(std::istream& words) const {
         const std::string first = next(words);
         if (first == "propose") return Propose{next(words)};
         if (first == "fire") return TimerFired{parseTimerKind(next(words)).value()};
         std::istringstream name(first.substr(0, first.size() - 1));
-        return Received{nodeIn(name), 0, messageIn(words)};
+        return Received{readNode(name), 0, readMessage(words)};
     }
-    static Message messageIn(std::istream& words) {
+    static Message readMessage(std::istream& words) {
         const std::string kind = next(words);
-        if (kind == "PREPARE") return Prepare{ballotIn(words)};
-        if (kind == "ACCEPT") return Accept{proposalIn(words)};
+        if (kind == "PREPARE") return Prepare{readBallot(words)};
+        if (kind == "ACCEPT") return Accept{readProposal(words)};
         if (kind == "CHOSEN") {
-            const Proposal proposal = proposalIn(words);
+            const Proposal proposal = readProposal(words);
             return Chosen{proposal, next(words) == "answer"};
         }
         if (kind == "ASK") return Ask{next(words) == "for-a-ballot"};
         if (kind == "ACCEPTED") {
             words >> std::ws;
-            return words.eof() ? Accepted{} : Accepted{proposalIn(words)};
+            return words.eof() ? Accepted{} : Accepted{readProposal(words)};
         }
-        const Ballot ballot = ballotIn(words);
+        const Ballot ballot = readBallot(words);
         const std::string more = next(words);
-        if (kind == "REJECT") return Reject{ballot, ballotIn(words)};
-        return Promise{ballot, more == "accepted" ? std::optional(proposalIn(words)) : std::nullopt, more == "faulty"};
+        if (kind == "REJECT") return Reject{ballot, readBallot(words)};
+        return Promise{ballot, more == "accepted" ? std::optional(readProposal(words)) : std::nullopt,
+                       more == "faulty"};
     }
 
     // --- Writing ---------------------------------------------------------------------------------------------------

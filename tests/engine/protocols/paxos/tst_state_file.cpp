@@ -20,7 +20,7 @@ Durable state() {
 class TestStateFile : public QObject {
     Q_OBJECT
 private slots:
-    void keepsWhatItIsGiven() {
+    void roundTrips() {
         Durable faulty = state();
         faulty.accepted.reset();
         faulty.isFaulty = true;
@@ -38,7 +38,7 @@ private slots:
     }
 
     /// No wrong bit may turn into another vote, or into none.
-    void everyWrongBitIsNoticed() {
+    void detectsEveryBitFlip() {
         const std::string good = encodeState(state());
         for (std::size_t bit = 0; bit < good.size() * 8; ++bit) {
             std::string bytes = good;
@@ -54,7 +54,7 @@ private slots:
         }
     }
 
-    void aFileOfAnotherLengthIsRefused() {
+    void rejectsWrongFileLength() {
         const std::string good = encodeState(state());
         for (const std::string& bytes : {std::string(), good.substr(0, 700), good + 'x'})
             QVERIFY(!decodeState(bytes).ok());

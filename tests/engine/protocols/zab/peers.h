@@ -38,12 +38,12 @@ inline NodeSet setOf(std::initializer_list<std::uint8_t> ids) {
 
 /// Times between the faults of a storm, in ms.
 struct Faults {
-    std::int64_t first = 1000;
+    std::int64_t firstFaultMs = 1000;
     std::int64_t maxIntervalMs = 1500;
     /// Some servers run for a while without taking part in agreeing on an id, as Apache's servers do.
     bool mixed = false;
     /// This server loses its leader as soon as it serves. All servers have the pauses and the tick of server processes.
-    NodeId unlucky{};
+    NodeId flapping{};
     /// A vote for a server that is down is answered with Unreachable, subject to host::StartupWait as in a real server.
     bool reportsUnreachable = false;
 };
@@ -64,52 +64,52 @@ public:
 
     /// Runs with faults and reconfigurations for the duration `storm`, then without for `calm`. Returns true if no
     /// check failed and a leader serves in the end. Otherwise problem() says what went wrong.
-    bool run(VirtualTime storm, VirtualTime recoveryPhase) {
-        m_storm = true;
+    bool run(VirtualTime faultPhase, VirtualTime recoveryPhase) {
+        m_faultPhase = true;
         m_reconfigures = !m_faults.mixed;
         for (auto& [id, m] : m_machines)
             start(m);
-        later(VirtualTime::ofMs(300), [this] { write(); });
-        later(VirtualTime::ofMs(m_faults.first), [this] { disturb(); });
-        runUntil(storm);
-        m_storm = false;
+        schedule(VirtualTime::ofMs(300), [this] { write(); });
+        schedule(VirtualTime::ofMs(m_faults.firstFaultMs), [this] { injectFault(); });
+        runUntil(faultPhase);
+        m_faultPhase = false;
         m_cut.clear();
-        if (m_faults.mixed) end();
+        if (m_faults.mixed) stopAll();
         for (auto& [id, m] : m_machines)
             if (!m.peer) start(m);
-        runUntil(VirtualTime{storm.us + recoveryPhase.us});
+        runUntil(VirtualTime{faultPhase.us + recoveryPhase.us});
         const Machine* leader = leading();
         if (!leader) return fail("no leader at the end");
-        hasAll(leader->peer->core().history());
+        checkHasAllCommitted(leader->peer->core().history());
         if (!leader->peer->core().id().agreed) return fail("the ensemble has no agreed ID");
         return m_problem.empty();
     }
 
     /// Starts servers, and runs them without faults and reconfigurations. The leader writes all the time, or never.
-    void live(const std::vector<NodeId>& servers, VirtualTime duration, bool writes = true) {
+    void runHealthy(const std::vector<NodeId>& servers, VirtualTime duration, bool writes = true) {
         if (m_events.empty()) write();
         for (const NodeId id : servers)
             start(m_machines.at(id));
-        m_storm = writes;
+        m_faultPhase = writes;
         runUntil(VirtualTime{m_now.us + duration.us});
-        m_storm = false;
+        m_faultPhase = false;
     }
     /// Kills one server.
     void kill(NodeId id) { crash(m_machines.at(id)); }
     /// Ends all servers. Everything that they have ordered reaches their disks.
-    void end() {
+    void stopAll() {
         for (auto& [id, m] : m_machines) {
-            for (const Persist& each : m.ordered)
+            for (const Persist& each : m.pendingWrites)
                 apply(m, each);
-            m.ordered.clear();
+            m.pendingWrites.clear();
             if (m.peer) crash(m);
         }
     }
     DurableState& disk(NodeId id) { return m_machines.at(id).disk; }
     /// Gives the server a disk of another ensemble, whose id the others may take, too.
-    void bring(NodeId id, const DurableState& disk) {
+    void importDisk(NodeId id, const DurableState& disk) {
         m_machines.at(id).disk = disk;
-        m_brought = disk.id.value;
+        m_importedId = disk.id.value;
     }
     /// The peer of a server that runs.
     const Peer& peer(NodeId id) const { return *m_machines.at(id).peer; }
@@ -122,7 +122,7 @@ public:
     const std::string& problem() const { return m_problem; }
     std::size_t committed() const { return m_committed.size(); }
     /// How often a server has begun to serve.
-    int services() const { return m_services; }
+    int servingStarts() const { return m_servingStarts; }
     /// Returns how often an election has waited for the whole finalizeWait.
     int finalizeWaits() const { return m_finalizeWaits; }
 
@@ -132,10 +132,10 @@ private:
         DurableState disk;
         EnsemblePtr savedConfig;  ///< configuration in the files of this server
         std::unique_ptr<Peer> peer;
-        std::uint32_t life = 0;
+        std::uint32_t incarnation = 0;
         VirtualTime startedAt;
         host::StartupWait startupWait;
-        std::deque<Persist> ordered;
+        std::deque<Persist> pendingWrites;
         bool writing = false;
         machine::Outbox<PeerMessage> outbox;
         std::map<trace::TimerKind, std::uint32_t> timers;
@@ -151,10 +151,10 @@ private:
         if (m_problem.empty()) m_problem = what + " at " + std::to_string(m_now.ms()) + " ms";
         return false;
     }
-    void later(VirtualTime delay, std::function<void()> what) {
+    void schedule(VirtualTime delay, std::function<void()> what) {
         m_events.emplace(std::pair{m_now.us + delay.us, ++m_seq}, std::move(what));
     }
-    VirtualTime soon(std::int64_t maxMs) { return VirtualTime{m_rng.between(100, maxMs * 1000)}; }
+    VirtualTime randomDelay(std::int64_t maxMs) { return VirtualTime{m_rng.between(100, maxMs * 1000)}; }
     void runUntil(VirtualTime end) {
         while (!m_events.empty() && m_events.begin()->first.first <= end.us && m_problem.empty()) {
             auto event = m_events.extract(m_events.begin());
@@ -170,31 +170,31 @@ private:
         c.ensemble = m.savedConfig;
         c.membership = m.savedConfig->membership;
         c.reconfigEnabled = true;
-        c.newEnsembleId = m_storm && m_faults.mixed && m_rng.chance(3, 8) ? 0 : ++m_lastId;
+        c.newEnsembleId = m_faultPhase && m_faults.mixed && m_rng.chance(3, 8) ? 0 : ++m_lastId;
         c.commitLogCount = 1'000'000;  // the whole history stays in memory
         c.tick = VirtualTime::ofMs(100);
         c.initLimit = 40;
         c.maxNotificationInterval = VirtualTime::ofMs(1000);
-        if (m_faults.unlucky.value != 0) {
+        if (m_faults.flapping.value != 0) {
             c.tick = VirtualTime::ofMs(2000);
             c.electionBackoff = true;
         }
-        ++m.life;
+        ++m.incarnation;
         m.startedAt = m_now;
         m.startupWait = {};
         m.peer = std::make_unique<Peer>(c, m.disk);
         Effects out;
         m.peer->start(out);
-        carryOut(m, out);
+        execute(m, out);
     }
     void crash(Machine& m) {
         m.peer.reset();
-        ++m.life;
-        for (std::uint64_t n = m_rng.below(m.ordered.size() + 1); n > 0; --n) {
-            apply(m, m.ordered.front());
-            m.ordered.pop_front();
+        ++m.incarnation;
+        for (std::uint64_t n = m_rng.below(m.pendingWrites.size() + 1); n > 0; --n) {
+            apply(m, m.pendingWrites.front());
+            m.pendingWrites.pop_front();
         }
-        m.ordered.clear();
+        m.pendingWrites.clear();
         m.outbox = {};
         m.timers.clear();
         m.writing = false;
@@ -206,22 +206,22 @@ private:
         Effects out;
         m.peer->step(input, m_now, out);
         m.startupWait.observe(*m.peer);
-        carryOut(m, out);
+        execute(m, out);
     }
 
-    void carryOut(Machine& m, Effects& effects) {
+    void execute(Machine& m, Effects& effects) {
         for (Effect& effect : effects) {
             std::visit(overload{
                            [&](Send& e) { m.outbox.send(std::move(e), [&](const Send& send) { transmit(m, send); }); },
                            [&](Persist& e) {
-                               if (std::holds_alternative<SaveEnsembleId>(e.op)) endSoon(m);
-                               m.ordered.push_back(std::move(e));
-                               writeOn(m);
+                               if (std::holds_alternative<SaveEnsembleId>(e.op)) maybeCrashSoon(m);
+                               m.pendingWrites.push_back(std::move(e));
+                               scheduleDiskWrite(m);
                            },
                            [&](SetTimer& e) {
                                const std::uint32_t number = ++m.timers[e.timer];
-                               later(e.delay, [this, &m, kind = e.timer, number, life = m.life] {
-                                   if (m.life != life || m.timers[kind] != number) return;
+                               schedule(e.delay, [this, &m, kind = e.timer, number, incarnation = m.incarnation] {
+                                   if (m.incarnation != incarnation || m.timers[kind] != number) return;
                                    if (kind == trace::TimerKind::FinalizeWait) ++m_finalizeWaits;
                                    feed(m, TimerFired{kind});
                                });
@@ -235,9 +235,9 @@ private:
                            [](Emit&) {},
                            [&](Delivered& e) { committed(e.txn); },
                            [&](ServiceUp&) {
-                               allAppliedIsCommitted(m);
-                               ++m_services;
-                               if (m.id != m_faults.unlucky) return;
+                               checkAppliedIsCommitted(m);
+                               ++m_servingStarts;
+                               if (m.id != m_faults.flapping) return;
                                for (auto& [number, c] : m_connections)
                                    if (c.dialer == m.id) close(number, c.acceptor);
                            },
@@ -249,7 +249,7 @@ private:
                            },
                            [&](PacketForReplica& e) {
                                if (std::holds_alternative<Ping>(e.packet) && !m.peer->leading())
-                                   later({}, [this, &m, ping = SendPacket{e.from, e.packet}] { feed(m, ping); });
+                                   schedule({}, [this, &m, ping = SendPacket{e.from, e.packet}] { feed(m, ping); });
                            },
                        },
                        effect);
@@ -268,20 +268,20 @@ private:
                            m.disk.id = e.id;
                            if (!e.id.agreed) return;
                            if (m_agreedId == 0) m_agreedId = e.id.value;
-                           if (m_agreedId != e.id.value && m_brought != e.id.value)
+                           if (m_agreedId != e.id.value && m_importedId != e.id.value)
                                fail("two ensemble IDs were agreed");
                        },
                    },
                    p.op);
     }
-    void writeOn(Machine& m) {
+    void scheduleDiskWrite(Machine& m) {
         if (std::exchange(m.writing, true)) return;
-        later(soon(20), [this, &m, life = m.life] {
-            if (m.life != life) return;
+        schedule(randomDelay(20), [this, &m, incarnation = m.incarnation] {
+            if (m.incarnation != incarnation) return;
             m.writing = false;
-            const std::uint64_t last = m.ordered.back().id;
-            for (; !m.ordered.empty(); m.ordered.pop_front())
-                apply(m, m.ordered.front());
+            const std::uint64_t last = m.pendingWrites.back().id;
+            for (; !m.pendingWrites.empty(); m.pendingWrites.pop_front())
+                apply(m, m.pendingWrites.front());
             m.outbox.onPersisted(last, [&](const Send& send) { transmit(m, send); });
             feed(m, Persisted{last});
         });
@@ -294,24 +294,26 @@ private:
         if (e.connection == 0) {
             if (isCut(m.id, e.to)) return;
             if (m_faults.reportsUnreachable && !to.peer) {
-                return later(soon(10), [this, &m, peer = e.to] {
+                return schedule(randomDelay(10), [this, &m, peer = e.to] {
                     if (!m.startupWait.isActive(m_now - m.startedAt)) feed(m, Unreachable{peer});
                 });
             }
-            later(soon(10), [this, &to, from = m.id, message = e.message] { feed(to, Received{from, 0, message}); });
+            schedule(randomDelay(10), [this, &to, from = m.id, message = e.message] {
+                feed(to, Received{from, 0, message});
+            });
             return;
         }
         Connection& c = m_connections.at(e.connection);
         if (!c.open) return;
         VirtualTime& last = c.busy[e.to];
-        last = VirtualTime{std::max(last.us, m_now.us + soon(10).us)};
-        later(VirtualTime{last.us - m_now.us}, [this, &to, from = m.id, number = e.connection, message = e.message] {
+        last = VirtualTime{std::max(last.us, m_now.us + randomDelay(10).us)};
+        schedule(VirtualTime{last.us - m_now.us}, [this, &to, from = m.id, number = e.connection, message = e.message] {
             if (m_connections.at(number).open) feed(to, Received{from, number, message});
         });
     }
     void dial(Machine& m, NodeId to) {
-        later(soon(10), [this, &m, to, life = m.life] {
-            if (m.life != life) return;
+        schedule(randomDelay(10), [this, &m, to, incarnation = m.incarnation] {
+            if (m.incarnation != incarnation) return;
             Machine& other = m_machines.at(to);
             if (!other.peer || !other.peer->acceptsLearners() || isCut(m.id, to)) return feed(m, ConnectionDown{to, 0});
             const std::uint32_t number = ++m_lastConnection;
@@ -325,8 +327,8 @@ private:
         Connection& c = m_connections.at(number);
         if (!std::exchange(c.open, false)) return;
         Machine& other = m_machines.at(c.dialer == by ? c.acceptor : c.dialer);
-        later(soon(10), [this, &other, by, number, life = other.life] {
-            if (other.life == life) feed(other, ConnectionDown{by, number});
+        schedule(randomDelay(10), [this, &other, by, number, incarnation = other.incarnation] {
+            if (other.incarnation == incarnation) feed(other, ConnectionDown{by, number});
         });
     }
 
@@ -336,7 +338,7 @@ private:
         if (tree::contentHash(*it->second) != tree::contentHash(*txn))
             fail("two transactions committed as " + toString(txn->zxid));
     }
-    void hasAll(const History& history) {
+    void checkHasAllCommitted(const History& history) {
         for (const auto& [zxid, txn] : m_committed) {
             // Transactions up to the base snapshot are no longer in the log. The tree of the snapshot shows whether a
             // CreateSessionTxn was lost, because its session is then missing. A lost ReconfigTxn cannot be noticed
@@ -350,11 +352,11 @@ private:
             }
         }
     }
-    void allAppliedIsCommitted(const Machine& m) {
+    void checkAppliedIsCommitted(const Machine& m) {
         const Core& core = m.peer->core();
         for (std::size_t i = 0; i < core.history().indexAfter(core.appliedZxid()); ++i)
             committed(core.history().log()[i]);
-        if (m.peer->leading()) hasAll(core.history());
+        if (m.peer->leading()) checkHasAllCommitted(core.history());
     }
 
     // Events
@@ -366,16 +368,16 @@ private:
         return out;
     }
     void write() {
-        later(soon(80), [this] { write(); });
+        schedule(randomDelay(80), [this] { write(); });
         Machine* m = leading();
-        if (!m || !m_storm || !m->peer->canPropose()) return;
+        if (!m || !m_faultPhase || !m->peer->canPropose()) return;
         const Leader& leader = *m->peer->asLeader();
         tree::Txn txn;
         txn.session = SessionId{++m_session};
         txn.zxid = leader.nextZxid();
         txn.body = tree::CreateSessionTxn{1000};
         if (m_reconfigures && m_rng.chance(1, 6) && !m->peer->core().proposedEnsemble()) {
-            if (const EnsemblePtr next = another(*m, txn.zxid)) {
+            if (const EnsemblePtr next = randomConfig(*m, txn.zxid)) {
                 txn.body = tree::ReconfigTxn{tree::Data(next->text)};
             }
         }
@@ -383,7 +385,7 @@ private:
     }
     /// Draws the next configuration. Null: the drawn configuration has no voters, or the leader and its synchronised
     /// followers are no quorum of it.
-    EnsemblePtr another(const Machine& leader, Zxid version) {
+    EnsemblePtr randomConfig(const Machine& leader, Zxid version) {
         NodeSet voters;
         NodeSet observers;
         for (std::uint8_t id = 1; id <= Servers; ++id) {
@@ -399,9 +401,9 @@ private:
         synced.insert(leader.id);
         return out->membership.isQuorum(synced) ? out : nullptr;
     }
-    void disturb() {
-        if (!m_storm) return;
-        later(soon(m_faults.maxIntervalMs), [this] { disturb(); });
+    void injectFault() {
+        if (!m_faultPhase) return;
+        schedule(randomDelay(m_faults.maxIntervalMs), [this] { injectFault(); });
         Machine& m = m_machines.at(NodeId{static_cast<std::uint8_t>(m_rng.between(1, Servers))});
         const NodeId other{static_cast<std::uint8_t>(m_rng.between(1, Servers))};
         if (m_rng.chance(1, 3)) {
@@ -418,18 +420,18 @@ private:
     }
 
     /// May let a server crash that saves an id, so that the ensemble agrees on it only half way.
-    void endSoon(Machine& m) {
-        if (!m_storm || !m_faults.mixed || !m_rng.chance(2, 3)) return;
-        later(soon(30), [this, &m] {
-            if (m.peer && m_storm) crash(m);
+    void maybeCrashSoon(Machine& m) {
+        if (!m_faultPhase || !m_faults.mixed || !m_rng.chance(2, 3)) return;
+        schedule(randomDelay(30), [this, &m] {
+            if (m.peer && m_faultPhase) crash(m);
         });
     }
 
     Rng m_rng;
     const Faults m_faults;
-    std::uint64_t m_lastId;        ///< the last id that was drawn for a peer
-    std::uint64_t m_agreedId = 0;  ///< the id that a disk holds as the agreed one; 0: none does yet
-    std::uint64_t m_brought = 0;   ///< see bring()
+    std::uint64_t m_lastId;          ///< the last id that was drawn for a peer
+    std::uint64_t m_agreedId = 0;    ///< the id that a disk holds as the agreed one; 0: none does yet
+    std::uint64_t m_importedId = 0;  ///< see importDisk()
     VirtualTime m_now;
     std::uint64_t m_seq = 0;
     std::map<std::pair<std::int64_t, std::uint64_t>, std::function<void()>> m_events;
@@ -437,10 +439,10 @@ private:
     std::map<std::uint32_t, Connection> m_connections;
     std::uint32_t m_lastConnection = 0;
     std::set<std::pair<NodeId, NodeId>> m_cut;
-    bool m_storm = false;
+    bool m_faultPhase = false;
     bool m_reconfigures = false;
     std::int64_t m_session = 0;
-    int m_services = 0;
+    int m_servingStarts = 0;
     int m_finalizeWaits = 0;
     std::map<Zxid, tree::TxnPtr> m_committed;
     std::string m_problem;

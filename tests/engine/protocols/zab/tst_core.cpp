@@ -41,7 +41,7 @@ tree::Tree treeAt(const Core& core, Zxid zxid) {
 class TestCore : public QObject {
     Q_OBJECT
 private slots:
-    void keepsTheWindowAndNoMoreThanAsMuchAgain() {
+    void retainsBetweenOneAndTwoWindows() {
         Core core(configOf(), {});
         Effects out;
         for (std::uint32_t i = 1; i <= 100; ++i) {
@@ -55,7 +55,7 @@ private slots:
     }
 
     /// Each of these transactions takes a mebibyte or more.
-    void keepsFewLongTransactions() {
+    void retainsFewLargeTransactions() {
         constexpr std::size_t Long = 1 << 20;
         const std::string text(Long, 'x');
         Config config = configOf();
@@ -84,7 +84,7 @@ private slots:
         }
     }
 
-    void keepsWhatIsNotApplied() {
+    void retainsUnappliedTransactions() {
         Core core(configOf(), {});
         Effects out;
         for (std::uint32_t i = 1; i <= 100; ++i)
@@ -100,7 +100,7 @@ private slots:
     }
 
     /// A leader applies its whole history before a quorum has it. Another leader may still cut it off.
-    void canCutWhatWasAppliedInVain() {
+    void truncatesAppliedButUncommittedTransactions() {
         Core core(configOf(), {});
         Effects out;
         for (std::uint32_t i = 1; i <= 100; ++i)
@@ -113,7 +113,7 @@ private slots:
 
     /// The replica starts with only the end of a long history. Earlier transactions are in the tree of the base
     /// snapshot, and some of them can be read from the disk again.
-    void knowsWhatTheDiskCanGiveAgain() {
+    void tracksRangeReadableFromDisk() {
         DurableState found;
         tree::Tree base;
         for (std::uint32_t i = 1; i <= 10; ++i)
@@ -137,7 +137,7 @@ private slots:
     }
 
     /// A truncation removes applied transactions, so the tree is built anew from the history that is kept.
-    void cutsWhatWasApplied() {
+    void rebuildsTreeAfterTruncation() {
         Core core(configOf(), {});
         Effects out;
         for (std::uint32_t i = 1; i <= 98; ++i) {

@@ -27,12 +27,12 @@ struct Fixture {
     }
     Fixture() : core(configOf(), {}) { election.start(core, {}, out); }
 
-    void hear(NodeId from, NodeId leader) {
+    void receive(NodeId from, NodeId leader) {
         const Notification n{trace::Role::Looking, Vote{leader, {}, {}}, election.round()};
         election.onNotification(core, from, n, out);
     }
     /// Number of times that the wait for a better vote has begun since the last call.
-    int waitsBegun() {
+    int waitsStarted() {
         int n = 0;
         for (const Effect& e : std::exchange(out, {})) {
             const auto* timer = std::get_if<SetTimer>(&e);
@@ -48,10 +48,10 @@ struct Fixture {
 class TestElection : public QObject {
     Q_OBJECT
 private slots:
-    void waitsForTheVoterThatIsSilent() {
+    void waitsForSilentVoter() {
         Fixture f;
-        f.hear(One, NodeId{2});
-        QCOMPARE(f.waitsBegun(), 1);
+        f.receive(One, NodeId{2});
+        QCOMPARE(f.waitsStarted(), 1);
         QVERIFY(!f.winner());
         f.election.onTimer(f.core, trace::TimerKind::FinalizeWait, f.out);
         QVERIFY(f.winner() == NodeId{2});
@@ -63,32 +63,32 @@ private slots:
         f.election = Election{1};
         f.election.start(f.core, Vote{One, Zxid::of(Epoch{1}, 2), Epoch{1}}, f.out);
         QVERIFY(f.election.vote().leader == One);
-        f.hear(Three, Three);
+        f.receive(Three, Three);
         QVERIFY(f.election.vote().leader == One);
     }
 
-    void allVotersAgree() {
+    void unanimousVoteEndsElectionImmediately() {
         Fixture f;
-        f.hear(One, Three);
-        f.hear(Three, Three);
+        f.receive(One, Three);
+        f.receive(Three, Three);
         QVERIFY(f.winner() == Three);
     }
 
     /// Every further vote begins the wait anew, as in ZooKeeper.
-    void aVoteBeginsTheWaitAnew() {
+    void repeatedVoteRestartsFinalizeWait() {
         Fixture f;
-        f.hear(One, NodeId{2});
-        QCOMPARE(f.waitsBegun(), 1);
-        f.hear(One, NodeId{2});
-        QCOMPARE(f.waitsBegun(), 1);
+        f.receive(One, NodeId{2});
+        QCOMPARE(f.waitsStarted(), 1);
+        f.receive(One, NodeId{2});
+        QCOMPARE(f.waitsStarted(), 1);
     }
 
-    void aBetterVoteBeginsTheWaitAnew() {
+    void betterVoteRestartsFinalizeWait() {
         Fixture f;
-        f.hear(One, NodeId{2});
-        QCOMPARE(f.waitsBegun(), 1);
-        f.hear(One, Three);
-        QCOMPARE(f.waitsBegun(), 1);
+        f.receive(One, NodeId{2});
+        QCOMPARE(f.waitsStarted(), 1);
+        f.receive(One, Three);
+        QCOMPARE(f.waitsStarted(), 1);
         QVERIFY(!f.winner());
         QVERIFY(f.election.vote().leader == Three);
     }
@@ -107,49 +107,49 @@ private slots:
             return n;
         };
         QCOMPARE(votesTo(One), 1);
-        f.hear(One, One);
+        f.receive(One, One);
         QCOMPARE(votesTo(One), 0);  // server 1 knows our vote
         f.election.onNotification(f.core, One, {trace::Role::Following, Vote{Three, {}, {}}, f.election.round() - 1},
                                   f.out);
         QCOMPARE(votesTo(One), 0);
-        f.hear(One, One);
+        f.receive(One, One);
         QCOMPARE(votesTo(One), 1);
-        f.hear(One, One);
+        f.receive(One, One);
         QCOMPARE(votesTo(One), 0);
         QVERIFY(f.election.vote() == own);
     }
 
-    void doesNotWaitForOneThatIsNotThere_data() {
+    void doesNotWaitForUnreachableVoter_data() {
         QTest::addColumn<bool>("before");
         QTest::newRow("known before the votes agree") << true;
         QTest::newRow("known during the wait") << false;
     }
-    void doesNotWaitForOneThatIsNotThere() {
+    void doesNotWaitForUnreachableVoter() {
         QFETCH(bool, before);
         Fixture f;
         if (before) f.election.onUnreachable(f.core, Three, f.out);
         QVERIFY(!f.winner());
-        f.hear(One, NodeId{2});
+        f.receive(One, NodeId{2});
         if (!before) f.election.onUnreachable(f.core, Three, f.out);
         QVERIFY(f.winner() == NodeId{2});
     }
 
     /// An unreachable server does not count as a vote.
-    void aMinorityElectsNobody() {
+    void minorityElectsNoLeader() {
         Fixture f;
         f.election.onUnreachable(f.core, Three, f.out);
         f.election.onUnreachable(f.core, One, f.out);
         QVERIFY(!f.winner());
-        QCOMPARE(f.waitsBegun(), 0);
+        QCOMPARE(f.waitsStarted(), 0);
     }
 
-    void oneThatIsHeardAgainIsWaitedFor() {
+    void waitsForVoterThatIsReachableAgain() {
         Fixture f;
         f.election.onUnreachable(f.core, Three, f.out);
         f.election.onNotification(f.core, Three, {trace::Role::Looking, Vote{One, {}, {}}, f.election.round()}, f.out);
-        f.hear(One, NodeId{2});
+        f.receive(One, NodeId{2});
         QVERIFY(!f.winner());
-        QCOMPARE(f.waitsBegun(), 1);
+        QCOMPARE(f.waitsStarted(), 1);
     }
 };
 

@@ -63,7 +63,7 @@ class TestEnsemble : public QObject {
 
 private slots:
     /// Servers 1 to 3 gave way to 3 to 5, and come back by a reconfiguration that is logged and may not be committed.
-    void theOneBeforeALoggedOneCounts() {
+    void previousReconfigIsActive() {
         const tree::TxnPtr away = reconfig(setOf({3, 4, 5}), 7);
         const tree::TxnPtr back = reconfig(setOf({1, 2, 3}), 9);
         for (const Peer& peer : {restarted({}, {away, back}), restarted({away}, {back})}) {
@@ -76,7 +76,7 @@ private slots:
         }
     }
 
-    void theLastOneIsOnlyProposed() {
+    void lastReconfigIsOnlyProposed() {
         const tree::TxnPtr away = reconfig(setOf({3, 4, 5}), 7);
         for (const Peer& peer : {restarted({}, {away}), restarted({away}, {})}) {
             QCOMPARE(peer.core().ensemble()->version(), 0U);
@@ -84,7 +84,7 @@ private slots:
         }
     }
 
-    void aServerThatLooksForALeaderHeedsALaterOne_data() {
+    void lookingServerAdoptsNewerConfig_data() {
         QTest::addColumn<bool>("enabled");
         QTest::addColumn<bool>("blank");
         QTest::addColumn<bool>("adopts");
@@ -92,10 +92,10 @@ private slots:
         QTest::newRow("reconfiguration is disabled") << false << false << false;
         QTest::newRow("the sender formed an ensemble without data") << true << true << false;
     }
-    void aServerThatLooksForALeaderHeedsALaterOne() {
+    void lookingServerAdoptsNewerConfig() {
         QFETCH(const bool, enabled);
         QFETCH(const bool, blank);
-        QFETCH(const bool, heeds);
+        QFETCH(const bool, adopts);
         Config c;
         c.self = NodeId{1};
         c.ensemble = ensembleOf(setOf({1, 2, 3}), {});
@@ -111,13 +111,13 @@ private slots:
         Peer peer(c, found);
         Effects effects;
         peer.start(effects);
-        Notification heard;
-        heard.state = trace::Role::Leading;
-        heard.vote = {NodeId{2}, blank ? Zxid{} : txn->zxid, Epoch{2}};
-        heard.ensemble = ensembleOf(setOf({2, 4, 5}), Zxid::of(Epoch{2}, 0));
-        heard.agreedId = blank ? 0 : 77;
-        peer.step(Received{NodeId{2}, 0, heard}, {}, effects);
-        QCOMPARE(peer.core().membership() == heard.ensemble->membership, heeds);
+        Notification notification;
+        notification.state = trace::Role::Leading;
+        notification.vote = {NodeId{2}, blank ? Zxid{} : txn->zxid, Epoch{2}};
+        notification.ensemble = ensembleOf(setOf({2, 4, 5}), Zxid::of(Epoch{2}, 0));
+        notification.agreedId = blank ? 0 : 77;
+        peer.step(Received{NodeId{2}, 0, notification}, {}, effects);
+        QCOMPARE(peer.core().membership() == notification.ensemble->membership, adopts);
     }
 };
 

@@ -15,10 +15,10 @@ const std::vector<NodeId> All{NodeId{1}, NodeId{2}, NodeId{3}};
 constexpr VirtualTime Long = VirtualTime::ofMs(10'000);
 
 /// Lets an ensemble of three live, with an election at each of its `starts`.
-void liveThrough(Peers& peers, int starts) {
+void runWithRestarts(Peers& peers, int starts) {
     for (int i = 0; i < starts; ++i) {
-        peers.live(All, Long);
-        peers.end();
+        peers.runHealthy(All, Long);
+        peers.stopAll();
     }
 }
 
@@ -28,7 +28,7 @@ class TestEnsembleId : public QObject {
     Q_OBJECT
 
 private slots:
-    void theDecisiveIdIsTheAgreedOneElseTheLatest() {
+    void prefersAgreedIdThenLatest() {
         const EnsembleId none;
         const EnsembleId early{7, Epoch{1}, false};
         const EnsembleId late{8, Epoch{2}, false};
@@ -42,17 +42,17 @@ private slots:
 
     /// Servers die between the proposal of an id and its agreement, and some take no part in it for a while.
     /// Peers::run() fails if two ids are agreed, or if nobody leads in the end.
-    void oneIdIsAgreedWhateverCrashes() {
+    void agreesOnOneIdDespiteCrashes() {
         const int first = qEnvironmentVariableIntValue("QS_SEED");
         const int seeds = qEnvironmentVariableIsSet("QS_SEEDS") ? qEnvironmentVariableIntValue("QS_SEEDS") : 1000;
         for (int seed = first; seed < first + seeds; ++seed) {
             Peers peers(static_cast<std::uint64_t>(seed), {100, 200, true});
-            const bool well = peers.run(VirtualTime::ofMs(4'000), VirtualTime::ofMs(10'000));
-            QVERIFY2(well, ("seed " + std::to_string(seed) + ": " + peers.problem()).c_str());
+            const bool passed = peers.run(VirtualTime::ofMs(4'000), VirtualTime::ofMs(10'000));
+            QVERIFY2(passed, ("seed " + std::to_string(seed) + ": " + peers.problem()).c_str());
         }
     }
 
-    void aStrangerStaysOut_data() {
+    void excludesForeignPeer_data() {
         QTest::addColumn<int>("itsStarts");
         QTest::addColumn<std::vector<NodeId>>("first");
         QTest::newRow("later epochs, all start at once") << 5 << All;
@@ -63,42 +63,42 @@ private slots:
         QTest::newRow("earlier epochs, it starts first") << 1 << std::vector{NodeId{3}, NodeId{1}};
     }
     /// Server 3 gets the disk of another ensemble while nobody serves. Later it gets its own disk back.
-    void aStrangerStaysOut() {
+    void excludesForeignPeer() {
         QFETCH(const int, itsStarts);
         QFETCH(const std::vector<NodeId>, first);
         Peers other(1);
-        liveThrough(other, itsStarts);
+        runWithRestarts(other, itsStarts);
         Peers ours(2);
-        liveThrough(ours, 2);
+        runWithRestarts(ours, 2);
         const std::size_t before = ours.committed();
         QVERIFY(before > 100);
 
         const DurableState own = std::exchange(ours.disk(NodeId{3}), other.disk(NodeId{3}));
-        const DurableState& strange = ours.disk(NodeId{3});
-        const Zxid last = strange.history.lastZxid();
-        ours.live(first, VirtualTime::ofMs(3000));
+        const DurableState& foreign = ours.disk(NodeId{3});
+        const Zxid last = foreign.history.lastZxid();
+        ours.runHealthy(first, VirtualTime::ofMs(3000));
         std::vector<NodeId> rest = All;
         std::erase_if(rest, [&](NodeId id) { return std::ranges::find(first, id) != first.end(); });
-        ours.live(rest, Long);
+        ours.runHealthy(rest, Long);
         QCOMPARE(ours.problem(), std::string());
         QVERIFY(ours.leader() == NodeId{1} || ours.leader() == NodeId{2});
         QVERIFY(ours.committed() > before);
         QVERIFY(ours.peer(NodeId{3}).isForeign());
         QVERIFY(!ours.peer(NodeId{3}).serving());
         QVERIFY(!ours.peer(NodeId{1}).isForeign());
-        QVERIFY(strange.history.lastZxid() == last);
-        QVERIFY(strange.currentEpoch == other.disk(NodeId{3}).currentEpoch);
+        QVERIFY(foreign.history.lastZxid() == last);
+        QVERIFY(foreign.currentEpoch == other.disk(NodeId{3}).currentEpoch);
 
-        ours.end();
+        ours.stopAll();
         ours.disk(NodeId{3}) = own;
-        ours.live(All, Long);
+        ours.runHealthy(All, Long);
         QCOMPARE(ours.problem(), std::string());
         QVERIFY(ours.peer(NodeId{3}).serving());
     }
 
     /// Servers 1 and 2 have lost their disks, or are new. They found an ensemble before server 3 is up, which holds the
     /// data. `written`: there are writes by then, so that the two ensembles cannot become one.
-    void anEnsembleWithoutDataJoinsTheServerThatHasSome_data() {
+    void emptyEnsembleJoinsServerWithData_data() {
         QTest::addColumn<int>("itsStarts");
         QTest::addColumn<bool>("hasId");
         QTest::addColumn<bool>("written");
@@ -108,21 +108,21 @@ private slots:
         QTest::newRow("the same epoch, no id") << 1 << false << false;
         QTest::newRow("there are writes") << 5 << true << true;
     }
-    void anEnsembleWithoutDataJoinsTheServerThatHasSome() {
+    void emptyEnsembleJoinsServerWithData() {
         QFETCH(const int, itsStarts);
         QFETCH(const bool, hasId);
         QFETCH(const bool, written);
         Peers ours(2);
-        liveThrough(ours, itsStarts);
+        runWithRestarts(ours, itsStarts);
         const DurableState& data = ours.disk(NodeId{3});
         const Zxid last = data.history.lastZxid();
         QVERIFY(last != Zxid{});
         Peers blank(3);
-        blank.bring(NodeId{3}, data);
+        blank.importDisk(NodeId{3}, data);
         if (!hasId) blank.disk(NodeId{3}).id = {};
-        blank.live({NodeId{1}, NodeId{2}}, VirtualTime::ofMs(3000), written);
+        blank.runHealthy({NodeId{1}, NodeId{2}}, VirtualTime::ofMs(3000), written);
         QVERIFY(blank.leader());
-        blank.live({NodeId{3}}, Long, written);
+        blank.runHealthy({NodeId{3}}, Long, written);
         QVERIFY(blank.peer(NodeId{3}).serving() != written);
         QVERIFY(blank.peer(NodeId{3}).core().history().lastZxid() == last);
         for (const NodeId id : {NodeId{1}, NodeId{2}}) {
@@ -133,11 +133,11 @@ private slots:
     }
 
     /// A disk without an id, such as one that an Apache server has used, fits every ensemble.
-    void aDiskWithoutAnIdJoins() {
+    void diskWithoutIdJoins() {
         Peers ours(2);
-        liveThrough(ours, 2);
+        runWithRestarts(ours, 2);
         ours.disk(NodeId{3}).id = {};
-        ours.live(All, Long);
+        ours.runHealthy(All, Long);
         QCOMPARE(ours.problem(), std::string());
         QVERIFY(ours.peer(NodeId{3}).serving());
         QVERIFY(ours.peer(NodeId{3}).core().id() == ours.peer(NodeId{1}).core().id());

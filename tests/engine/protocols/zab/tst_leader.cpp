@@ -97,9 +97,9 @@ struct Fixture {
 class TestLeader : public QObject {
     Q_OBJECT
 private slots:
-    void mutantsKeepNothingInWhatShips() { QVERIFY(std::is_empty_v<MutantState>); }
+    void mutantStateIsEmptyInProductionBuild() { QVERIFY(std::is_empty_v<MutantState>); }
 
-    void epochIsPromisedOnDiskBeforeItIsAnnounced() {
+    void persistsEpochBeforeAnnouncingIt() {
         Fixture f;
         QCOMPARE(f.sent<LeaderInfo>(F1), 0);
         f.from(F1, LearnerInfo{Epoch{7}, false});
@@ -108,14 +108,14 @@ private slots:
         QVERIFY(f.waitsFor<LeaderInfo>(F1) > 0);
     }
 
-    void anImpossibleEpochIsRefused() {
-        const LearnerInfo liar{Epoch{0xfffffffe}, false, 0, Epoch{1}};
+    void rejectsImpossibleEpoch() {
+        const LearnerInfo bogus{Epoch{0xfffffffe}, false, 0, Epoch{1}};
         Fixture f;
-        f.from(F2, liar);
+        f.from(F2, bogus);
         QCOMPARE(f.leader.epoch().value, 0U);
         f.establishWithF1();
         f.leader.onConnection(f.core, {F2, 12}, {}, f.out);
-        f.from(F2, liar);
+        f.from(F2, bogus);
         QVERIFY(!f.leader.failure());
         QCOMPARE(f.leader.epoch().value, 1U);
         QCOMPARE(f.sent<LeaderInfo>(F2), 0);
@@ -140,7 +140,7 @@ private slots:
         QCOMPARE(f.sent<UpToDate>(F1), 1);
     }
 
-    void aFollowerAheadEndsTheReign() {
+    void stepsDownIfFollowerIsAhead() {
         Fixture f;
         f.from(F1, LearnerInfo{Epoch{0}, false});
         f.from(F1, AckEpoch{Zxid::of(Epoch{1}, 5), Epoch{0}});
@@ -148,7 +148,7 @@ private slots:
     }
 
     /// F1 was a voter once, and logged what was never committed. The voters elect their leader without it.
-    void aLearnerWithoutAVoteMayBeAhead() {
+    void nonVotingLearnerMayBeAhead() {
         Config config = Fixture::configOf();
         config.membership.voters.erase(F1);
         Fixture f({}, config);
@@ -162,7 +162,7 @@ private slots:
 
     /// The leader, server 3, is the only voter in force. It has logged a configuration of all three as 1:1, and 1 and 2
     /// may have followed that to 1:2. If both did, they may have committed it.
-    void thoseOfTheNextConfigurationMayHaveCommittedMore_data() {
+    void stepsDownIfNextConfigQuorumIsAhead_data() {
         QTest::addColumn<quint32>("first");
         QTest::addColumn<quint32>("second");
         QTest::addColumn<bool>("leads");
@@ -170,7 +170,7 @@ private slots:
         QTest::newRow("one is ahead") << 1U << 2U << true;
         QTest::newRow("both are ahead") << 2U << 2U << false;
     }
-    void thoseOfTheNextConfigurationMayHaveCommittedMore() {
+    void stepsDownIfNextConfigQuorumIsAhead() {
         QFETCH(const quint32, first);
         QFETCH(const quint32, second);
         QFETCH(const bool, leads);
@@ -209,7 +209,7 @@ private slots:
         QVERIFY(f.core.tree().lastZxid() == txn->zxid);
     }
 
-    void lateJoinerGetsWhatIsOutstanding() {
+    void lateJoinerGetsOutstandingProposals() {
         Fixture f;
         f.establishWithF1();
         f.propose();
@@ -222,7 +222,7 @@ private slots:
     }
 
     /// F1 acknowledges a proposal, and its disk falls back before that proposal. The DIFF brings it anew.
-    void anAckEndsWithItsDurableCopy() {
+    void discardsAckWhenFollowerLosesProposal() {
         Fixture f;
         f.establishWithF1();
         const auto first = f.propose();
@@ -241,7 +241,7 @@ private slots:
     }
 
     /// F2 has the disk of another ensemble. F1 and the leader go on serving.
-    void aStrangerDoesNotEndTheReign() {
+    void doesNotStepDownForForeignPeer() {
         Fixture f;
         f.establishWithF1();
         f.from(F2, LearnerInfo{Epoch{9}, false, 0, Epoch{9}});
@@ -249,7 +249,7 @@ private slots:
     }
 
     /// F1 and the leader had blank disks. A TRUNC would remove the data of F2, which is older than their ensemble.
-    void aBlankLeaderCutsNoData() {
+    void emptyLeaderDoesNotTruncateData() {
         Fixture f;
         f.establishWithF1();
         QVERIFY(f.leader.epoch() == Epoch{1});
@@ -259,14 +259,14 @@ private slots:
         QCOMPARE(f.sent<Trunc>(F2), 0);
     }
     /// F2 has promised epoch 9 to a leader that never was established.
-    void aLaterPromiseEndsTheReign() {
+    void stepsDownForHigherAcceptedEpoch() {
         Fixture f;
         f.establishWithF1();
         f.from(F2, LearnerInfo{Epoch{9}, false, 0, Epoch{0}});
         QVERIFY(f.leader.failure());
     }
 
-    void theFirstLeaderDrawsAnId() {
+    void firstLeaderGeneratesId() {
         Fixture f({}, Fixture::configOf(77));
         f.establishWithF1(EnsembleId{});
         QVERIFY((f.last<Diff>(F1).id == EnsembleId{77, f.leader.epoch(), false}));
@@ -276,7 +276,7 @@ private slots:
         QVERIFY(f.last<Diff>(F2).id.agreed);
     }
     /// A leader that died may have proposed 55 to a quorum.
-    void aLeaderProposesTheLatestId() {
+    void proposesLatestId() {
         DurableState disk;
         disk.acceptedEpoch = disk.currentEpoch = Epoch{3};
         disk.id = {44, Epoch{1}, false};
@@ -285,7 +285,7 @@ private slots:
         QCOMPARE(f.core.id().value, std::uint64_t{55});
     }
     /// F1 is an Apache server, which may have promised the epoch in the place of one that knows an id.
-    void noIdIsProposedUnlessAQuorumTellsItsIds() {
+    void proposesNoIdUnlessQuorumReportsIds() {
         Fixture f({}, Fixture::configOf(77));
         f.establishWithF1();
         f.join(F2, EnsembleId{});
@@ -293,7 +293,7 @@ private slots:
         QCOMPARE(f.core.id().value, std::uint64_t{0});
     }
     /// F2 tells its id, but the epoch is established with F1, an Apache server.
-    void anIdIsAgreedOnlyByServersThatSaveIt() {
+    void idAgreementCountsOnlyServersThatPersistIt() {
         Fixture f({}, Fixture::configOf(77));
         f.from(F1, LearnerInfo{Epoch{0}, false});
         f.join(F2, EnsembleId{});
@@ -306,7 +306,7 @@ private slots:
         QVERIFY(f.last<UpToDate>(F2).isAgreed);
         QVERIFY(f.core.id().agreed);
     }
-    void aLearnerOfAnotherEnsembleIsRefused() {
+    void rejectsLearnerFromAnotherEnsemble() {
         DurableState disk;
         disk.id = {77, Epoch{0}, true};
         Fixture f(disk, Fixture::configOf(78));
@@ -317,16 +317,16 @@ private slots:
     }
 
     /// The leader wrote 1:1 to 1:3 alone, after 0:2 as a member. Its followers decide whether that stays.
-    void whatWasWrittenAloneStandsUnlessOthersWrote_data() {
+    void keepsStandaloneWritesUnlessOthersWrote_data() {
         QTest::addColumn<quint64>("last");
         QTest::addColumn<bool>("survives");
         QTest::newRow("nobody wrote") << quint64{2} << true;
         QTest::newRow("a follower lags") << quint64{1} << true;
         QTest::newRow("the others wrote") << quint64{3} << false;
     }
-    void whatWasWrittenAloneStandsUnlessOthersWrote() {
+    void keepsStandaloneWritesUnlessOthersWrote() {
         QFETCH(const quint64, last);
-        QFETCH(const bool, stands);
+        QFETCH(const bool, survives);
         DurableState disk;
         disk.acceptedEpoch = disk.currentEpoch = Epoch{1};
         for (std::uint32_t i = 1; i <= 3; ++i) {
@@ -339,16 +339,16 @@ private slots:
         Fixture f(disk);
         f.from(F1, LearnerInfo{Epoch{0}, false, 0, Epoch{0}});
         f.from(F1, AckEpoch{Zxid{last}, Epoch{0}});
-        QCOMPARE(!f.leader.failure(), stands);
-        const auto startsAgain = [](const Effect& e) { return std::holds_alternative<RestartReplica>(e); };
-        QCOMPARE(std::ranges::any_of(f.out, startsAgain), !stands);
-        QCOMPARE(f.sent<NewLeader>(F1), stands ? 1 : 0);
+        QCOMPARE(!f.leader.failure(), survives);
+        const auto isRestart = [](const Effect& e) { return std::holds_alternative<RestartReplica>(e); };
+        QCOMPARE(std::ranges::any_of(f.out, isRestart), !survives);
+        QCOMPARE(f.sent<NewLeader>(F1), survives ? 1 : 0);
         // Another server that ran alone can have another 1:2. So the learners get all of it, with a zxid of their own.
-        QCOMPARE(f.sent<Snap>(F1), stands ? 1 : 0);
-        if (stands) QVERIFY(f.core.history().lastZxid() == Zxid::of(f.leader.epoch(), 1));
+        QCOMPARE(f.sent<Snap>(F1), survives ? 1 : 0);
+        if (survives) QVERIFY(f.core.history().lastZxid() == Zxid::of(f.leader.epoch(), 1));
     }
 
-    void truncationTakesBackAcks() {
+    void truncationRevokesAcks() {
         Fixture f;
         f.establishWithF1();
         const auto txn = f.propose();

@@ -30,9 +30,9 @@ struct Fixture {
         learner.start(core, out);
         learner.onConnection(core, {TheLeader, Connection}, out);
     }
-    void hear(const QuorumPacket& packet) { learner.onPacket(core, Connection, packet, out); }
+    void receive(const QuorumPacket& packet) { learner.onPacket(core, Connection, packet, out); }
     /// Finds the same leader, or another one, again.
-    void comeBack() {
+    void reconnect() {
         learner = Learner(TheLeader);
         out.clear();
         learner.start(core, out);
@@ -81,41 +81,41 @@ private slots:
     /// before it has acknowledged NEWLEADER. An answer would make the leader drop the learner.
     void ignoresPingBeforeUpToDate() {
         Fixture f;
-        f.hear(LeaderInfo{First});
-        f.hear(Diff{});
-        f.hear(NewLeader{First});
-        f.hear(Ping{{}, {}});
+        f.receive(LeaderInfo{First});
+        f.receive(Diff{});
+        f.receive(NewLeader{First});
+        f.receive(Ping{{}, {}});
         QVERIFY(!f.learner.failure());
         QCOMPARE(f.count<PacketForReplica>(), 0);
-        f.hear(UpToDate{});
+        f.receive(UpToDate{});
         QVERIFY(f.learner.serving());
-        f.hear(Ping{{}, {}});
+        f.receive(Ping{{}, {}});
         QVERIFY(!f.learner.failure());
         QCOMPARE(f.count<PacketForReplica>(), 1);
     }
 
     /// The leader heard of its id only after this learner had introduced itself.
-    void aLeaderOfAnotherEnsembleChangesNothing() {
+    void foreignLeaderCannotModifyDisk() {
         DurableState disk;
         disk.id = {77, Epoch{0}, true};
         disk.history.append(session(Zxid{1}));
         Fixture f(disk);
-        f.hear(LeaderInfo{First});
+        f.receive(LeaderInfo{First});
         const std::uint64_t persists = f.core.lastPersist();
-        f.hear(Trunc{{}, {55, First, true}});
+        f.receive(Trunc{{}, {55, First, true}});
         QVERIFY(f.learner.failure());
         QCOMPARE(f.core.lastPersist(), persists);
     }
 
     /// A crash between the two operations must not leave data of one ensemble with the id of another.
-    void aBlankDiskTakesTheIdBeforeTheData() {
+    void emptyDiskSavesIdBeforeData() {
         DurableState disk;
         disk.id = {77, Epoch{0}, true};
         Fixture f(disk);
-        f.hear(LeaderInfo{First});
+        f.receive(LeaderInfo{First});
         const std::uint64_t before = f.core.lastPersist();
-        f.hear(Snap{snapshotAt(Zxid::of(First, 5)), 1, {55, First, true}});
-        f.hear(SnapData{Zxid::of(First, 5), 1});
+        f.receive(Snap{snapshotAt(Zxid::of(First, 5)), 1, {55, First, true}});
+        f.receive(SnapData{Zxid::of(First, 5), 1});
         QVERIFY(!f.learner.failure());
         std::vector<std::size_t> kinds;
         for (const Effect& e : f.out)
@@ -126,23 +126,23 @@ private slots:
     }
 
     /// Another program has written to the disk, so the same zxids stand for other transactions.
-    void otherDataThanTheLeadersIsReplaced_data() {
+    void replacesDivergedData_data() {
         QTest::addColumn<bool>("sameEpoch");
         QTest::newRow("the leader keeps serving") << true;
         QTest::newRow("the leader needed this server") << false;
     }
-    void otherDataThanTheLeadersIsReplaced() {
+    void replacesDivergedData() {
         QFETCH(const bool, sameEpoch);
         Fixture f;
-        f.hear(LeaderInfo{First});
-        f.hear(Diff{});
-        f.hear(NewLeader{First});
-        f.hear(UpToDate{});
+        f.receive(LeaderInfo{First});
+        f.receive(Diff{});
+        f.receive(NewLeader{First});
+        f.receive(UpToDate{});
         std::uint32_t counter = 0;
         const auto write = [&](std::uint64_t digest) {
             const Zxid zxid = Zxid::of(f.learner.epoch(), ++counter);
-            f.hear(Proposal{session(zxid, digest)});
-            f.hear(Commit{zxid});
+            f.receive(Proposal{session(zxid, digest)});
+            f.receive(Commit{zxid});
         };
         const std::uint64_t own = f.core.tree().digest();
         for (int i = 0; i < 9; ++i)
@@ -156,14 +156,14 @@ private slots:
 
         const Zxid last = f.core.history().lastZxid();
         const Epoch next{sameEpoch ? 1U : 2U};
-        f.comeBack();
-        f.hear(LeaderInfo{next});
+        f.reconnect();
+        f.receive(LeaderInfo{next});
         // An ack that counts for the quorum of the epoch has to tell what the log holds.
         QVERIFY(f.sent<AckEpoch>().currentEpoch.has_value() != sameEpoch);
         QVERIFY(f.sent<AckEpoch>().lastZxid == (sameEpoch ? Zxid{} : last));
         if (sameEpoch) {
-            f.hear(Snap{snapshotAt(last), 1});
-            f.hear(SnapData{last, 1});
+            f.receive(Snap{snapshotAt(last), 1});
+            f.receive(SnapData{last, 1});
             const auto isOther = [](const Effect& e) {
                 const auto* persist = std::get_if<Persist>(&e);
                 const auto* save = persist ? std::get_if<SaveSnapshot>(&persist->op) : nullptr;
@@ -171,11 +171,11 @@ private slots:
             };
             QVERIFY(std::ranges::any_of(f.out, isOther));
         } else {
-            f.hear(Diff{last});
+            f.receive(Diff{last});
             counter = 0;
         }
-        f.hear(NewLeader{next});
-        f.hear(UpToDate{});
+        f.receive(NewLeader{next});
+        f.receive(UpToDate{});
         for (int i = 0; i < 30 && !sameEpoch; ++i)
             write(own + 1);
         QVERIFY(!f.learner.failure());  // it leaves once only
@@ -183,47 +183,47 @@ private slots:
     }
 
     /// A leader sent its snapshot up to 1:5 and died before it served. The next one has only 1:3, and a quorum.
-    void theSnapshotOfALeaderThatNeverServedIsReplaced() {
+    void replacesSnapshotFromLeaderThatNeverServed() {
         const Epoch next{3};
         Fixture f;
-        f.hear(LeaderInfo{Epoch{2}});
-        f.hear(Snap{snapshotAt(Zxid::of(First, 5)), 1});
-        f.hear(SnapData{Zxid::of(First, 5), 1});
-        f.comeBack();
-        f.hear(LeaderInfo{next});
+        f.receive(LeaderInfo{Epoch{2}});
+        f.receive(Snap{snapshotAt(Zxid::of(First, 5)), 1});
+        f.receive(SnapData{Zxid::of(First, 5), 1});
+        f.reconnect();
+        f.receive(LeaderInfo{next});
         QVERIFY(f.sent<AckEpoch>().lastZxid == Zxid::of(First, 5));
-        f.hear(Trunc{Zxid::of(First, 3)});
+        f.receive(Trunc{Zxid::of(First, 3)});
         QVERIFY(f.learner.failure());
-        f.comeBack();
-        f.hear(LeaderInfo{next});
+        f.reconnect();
+        f.receive(LeaderInfo{next});
         QVERIFY(f.sent<AckEpoch>().lastZxid == Zxid{});
-        f.hear(Snap{snapshotAt(Zxid::of(First, 3)), 1});
-        f.hear(SnapData{Zxid::of(First, 3), 1});
-        f.hear(NewLeader{next});
-        f.hear(UpToDate{});
+        f.receive(Snap{snapshotAt(Zxid::of(First, 3)), 1});
+        f.receive(SnapData{Zxid::of(First, 3), 1});
+        f.receive(NewLeader{next});
+        f.receive(UpToDate{});
         QVERIFY(f.learner.serving());
         QVERIFY(f.core.history().lastZxid() == Zxid::of(First, 3));
         // Now the snapshot is committed, and a leader without it has lost data.
-        f.comeBack();
-        f.hear(LeaderInfo{Epoch{4}});
-        f.hear(Trunc{Zxid::of(First, 2)});
+        f.reconnect();
+        f.receive(LeaderInfo{Epoch{4}});
+        f.receive(Trunc{Zxid::of(First, 2)});
         QVERIFY(f.learner.failure());
-        f.comeBack();
-        f.hear(LeaderInfo{Epoch{4}});
+        f.reconnect();
+        f.receive(LeaderInfo{Epoch{4}});
         QVERIFY(f.sent<AckEpoch>().lastZxid == Zxid::of(First, 3));
     }
 
     /// A quorum must know the agreed id before a client hears of a write.
-    void theAgreedIdIsSavedBeforeTheFirstAck() {
+    void savesAgreedIdBeforeFirstAck() {
         Fixture f;
-        f.hear(LeaderInfo{First});
-        f.hear(Diff{{}, {55, First, false}});
-        f.hear(NewLeader{First});
+        f.receive(LeaderInfo{First});
+        f.receive(Diff{{}, {55, First, false}});
+        f.receive(NewLeader{First});
         auto txn = std::make_shared<tree::Txn>();
         txn->zxid = Zxid::of(First, 1);
         txn->body = tree::CreateSessionTxn{1000};
-        f.hear(Proposal{txn});
-        f.hear(UpToDate{true});
+        f.receive(Proposal{txn});
+        f.receive(UpToDate{true});
         QVERIFY((f.core.id() == EnsembleId{55, First, true}));
         const auto& ack = std::get<Send>(*std::ranges::find_if(f.out, [&](const Effect& e) {
             const auto* send = std::get_if<Send>(&e);
@@ -234,9 +234,9 @@ private slots:
         QCOMPARE(ack.afterPersist, f.core.lastPersist());
     }
 
-    void aPingBeforeSynchronisationEndsTheRole() {
+    void failsOnPingBeforeSynchronization() {
         Fixture f;
-        f.hear(Ping{{}, {}});
+        f.receive(Ping{{}, {}});
         QVERIFY(f.learner.failure());
     }
 };

@@ -51,9 +51,9 @@ public:
         } else if (word == "propose") {
             m_leader->propose(m_core, session(m_leader->nextZxid()), {}, m_out);
         } else if (m_learner) {
-            m_learner->onPacket(m_core, 1, packet(word, zxidIn(words)), m_out);
+            m_learner->onPacket(m_core, 1, packet(word, readZxid(words)), m_out);
         } else {
-            const Zxid zxid = zxidIn(words);
+            const Zxid zxid = readZxid(words);
             std::string from;
             unsigned id = 0;
             words >> from >> id;
@@ -88,7 +88,7 @@ private:
         words >> out;
         return out;
     }
-    static Zxid zxidIn(std::istream& words) { return parseZxid(next(words)).value_or(Zxid{}); }
+    static Zxid readZxid(std::istream& words) { return parseZxid(next(words)).value_or(Zxid{}); }
     QuorumPacket packet(const std::string& kind, Zxid zxid) const {
         const std::map<std::string, QuorumPacket> packets{
             {"FOLLOWERINFO", LearnerInfo{zxid.epoch()}},

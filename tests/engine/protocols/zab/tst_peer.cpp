@@ -13,13 +13,14 @@ class TestPeer : public QObject {
 
 private slots:
     /// One server loses its leader again and again. Without pauses it would try hundreds of times in these 30 s.
-    void serviceThatEndsAtOnceIsInVain() {
+    void backsOffWhenServingEndsImmediately() {
         Faults faults;
-        faults.unlucky = NodeId{1};
+        faults.flapping = NodeId{1};
         Peers peers(1, faults);
-        peers.live({NodeId{1}, NodeId{2}, NodeId{3}}, VirtualTime::ofMs(30'000), false);
+        peers.runHealthy({NodeId{1}, NodeId{2}, NodeId{3}}, VirtualTime::ofMs(30'000), false);
         QVERIFY2(peers.problem().empty(), peers.problem().c_str());
-        QVERIFY2(peers.services() > 5 && peers.services() < 100, std::to_string(peers.services()).c_str());
+        QVERIFY2(peers.servingStarts() > 5 && peers.servingStarts() < 100,
+                 std::to_string(peers.servingStarts()).c_str());
     }
 
     void failoverDoesNotWaitForTheDeadLeader_data() {
@@ -31,11 +32,11 @@ private slots:
         QFETCH(int, uptimeMs);
         for (std::uint64_t seed = 1; seed <= 20; ++seed) {
             Peers peers(seed, {.reportsUnreachable = true});
-            peers.live({NodeId{1}, NodeId{2}, NodeId{3}}, VirtualTime::ofMs(uptimeMs));
+            peers.runHealthy({NodeId{1}, NodeId{2}, NodeId{3}}, VirtualTime::ofMs(uptimeMs));
             QVERIFY(peers.leader());
             const int waits = peers.finalizeWaits();
             peers.kill(peers.leader());
-            peers.live({}, VirtualTime::ofMs(1000));
+            peers.runHealthy({}, VirtualTime::ofMs(1000));
             QVERIFY(peers.leader());
             QCOMPARE(peers.finalizeWaits(), waits);
         }
@@ -45,8 +46,8 @@ private slots:
     void firstElectionWaitsForAServerThatStartsLate() {
         for (std::uint64_t seed = 1; seed <= 20; ++seed) {
             Peers peers(seed, {.reportsUnreachable = true});
-            peers.live({NodeId{1}, NodeId{2}}, VirtualTime::ofMs(100));
-            peers.live({NodeId{3}}, VirtualTime::ofMs(1000));
+            peers.runHealthy({NodeId{1}, NodeId{2}}, VirtualTime::ofMs(100));
+            peers.runHealthy({NodeId{3}}, VirtualTime::ofMs(1000));
             QVERIFY(peers.leader() == NodeId{3});
         }
     }

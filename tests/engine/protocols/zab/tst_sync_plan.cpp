@@ -40,7 +40,7 @@ Zxid at(std::uint32_t epoch, std::uint32_t counter) {
 class TestSyncPlan : public QObject {
     Q_OBJECT
 private slots:
-    void choice_data() {
+    void choosesSyncMode_data() {
         QTest::addColumn<int>("first");
         QTest::addColumn<int>("second");
         QTest::addColumn<quint64>("learner");
@@ -62,7 +62,7 @@ private slots:
         row("older than the window", 900, 0, at(1, 100), SyncMode::Snap, at(1, 900), 0);
         row("edge of the window", 900, 0, at(1, 400), SyncMode::Diff, at(1, 900), 500);
     }
-    void choice() {
+    void choosesSyncMode() {
         QFETCH(int, first);
         QFETCH(int, second);
         QFETCH(quint64, learner);
@@ -76,7 +76,7 @@ private slots:
         QCOMPARE(static_cast<int>(plan.replayTo - plan.replayFrom), replayed);
     }
 
-    void outstandingIsNeverCommonGround() {
+    void truncatesOutstandingProposals() {
         const History leader = history(5, 0);
         const SyncPlan plan = planSync(leader, at(1, 3), at(1, 5), Window);
         QCOMPARE(static_cast<int>(plan.mode), static_cast<int>(SyncMode::Trunc));

@@ -13,12 +13,12 @@ namespace {
 
 const Status Leads{trace::Role::Leading, trace::Phase::Broadcast, NodeId{3}, Epoch{2}, Zxid::of(Epoch{2}, 17), true};
 
-std::string everything() {
+std::string sampleStream() {
     return toLine(Status{}) + '\n' + traceFrame(std::string("a\nb\0TRACE 3\n", 12)) + doneLine(3) + '\n' +
            toLine(Leads) + '\n' + traceFrame("c") + doneLine(18446744073709551615U) + '\n';
 }
 
-struct Heard {
+struct Messages {
     std::vector<Status> statuses;
     std::vector<std::uint64_t> done;
     std::vector<std::string> sections;
@@ -26,12 +26,12 @@ struct Heard {
 
     void take(ChannelReader& reader) {
         for (;;) {
-            const auto said = reader.next();
-            if (!said) problem = QString::fromStdString(said.error().message());
-            if (!said || !*said) return;
-            if (const auto* status = std::get_if<Status>(&**said)) statuses.push_back(*status);
-            if (const auto* d = std::get_if<ChannelReader::Done>(&**said)) done.push_back(d->commandCount);
-            if (const auto* s = std::get_if<ChannelReader::Sections>(&**said)) sections.push_back(s->bytes);
+            const auto message = reader.next();
+            if (!message) problem = QString::fromStdString(message.error().message());
+            if (!message || !*message) return;
+            if (const auto* status = std::get_if<Status>(&**message)) statuses.push_back(*status);
+            if (const auto* d = std::get_if<ChannelReader::Done>(&**message)) done.push_back(d->commandCount);
+            if (const auto* s = std::get_if<ChannelReader::Sections>(&**message)) sections.push_back(s->bytes);
         }
     }
 };
@@ -41,23 +41,23 @@ struct Heard {
 class TstChannel : public QObject {
     Q_OBJECT
 private slots:
-    void cutAnywhere() {
-        const std::string bytes = everything();
+    void parsesStreamSplitAtAnyByte() {
+        const std::string bytes = sampleStream();
         for (std::size_t cut = 0; cut <= bytes.size(); ++cut) {
             ChannelReader reader;
-            Heard heard;
+            Messages messages;
             for (const std::string& part : {bytes.substr(0, cut), bytes.substr(cut)}) {
                 reader.feed(part);
-                heard.take(reader);
+                messages.take(reader);
             }
-            QCOMPARE(heard.problem, QString());
-            QVERIFY(heard.statuses == (std::vector<Status>{Status{}, Leads}));
-            QVERIFY(heard.done == (std::vector<std::uint64_t>{3, 18446744073709551615U}));
-            QVERIFY(heard.sections == (std::vector<std::string>{std::string("a\nb\0TRACE 3\n", 12), "c"}));
+            QCOMPARE(messages.problem, QString());
+            QVERIFY(messages.statuses == (std::vector<Status>{Status{}, Leads}));
+            QVERIFY(messages.done == (std::vector<std::uint64_t>{3, 18446744073709551615U}));
+            QVERIFY(messages.sections == (std::vector<std::string>{std::string("a\nb\0TRACE 3\n", 12), "c"}));
         }
     }
 
-    void whatIsNeither_data() {
+    void rejectsInvalidInput_data() {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<QString>("problem");
         QTest::newRow("word") << QByteArray("hello\n") << u"expected a role, found \"hello\""_qs;
@@ -69,14 +69,14 @@ private slots:
                                << u"expected a command count, found \"18446744073709551616\""_qs;
         QTest::newRow("endless") << QByteArray(2000, 'x') << u"line too long"_qs;
     }
-    void whatIsNeither() {
+    void rejectsInvalidInput() {
         QFETCH(QByteArray, bytes);
         QFETCH(QString, problem);
         ChannelReader reader;
         reader.feed(bytes.toStdString());
-        Heard heard;
-        heard.take(reader);
-        QCOMPARE(heard.problem, problem);
+        Messages messages;
+        messages.take(reader);
+        QCOMPARE(messages.problem, problem);
     }
 };
 

@@ -30,14 +30,14 @@ class Process {
 public:
     explicit Process(NodeId self) : m_self(self), m_writer(m_out, trace::EnsembleSettings{Membership::ofSize(3, 0)}) {}
 
-    std::uint64_t says(std::int64_t ms, const Event& event, std::uint64_t cause = 0) {
+    std::uint64_t emits(std::int64_t ms, const Event& event, std::uint64_t cause = 0) {
         journal.setTime(at(ms));
         journal.setCause(cause);
         return journal.write(m_self, event);
     }
-    void starts(std::int64_t ms) { says(ms, Event{trace::NodeStarted{}}); }
+    void starts(std::int64_t ms) { emits(ms, Event{trace::NodeStarted{}}); }
     void opens(std::int64_t ms, NodeId peer, LinkName link, Channel channel = Channel::Quorum) {
-        says(ms, Event{trace::ConnectionOpened{peer, channel, link.value}});
+        emits(ms, Event{trace::ConnectionOpened{peer, channel, link.value}});
     }
     std::uint64_t sends(std::int64_t ms, NodeId to, LinkName link, trace::MessageKind kind) {
         trace::MessageSent event{};
@@ -45,7 +45,7 @@ public:
         event.kind = kind;
         event.connection = link.value;
         event.expectedAt = at(ms);
-        return says(ms, Event{event});
+        return emits(ms, Event{event});
     }
     std::uint64_t votes(std::int64_t ms, NodeId to, bool waits) {
         trace::MessageSent event{};
@@ -53,16 +53,16 @@ public:
         event.channel = Channel::Election;
         event.kind = trace::MessageKind::Notification;
         event.expectedAt = waits ? VirtualTime::never() : at(ms);
-        return says(ms, Event{event});
+        return emits(ms, Event{event});
     }
     void receives(std::int64_t ms, NodeId from, LinkName link, std::uint32_t number, trace::MessageKind kind,
                   Channel channel = Channel::Quorum) {
-        says(ms, Event{trace::MessageReceived{MessageName{link, number}.value(), from, kind, channel}});
+        emits(ms, Event{trace::MessageReceived{MessageName{link, number}.value(), from, kind, channel}});
     }
     /// Reports the disk content: transactions 1 to `count`, the first `begin` of them in a snapshot. `begin` 0: there
     /// is no snapshot.
-    void finds(std::int64_t ms, std::uint32_t begin, std::uint32_t count);
-    std::string told() {
+    void recovers(std::int64_t ms, std::uint32_t begin, std::uint32_t count);
+    std::string bytes() {
         m_writer.write(journal.takeBatch());
         return std::exchange(m_out, {});
     }
@@ -75,27 +75,27 @@ private:
     trace::StreamWriter m_writer;
 };
 
-void Process::finds(std::int64_t ms, std::uint32_t begin, std::uint32_t count) {
+void Process::recovers(std::int64_t ms, std::uint32_t begin, std::uint32_t count) {
     using trace::DurableKind;
-    says(ms, Event{trace::DiskRead{}}, 1);
+    emits(ms, Event{trace::DiskRead{}}, 1);
     trace::TxnRef last;
     if (begin > 0) {
         tree::Tree state;
         for (std::uint32_t i = 1; i <= begin; ++i)
             state.apply(*txn(i));
-        const tree::TxnPtr standIn = tree::placeholderTxn(Zxid::of(Epoch{1}, begin));
-        last = journal.txn(standIn, {}, std::make_shared<const tree::Tree>(state));
-        says(ms, Event{trace::Persisted{DurableKind::Snapshot, {}, last, standIn->zxid}}, 1);
+        const tree::TxnPtr placeholder = tree::placeholderTxn(Zxid::of(Epoch{1}, begin));
+        last = journal.txn(placeholder, {}, std::make_shared<const tree::Tree>(state));
+        emits(ms, Event{trace::Persisted{DurableKind::Snapshot, {}, last, placeholder->zxid}}, 1);
     }
     for (std::uint32_t i = begin + 1; i <= count; ++i) {
         last = journal.txn(txn(i), last);
-        says(ms, Event{trace::Persisted{DurableKind::Txn, {}, last, txn(i)->zxid}}, 1);
+        emits(ms, Event{trace::Persisted{DurableKind::Txn, {}, last, txn(i)->zxid}}, 1);
     }
-    says(ms, Event{trace::TreeReset{last, Zxid::of(Epoch{1}, count)}}, 1);
+    emits(ms, Event{trace::TreeReset{last, Zxid::of(Epoch{1}, count)}}, 1);
 }
 
-void tell(Collector& collector, NodeId server, Process& process) {
-    QCOMPARE(feed(collector, server, process.told()), QString());
+void submit(Collector& collector, NodeId server, Process& process) {
+    QCOMPARE(feed(collector, server, process.bytes()), QString());
 }
 
 QStringList names(const trace::Batch& batch) {
@@ -113,7 +113,7 @@ class TstCollector : public QObject {
     Q_OBJECT
 private slots:
     /// The collector gets the receiver's trace before the sender's. The merged trace must have the sending first.
-    void aMessageComesAfterItWasSent() {
+    void ordersReceiveAfterSend() {
         Collector collector(Origin);
         collector.take(at(0));
         const std::uint64_t command =
@@ -127,8 +127,8 @@ private slots:
         one.sends(21, Two, Link, trace::MessageKind::FollowerInfo);
         two.opens(22, One, Link);
         two.receives(22, One, Link, 1, trace::MessageKind::FollowerInfo);
-        tell(collector, Two, two);
-        tell(collector, One, one);
+        submit(collector, Two, two);
+        submit(collector, One, one);
         const trace::Batch batch = collector.take(at(100));
         QCOMPARE(names(batch),
                  (QStringList{u"0 CommandIssued"_qs, u"1 NodeStarted"_qs, u"2 NodeStarted"_qs, u"1 ConnectionOpened"_qs,
@@ -144,23 +144,23 @@ private slots:
         QCOMPARE(batch.endTime.ms(), std::int64_t{100});
     }
 
-    void theSenderIsWaitedFor() {
+    void waitsForSenderTrace() {
         Collector collector(Origin);
         Process one(One);
         Process two(Two);
         one.starts(1);
         two.starts(2);
-        tell(collector, One, one);
+        submit(collector, One, one);
         two.opens(5, One, Link);
         two.receives(6, One, Link, 1, trace::MessageKind::FollowerInfo);
-        two.says(7, Event{trace::ServingStopped{}});
-        tell(collector, Two, two);
+        two.emits(7, Event{trace::ServingStopped{}});
+        submit(collector, Two, two);
         trace::Batch batch = collector.take(at(50));
         QCOMPARE(names(batch).last(), u"2 ConnectionOpened"_qs);
         QCOMPARE(batch.endTime.ms(), std::int64_t{6});
         one.opens(3, Two, Link);
         one.sends(4, Two, Link, trace::MessageKind::FollowerInfo);
-        tell(collector, One, one);
+        submit(collector, One, one);
         batch = collector.take(at(60));
         QCOMPARE(names(batch), (QStringList{u"1 ConnectionOpened"_qs, u"1 MessageSent"_qs, u"2 MessageReceived"_qs,
                                             u"2 ServingStopped"_qs}));
@@ -169,12 +169,12 @@ private slots:
     }
 
     /// A vote that waits for a connection is lost when its process ends.
-    void whatADeadProcessHadNotSent() {
+    void dropsUnsentMessagesOfDeadProcess() {
         Collector collector(Origin);
         Process one(One);
         one.starts(1);
         one.votes(2, Two, true);
-        tell(collector, One, one);
+        submit(collector, One, one);
         collector.onProcessExited(at(3), One, 0);
         const trace::Batch batch = collector.take(at(50));
         QCOMPARE(names(batch),
@@ -183,16 +183,16 @@ private slots:
     }
 
     /// A process that is told to end may still write. Its end follows its last record, and precedes what others notice.
-    void anEndFollowsTheLastRecord() {
+    void ordersExitAfterLastRecord() {
         Collector collector(Origin);
         Process one(One);
         Process two(Two);
         one.starts(1);
         two.starts(1);
-        one.says(5, Event{trace::ServingStopped{}});
-        two.says(7, Event{trace::ServingStopped{}});
-        tell(collector, One, one);
-        tell(collector, Two, two);
+        one.emits(5, Event{trace::ServingStopped{}});
+        two.emits(7, Event{trace::ServingStopped{}});
+        submit(collector, One, one);
+        submit(collector, Two, two);
         collector.onProcessExited(at(4), One, 0);
         QCOMPARE(names(collector.take(at(50))),
                  (QStringList{u"1 NodeStarted"_qs, u"2 NodeStarted"_qs, u"1 ServingStopped"_qs, u"1 NodeKilled"_qs,
@@ -200,7 +200,7 @@ private slots:
     }
 
     /// Messages under way on a link that is cut are held, and arrive after the cut has ended.
-    void aCutHoldsWhatIsUnderWay() {
+    void cutHoldsInFlightMessages() {
         Collector collector(Origin);
         Process one(One);
         one.starts(1);
@@ -210,13 +210,13 @@ private slots:
         Process two(Two);
         two.starts(1);
         two.opens(3, One, Link);
-        tell(collector, One, one);
-        tell(collector, Two, two);
+        submit(collector, One, one);
+        submit(collector, Two, two);
         collector.addEvent(at(4), {}, {Event{trace::LinkChanged{One, Two, trace::LinkState::Cut}}});
         collector.addEvent(at(8), {}, {Event{trace::LinkChanged{One, Two, trace::LinkState::Up}}});
         two.receives(9, One, Link, 1, trace::MessageKind::Ping);
         two.receives(9, One, Link, 2, trace::MessageKind::Ping);
-        tell(collector, Two, two);
+        submit(collector, Two, two);
         const trace::Batch batch = collector.take(at(50));
         const auto sent = all<trace::MessageSent>(batch);
         QVERIFY(!trace::as<trace::MessageSent>(*sent.at(0))->expectedAt.isNever());
@@ -228,24 +228,24 @@ private slots:
     }
 
     /// The collector waits for a sender neither for ever nor after its process has ended.
-    void aSilentSenderIsNotWaitedForForEver() {
+    void givesUpOnSilentSender() {
         Collector collector(Origin);
         Process one(One);
         Process two(Two);
         one.starts(1);
         two.starts(2);
-        tell(collector, One, one);
+        submit(collector, One, one);
         two.receives(6, One, Link, 1, trace::MessageKind::FollowerInfo);
-        two.says(7, Event{trace::ServingStopped{}});
-        tell(collector, Two, two);
-        int turns = 0;
+        two.emits(7, Event{trace::ServingStopped{}});
+        submit(collector, Two, two);
+        int polls = 0;
         while (all<trace::ServingStopped>(collector.take(at(50))).empty())
-            QVERIFY(++turns < 1000);
-        QVERIFY(turns > 10);
+            QVERIFY(++polls < 1000);
+        QVERIFY(polls > 10);
 
         two.receives(8, One, Link, 2, trace::MessageKind::Ack);
-        two.says(9, Event{trace::ServingStopped{}});
-        tell(collector, Two, two);
+        two.emits(9, Event{trace::ServingStopped{}});
+        submit(collector, Two, two);
         collector.onProcessExited(at(10), One, 0);
         const trace::Batch batch = collector.take(at(50));
         QCOMPARE(names(batch), (QStringList{u"2 ServingStopped"_qs, u"1 NodeKilled"_qs}));
@@ -253,7 +253,7 @@ private slots:
 
     /// The collector gives up a silent sender after many calls of take(). It counts only those in which a record waits
     /// for that sender.
-    void aQuietSenderIsWaitedFor() {
+    void idleTimeDoesNotCountAgainstSender() {
         Collector collector(Origin);
         Process one(One);
         Process two(Two);
@@ -261,70 +261,70 @@ private slots:
         one.opens(2, Two, Link);
         two.starts(2);
         two.opens(3, One, Link);
-        tell(collector, One, one);
-        tell(collector, Two, two);
-        for (int turn = 0; turn < 10'000; ++turn)
+        submit(collector, One, one);
+        submit(collector, Two, two);
+        for (int poll = 0; poll < 10'000; ++poll)
             collector.take(at(50));
         two.receives(62, One, Link, 1, trace::MessageKind::Ping);
-        tell(collector, Two, two);
+        submit(collector, Two, two);
         QVERIFY(collector.take(at(100)).records.empty());
         one.sends(61, Two, Link, trace::MessageKind::Ping);
-        tell(collector, One, one);
+        submit(collector, One, one);
         QCOMPARE(names(collector.take(at(100))), (QStringList{u"1 MessageSent"_qs, u"2 MessageReceived"_qs}));
     }
 
     /// A process has started, but not reported yet. The collector holds back later records of the other processes,
     /// because they may depend on records of this process.
-    void aStartIsWaitedFor() {
+    void waitsForStartingProcess() {
         Collector collector(Origin);
         Process one(One);
         one.starts(1);
-        tell(collector, One, one);
+        submit(collector, One, one);
         collector.take(at(5));
         collector.onProcessStarting(at(10), Two, 0);
         const LinkName votes = LinkName::of(Two, 41'000);
-        one.says(9, Event{trace::ServingStopped{}});
+        one.emits(9, Event{trace::ServingStopped{}});
         one.opens(14, Two, votes, Channel::Election);
         one.votes(14, Two, false);
-        tell(collector, One, one);
+        submit(collector, One, one);
         QCOMPARE(names(collector.take(at(50))), QStringList{u"1 ServingStopped"_qs});
         Process two(Two);
         two.starts(12);
         two.opens(14, One, votes, Channel::Election);
         two.receives(15, One, votes, 1, trace::MessageKind::Notification, Channel::Election);
-        tell(collector, Two, two);
+        submit(collector, Two, two);
         QCOMPARE(names(collector.take(at(50))),
                  (QStringList{u"2 NodeStarted"_qs, u"1 MessageSent"_qs, u"2 MessageReceived"_qs}));
     }
-    void aStartIsNotWaitedForForEver() {
+    void givesUpOnStartingProcess() {
         Collector collector(Origin);
         Process one(One);
         one.starts(1);
-        tell(collector, One, one);
+        submit(collector, One, one);
         collector.take(at(5));
         collector.onProcessStarting(at(10), Two, 0);
-        one.says(20, Event{trace::ServingStopped{}});
-        tell(collector, One, one);
-        int turns = 0;
+        one.emits(20, Event{trace::ServingStopped{}});
+        submit(collector, One, one);
+        int polls = 0;
         while (collector.take(at(50)).records.empty())
-            QVERIFY(++turns < 10'000);
-        QVERIFY(turns > 100);
+            QVERIFY(++polls < 10'000);
+        QVERIFY(polls > 100);
     }
-    void aStartThatFailsIsNotWaitedFor() {
+    void doesNotWaitForFailedStart() {
         Collector collector(Origin);
         Process one(One);
         one.starts(1);
-        tell(collector, One, one);
+        submit(collector, One, one);
         collector.take(at(5));
         collector.onProcessStarting(at(10), Two, 0);
-        one.says(20, Event{trace::ServingStopped{}});
-        tell(collector, One, one);
+        one.emits(20, Event{trace::ServingStopped{}});
+        submit(collector, One, one);
         collector.onProcessExited(at(30), Two, 0);
         QCOMPARE(names(collector.take(at(50))), QStringList{u"1 ServingStopped"_qs});
     }
 
     /// The sender moves to a new vote connection first. Votes on the old one may arrive until the receiver moves, too.
-    void votesOnAnOldConnection() {
+    void deliversVotesOnOldConnection() {
         Collector collector(Origin);
         Process one(One);
         Process two(Two);
@@ -339,8 +339,8 @@ private slots:
         vote(4);
         one.opens(5, Two, after, Channel::Election);
         vote(6);
-        tell(collector, One, one);
-        tell(collector, Two, two);
+        submit(collector, One, one);
+        submit(collector, Two, two);
         const trace::Batch sent = collector.take(at(10));
         QCOMPARE(all<trace::MessageSent>(sent).size(), std::size_t{3});
         QVERIFY(all<trace::MessageDropped>(sent).empty());
@@ -348,7 +348,7 @@ private slots:
         two.receives(4, One, before, 1, trace::MessageKind::Notification, Channel::Election);
         two.opens(7, One, after, Channel::Election);
         two.receives(8, One, after, 1, trace::MessageKind::Notification, Channel::Election);
-        tell(collector, Two, two);
+        submit(collector, Two, two);
         const trace::Batch arrived = collector.take(at(50));
         const auto seqOfSent = [&](std::size_t i) { return all<trace::MessageSent>(sent).at(i)->seq; };
         const auto received = all<trace::MessageReceived>(arrived);
@@ -360,7 +360,7 @@ private slots:
         QCOMPARE(trace::as<trace::MessageDropped>(*dropped[0])->sent, seqOfSent(1));
     }
     /// The receiver moves to a new vote connection first. Votes sent later on the old one are lost.
-    void votesToWhereNobodyListens() {
+    void dropsVotesOnAbandonedConnection() {
         Collector collector(Origin);
         Process one(One);
         Process two(Two);
@@ -375,8 +375,8 @@ private slots:
         one.opens(5, Two, after, Channel::Election);
         one.votes(6, Two, false);
         two.receives(7, One, after, 1, trace::MessageKind::Notification, Channel::Election);
-        tell(collector, One, one);
-        tell(collector, Two, two);
+        submit(collector, One, one);
+        submit(collector, Two, two);
         const trace::Batch batch = collector.take(at(50));
         const auto sent = all<trace::MessageSent>(batch);
         QCOMPARE(sent.size(), std::size_t{2});
@@ -385,7 +385,7 @@ private slots:
         QCOMPARE(trace::as<trace::MessageReceived>(*all<trace::MessageReceived>(batch).at(0))->sent, sent[1]->seq);
     }
     /// The receiver never accepts the first connection, so the vote on it is lost.
-    void votesThatNobodyAccepts() {
+    void dropsVotesOnUnacceptedConnection() {
         Collector collector(Origin);
         Process one(One);
         Process two(Two);
@@ -397,14 +397,14 @@ private slots:
         one.votes(3, Two, false);
         one.opens(4, Two, taken, Channel::Election);
         two.opens(5, One, taken, Channel::Election);
-        tell(collector, One, one);
-        tell(collector, Two, two);
+        submit(collector, One, one);
+        submit(collector, Two, two);
         const trace::Batch batch = collector.take(at(50));
         QCOMPARE(names(batch),
                  (QStringList{u"1 NodeStarted"_qs, u"2 NodeStarted"_qs, u"1 MessageSent"_qs, u"2 MessageDropped"_qs}));
     }
 
-    void whatADeadProcessLoses() {
+    void dropsInFlightMessagesOfDeadProcess() {
         Collector collector(Origin);
         Process one(One);
         Process two(Two);
@@ -416,13 +416,13 @@ private slots:
         two.receives(4, One, Link, 1, trace::MessageKind::FollowerInfo);
         two.sends(5, One, Link, trace::MessageKind::LeaderInfo);
         one.sends(6, Two, Link, trace::MessageKind::Ping);
-        tell(collector, One, one);
-        tell(collector, Two, two);
+        submit(collector, One, one);
+        submit(collector, Two, two);
         collector.take(at(6));
         const std::uint64_t kill = collector.addEvent(at(7), {}, {Event{trace::CommandIssued{}}, nullptr, "kill 1"});
         collector.onProcessExited(at(8), One, kill);
-        two.says(9, Event{trace::ConnectionClosed{One, Channel::Quorum, Link.value}});
-        tell(collector, Two, two);
+        two.emits(9, Event{trace::ConnectionClosed{One, Channel::Quorum, Link.value}});
+        submit(collector, Two, two);
         const trace::Batch batch = collector.take(at(50));
         QCOMPARE(names(batch), (QStringList{u"0 CommandIssued"_qs, u"1 NodeKilled"_qs, u"1 ConnectionClosed"_qs,
                                             u"1 MessageDropped"_qs, u"2 ConnectionClosed"_qs, u"2 MessageDropped"_qs}));
@@ -436,14 +436,14 @@ private slots:
     }
 
     /// Connections are named by ports, and a port can be used again. The merged trace numbers the connections apart.
-    void aNameThatComesBackIsAnotherConnection() {
+    void reusedPortIsNewConnection() {
         Collector collector(Origin);
         Process one(One);
         one.starts(1);
         one.opens(2, Two, Link);
-        one.says(3, Event{trace::ConnectionClosed{Two, Channel::Quorum, Link.value}});
+        one.emits(3, Event{trace::ConnectionClosed{Two, Channel::Quorum, Link.value}});
         one.opens(4, Two, Link);
-        tell(collector, One, one);
+        submit(collector, One, one);
         const trace::Batch batch = collector.take(at(50));
         const auto opened = all<trace::ConnectionOpened>(batch);
         QCOMPARE(opened.size(), std::size_t{2});
@@ -451,7 +451,7 @@ private slots:
         QCOMPARE(trace::as<trace::ConnectionOpened>(*opened[1])->connection, std::uint32_t{2});
     }
 
-    void votesThatWait() {
+    void tracksQueuedVotes() {
         Collector collector(Origin);
         Process one(One);
         Process two(Two);
@@ -460,13 +460,13 @@ private slots:
         two.starts(1);
         const std::uint64_t first = one.votes(2, Two, true);
         const std::uint64_t second = one.votes(3, Two, true);
-        one.says(3, Event{trace::MessageDropped{first, trace::DropReason::Superseded}});
+        one.emits(3, Event{trace::MessageDropped{first, trace::DropReason::Superseded}});
         one.opens(4, Two, votes, Channel::Election);
-        one.says(4, Event{trace::MessageReleased{second, at(4)}});
+        one.emits(4, Event{trace::MessageReleased{second, at(4)}});
         two.opens(4, One, votes, Channel::Election);
         two.receives(5, One, votes, 1, trace::MessageKind::Notification, Channel::Election);
-        tell(collector, One, one);
-        tell(collector, Two, two);
+        submit(collector, One, one);
+        submit(collector, Two, two);
         const trace::Batch batch = collector.take(at(50));
         const auto sent = all<trace::MessageSent>(batch);
         QCOMPARE(sent.size(), std::size_t{2});
@@ -480,20 +480,20 @@ private slots:
     }
 
     /// A restarted process reports its disk again. The merged trace leaves out what it already contains.
-    void aKnownDiskIsNotToldAgain() {
+    void omitsKnownDiskContent() {
         Collector collector(Origin);
         Process before(One);
         before.starts(1);
-        before.finds(1, 0, 3);
-        tell(collector, One, before);
+        before.recovers(1, 0, 3);
+        submit(collector, One, before);
         trace::Batch batch = collector.take(at(2));
         QCOMPARE(all<trace::Persisted>(batch).size(), std::size_t{3});
         const trace::TxnRef third = trace::as<trace::Persisted>(*all<trace::Persisted>(batch).back())->txn;
         collector.onProcessExited(at(3), One, 0);
         Process after(One);
         after.starts(4);
-        after.finds(4, 2, 3);
-        tell(collector, One, after);
+        after.recovers(4, 2, 3);
+        submit(collector, One, after);
         batch = collector.take(at(50));
         QVERIFY(all<trace::Persisted>(batch).empty());
         QVERIFY(batch.txns.empty());
@@ -501,29 +501,29 @@ private slots:
         QCOMPARE(trace::as<trace::NodeStarted>(*all<trace::NodeStarted>(batch).at(0))->incarnation, std::uint32_t{2});
     }
 
-    void aWipedDiskIsToldToHaveLostWhatItHeld() {
+    void reportsDataLossAfterWipe() {
         Collector collector(Origin);
         Process before(One);
         before.starts(1);
-        before.finds(1, 0, 3);
-        tell(collector, One, before);
+        before.recovers(1, 0, 3);
+        submit(collector, One, before);
         collector.onProcessExited(at(3), One, 0);
         collector.addEvent(at(4), One, {Event{trace::DiskDamaged{{}, true}}, nullptr, "replaced with an empty disk"});
         Process after(One);
         after.starts(5);
-        after.finds(5, 0, 0);
-        tell(collector, One, after);
+        after.recovers(5, 0, 0);
+        submit(collector, One, after);
         const trace::Batch batch = collector.take(at(50));
         QCOMPARE(all<trace::DiskLost>(batch).size(), std::size_t{1});
     }
 
     /// The ensemble is older than the trace, so the first transaction of the trace carries the tree at that point.
-    void anOlderEnsembleBringsItsTree() {
+    void includesTreeOfPreexistingEnsemble() {
         Collector collector(Origin);
         Process one(One);
         one.starts(1);
-        one.finds(1, 2, 3);
-        tell(collector, One, one);
+        one.recovers(1, 2, 3);
+        submit(collector, One, one);
         const trace::Batch batch = collector.take(at(50));
         QCOMPARE(batch.txns.size(), std::size_t{2});
         QVERIFY(batch.txns[0].state);
@@ -532,19 +532,19 @@ private slots:
     }
 
     /// Server 1 has the first two transactions only in a snapshot. Server 2 reports later, and has them in its log.
-    void whatOneForgotAnotherMayKnow() {
+    void fillsHistoryFromAnotherServer() {
         Collector collector(Origin);
         collector.onProcessStarting(at(0), One, 0);
         collector.onProcessStarting(at(0), Two, 0);
         Process one(One);
         one.starts(1);
-        one.finds(1, 2, 3);
-        tell(collector, One, one);
+        one.recovers(1, 2, 3);
+        submit(collector, One, one);
         QVERIFY(collector.take(at(30)).records.empty());
         Process two(Two);
         two.starts(40);
-        two.finds(40, 0, 2);
-        tell(collector, Two, two);
+        two.recovers(40, 0, 2);
+        submit(collector, Two, two);
         const trace::Batch batch = collector.take(at(50));
         QCOMPARE(batch.txns.size(), std::size_t{3});
         for (const trace::TxnEntry& entry : batch.txns)
@@ -553,39 +553,39 @@ private slots:
     }
 
     /// The merged trace begins after some time even if a process never reports its disk.
-    void theTraceBeginsWithoutOneThatIsSilent() {
+    void startsTraceWithoutSilentProcess() {
         Collector collector(Origin);
         collector.onProcessStarting(at(0), One, 0);
         collector.onProcessStarting(at(0), Two, 0);
         Process one(One);
         one.starts(1);
-        tell(collector, One, one);
-        int turns = 0;
+        submit(collector, One, one);
+        int polls = 0;
         while (collector.take(at(50)).records.empty())
-            QVERIFY(++turns < 10'000);
-        QVERIFY(turns > 100);
+            QVERIFY(++polls < 10'000);
+        QVERIFY(polls > 100);
     }
 
     /// The ensemble ends before the merged trace has begun. The records that were fed must not be lost.
-    void whatWasToldBeforeAnEarlyEnd() {
+    void keepsRecordsOnEarlyShutdown() {
         Collector collector(Origin);
         collector.onProcessStarting(at(0), One, 0);
         collector.onProcessStarting(at(0), Two, 0);
         Process one(One);
         one.starts(1);
-        tell(collector, One, one);
+        submit(collector, One, one);
         QVERIFY(collector.take(at(50)).records.empty());
         QCOMPARE(names(collector.take(VirtualTime::never())), QStringList{u"1 NodeStarted"_qs});
     }
 
-    void clientsOfTwoServersAreTwo() {
+    void distinguishesClientsOfDifferentServers() {
         Collector collector(Origin);
         for (const NodeId server : {One, Two}) {
             Process process(server);
             process.starts(1);
-            process.says(2, Event{trace::ClientConnected{ConnectionId{1}, true}});
-            process.says(3, Event{trace::ClientDisconnected{ConnectionId{1}, {}, {}}});
-            tell(collector, server, process);
+            process.emits(2, Event{trace::ClientConnected{ConnectionId{1}, true}});
+            process.emits(3, Event{trace::ClientDisconnected{ConnectionId{1}, {}, {}}});
+            submit(collector, server, process);
         }
         const trace::Batch batch = collector.take(at(50));
         const auto came = all<trace::ClientConnected>(batch);
@@ -598,13 +598,13 @@ private slots:
     }
 
     /// The collector knows the program's own clients by server and port. Only the last connection of a client counts.
-    void clientsOfItsOwn() {
+    void recognizesInternalClients() {
         Collector collector(Origin);
         Process process(One);
         process.starts(1);
         for (std::uint16_t port = 4000; port <= 4002; ++port)
-            process.says(2, Event{trace::ClientConnected{makeClientId(port, 7), true}});
-        tell(collector, One, process);
+            process.emits(2, Event{trace::ClientConnected{makeClientId(port, 7), true}});
+        submit(collector, One, process);
         collector.registerClient("ada", Two, 4000);
         collector.registerClient("bob", One, 4002);
         collector.registerClient("bob", One, 4001);
@@ -616,25 +616,25 @@ private slots:
     }
 
     /// The cause of an own client's request is the newest command given to it before; other clients have no such cause.
-    void commandsCauseTheRequestsOfOwnClients() {
+    void commandsCauseInternalClientRequests() {
         Collector collector(Origin);
         Process process(One);
         process.starts(1);
         collector.registerClient("bob", One, 4000);
         for (std::uint16_t port = 4000; port <= 4001; ++port)
-            process.says(2, Event{trace::ClientConnected{makeClientId(port, 7), true}});
+            process.emits(2, Event{trace::ClientConnected{makeClientId(port, 7), true}});
         const auto issueCommand = [&](std::int64_t ms) {
             collector.expectClientRequest(
                 "bob", collector.addEvent(at(ms), {}, {Event{trace::CommandIssued{}}, nullptr, "client"}));
         };
         issueCommand(3);
         for (std::uint16_t port = 4000; port <= 4001; ++port)
-            process.says(4, Event{trace::ClientCall{makeClientId(port, 7), SessionId{7}, 1, 5, {}}});
+            process.emits(4, Event{trace::ClientCall{makeClientId(port, 7), SessionId{7}, 1, 5, {}}});
         issueCommand(5);
         issueCommand(7);
-        process.says(6, Event{trace::ClientCall{makeClientId(4000, 7), SessionId{7}, 2, 5, {}}});
-        process.says(8, Event{trace::ClientCall{makeClientId(4000, 7), SessionId{7}, 3, 5, {}}});
-        tell(collector, One, process);
+        process.emits(6, Event{trace::ClientCall{makeClientId(4000, 7), SessionId{7}, 2, 5, {}}});
+        process.emits(8, Event{trace::ClientCall{makeClientId(4000, 7), SessionId{7}, 3, 5, {}}});
+        submit(collector, One, process);
         const trace::Batch batch = collector.take(at(50));
         const auto commands = all<trace::CommandIssued>(batch);
         std::vector<std::uint64_t> causes;
@@ -644,7 +644,7 @@ private slots:
     }
 
     /// A client that runs a recipe asks, and learns, because of what it heard; first of all of the command.
-    void whatOwnClientsHearCausesWhatTheyDo() {
+    void responsesAndEventsCauseRecipeSteps() {
         Collector collector(Origin);
         Process process(One);
         process.starts(1);
@@ -652,24 +652,24 @@ private slots:
         collector.expectClientStep("ada", command);
         collector.registerClient("ada", One, 4000);
         const ConnectionId ada = makeClientId(4000, 7);
-        process.says(3, Event{trace::ClientConnected{ada, false}});
-        process.says(4, Event{trace::ClientCall{ada, SessionId{7}, 1, 5, {}}});
-        process.says(5, Event{trace::ClientReturn{ada, SessionId{7}, 1, 5, {}, {}}});
+        process.emits(3, Event{trace::ClientConnected{ada, false}});
+        process.emits(4, Event{trace::ClientCall{ada, SessionId{7}, 1, 5, {}}});
+        process.emits(5, Event{trace::ClientReturn{ada, SessionId{7}, 1, 5, {}, {}}});
         collector.addEvent(at(6), Event{trace::ClientLockChanged{}}, {"ada", {}});
-        process.says(7, Event{trace::WatchFired{ada, SessionId{7}, tree::WatchEventType::NodeDeleted, {}}});
-        process.says(8, Event{trace::ClientCall{ada, SessionId{7}, 2, 5, {}}});
+        process.emits(7, Event{trace::WatchFired{ada, SessionId{7}, tree::WatchEventType::NodeDeleted, {}}});
+        process.emits(8, Event{trace::ClientCall{ada, SessionId{7}, 2, 5, {}}});
         collector.addEvent(at(9), Event{trace::ClientLockChanged{}}, {"eve", {}});  // nobody whom this program runs
         collector.expectClientStep(
             "ada", collector.addEvent(at(10), {}, {Event{trace::CommandIssued{}}, nullptr, "release lock"}));
-        process.says(11, Event{trace::ClientCall{ada, SessionId{7}, 3, 2, {}}});
-        tell(collector, One, process);
+        process.emits(11, Event{trace::ClientCall{ada, SessionId{7}, 3, 2, {}}});
+        submit(collector, One, process);
         const trace::Batch batch = collector.take(at(50));
         const auto calls = all<trace::ClientCall>(batch);
-        const auto beliefs = all<trace::ClientLockChanged>(batch);
+        const auto lockChanges = all<trace::ClientLockChanged>(batch);
         QCOMPARE(calls[0]->cause, all<trace::CommandIssued>(batch)[0]->seq);
-        QCOMPARE(beliefs[0]->cause, all<trace::ClientReturn>(batch)[0]->seq);
+        QCOMPARE(lockChanges[0]->cause, all<trace::ClientReturn>(batch)[0]->seq);
         QCOMPARE(calls[1]->cause, all<trace::WatchFired>(batch)[0]->seq);
-        QCOMPARE(beliefs[1]->cause, std::uint64_t{0});
+        QCOMPARE(lockChanges[1]->cause, std::uint64_t{0});
         QCOMPARE(calls[2]->cause, all<trace::CommandIssued>(batch)[1]->seq);
     }
 
@@ -678,16 +678,16 @@ private slots:
         Collector collector(Origin);
         Process process(One);
         process.starts(1);
-        const SessionId ordered{7};
+        const SessionId requested{7};
         const SessionId silent{8};
-        for (const SessionId session : {ordered, silent})
+        for (const SessionId session : {requested, silent})
             collector.expectSessionExpiry(
                 session, collector.addEvent(at(2), {}, {Event{trace::CommandIssued{}}, nullptr, "expire"}));
-        process.says(3, Event{trace::SessionExpired{ordered}});
-        process.says(4, Event{trace::TimerFired{trace::TimerKind::SessionTick}});
-        process.says(4, Event{trace::SessionExpired{silent}}, 3);
-        process.says(5, Event{trace::SessionExpired{ordered}});
-        tell(collector, One, process);
+        process.emits(3, Event{trace::SessionExpired{requested}});
+        process.emits(4, Event{trace::TimerFired{trace::TimerKind::SessionTick}});
+        process.emits(4, Event{trace::SessionExpired{silent}}, 3);
+        process.emits(5, Event{trace::SessionExpired{requested}});
+        submit(collector, One, process);
         const trace::Batch batch = collector.take(at(50));
         std::vector<std::uint64_t> causes;
         for (const trace::Record* expired : all<trace::SessionExpired>(batch))
@@ -697,21 +697,21 @@ private slots:
     }
 
     /// Impossible input from a process gives an error, or is left out.
-    void whatCannotBe() {
+    void rejectsOrSkipsInvalidInput() {
         Collector collector(Origin);
         QVERIFY(collector.feed(One, "R"));
         Process one(One);
         one.starts(1);
-        std::string told = one.told();
-        told.back() ^= 1;
-        QVERIFY(collector.feed(One, told));
+        std::string bytes = one.bytes();
+        bytes.back() ^= 1;
+        QVERIFY(collector.feed(One, bytes));
         QVERIFY(collector.feed(One, "T"));
         Process two(Two);
         two.starts(1);
-        two.says(2, Event{trace::MessageReleased{77, at(2)}});
-        two.says(2, Event{trace::MessageDropped{78, trace::DropReason::Superseded}});
+        two.emits(2, Event{trace::MessageReleased{77, at(2)}});
+        two.emits(2, Event{trace::MessageDropped{78, trace::DropReason::Superseded}});
         two.receives(3, Two, Link, 9, trace::MessageKind::Ack);
-        tell(collector, Two, two);
+        submit(collector, Two, two);
         QCOMPARE(names(collector.take(at(50))), QStringList{u"2 NodeStarted"_qs});
     }
 };

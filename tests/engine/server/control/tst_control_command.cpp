@@ -11,8 +11,8 @@ using namespace qs::control;
 class TstControlCommand : public QObject {
     Q_OBJECT
 private slots:
-    void thereAndBack() {
-        const std::vector<std::pair<ControlCommand, std::string>> orders{
+    void roundTrips() {
+        const std::vector<std::pair<ControlCommand, std::string>> commands{
             {CutLink{NodeId{3}, true, true}, "cut 3 in"},
             {CutLink{NodeId{3}, false, true}, "cut 3 out"},
             {CutLink{NodeId{1}, true, false}, "heal 1 in"},
@@ -28,7 +28,7 @@ private slots:
             {SetDiskFault{{trace::DiskState::Slow, 50}}, "disk slow 50"},
             {SetDiskFault{{trace::DiskState::Ok, 1}}, "disk ok"},
         };
-        for (const auto& [command, line] : orders) {
+        for (const auto& [command, line] : commands) {
             QCOMPARE(toLine(command), line);
             const auto read = parseControlCommand(line);
             QVERIFY2(read.ok(), line.c_str());

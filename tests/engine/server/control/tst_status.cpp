@@ -11,7 +11,7 @@ using namespace qs::control;
 class TstStatus : public QObject {
     Q_OBJECT
 private slots:
-    void thereAndBack() {
+    void roundTrips() {
         for (int role = 0; role <= static_cast<int>(trace::Role::Observing); ++role) {
             for (int phase = 0; phase <= static_cast<int>(trace::Phase::Broadcast); ++phase) {
                 const Status status{static_cast<trace::Role>(role),
@@ -30,7 +30,7 @@ private slots:
             std::string("LEADING broadcast 3 2 2:17 serving"));
     }
 
-    void whatIsNoSuchLine_data() {
+    void rejectsInvalidLine_data() {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QString>("error");
         const auto row = [](const char* line, const char* error) { QTest::newRow(line) << line << error; };
@@ -44,7 +44,7 @@ private slots:
         row("LEADING broadcast 3 2 2:17", "expected serving or waiting, found \"\"");
         row("LEADING broadcast 3 2 2:17 serving well", "expected end of line, found \"well\"");
     }
-    void whatIsNoSuchLine() {
+    void rejectsInvalidLine() {
         QFETCH(QString, line);
         QFETCH(QString, error);
         const auto read = parseStatus(line.toStdString());

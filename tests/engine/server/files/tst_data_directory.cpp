@@ -37,8 +37,8 @@ using namespace qs::host;
 
 namespace {
 
-DataDirectory opened(const std::string& data, const std::string& logs = {}, std::uint64_t setAside = 0) {
-    auto out = DataDirectory::open(data, logs, true, setAside);
+DataDirectory opened(const std::string& data, const std::string& logs = {}, std::uint64_t preallocBytes = 0) {
+    auto out = DataDirectory::open(data, logs, true, preallocBytes);
     if (!out) qFatal("%s", out.error().message().c_str());
     return std::move(out).value();
 }
@@ -48,12 +48,12 @@ struct Space {
     std::int64_t onDisk = 0;  ///< bytes allocated on the disk, reserved ones included
 };
 Space spaceOf(const QString& path) {
-    struct stat is {};
-    if (::stat(path.toLocal8Bit().constData(), &is) != 0) qFatal("no %s", qPrintable(path));
-    return {is.st_size, is.st_blocks * 512};
+    struct stat status {};
+    if (::stat(path.toLocal8Bit().constData(), &status) != 0) qFatal("no %s", qPrintable(path));
+    return {status.st_size, status.st_blocks * 512};
 }
 
-bool canSetAside(const QString& path, std::int64_t bytes) {
+bool canPreallocate(const QString& path, std::int64_t bytes) {
     const int fd = ::open(path.toLocal8Bit().constData(), O_RDWR | O_CREAT, 0644);
     const bool can = ::fallocate(fd, FALLOC_FL_KEEP_SIZE, 0, bytes) == 0;
     ::close(fd);
@@ -72,7 +72,7 @@ class TestDataDirectory : public QObject {
     Q_OBJECT
 
 private slots:
-    void whatIsWrittenIsReadBack() {
+    void readsBackWrittenData() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
         DataDirectory directory = opened(data);
@@ -91,22 +91,22 @@ private slots:
         for (const auto& op : ops)
             QCOMPARE(directory.execute(op), std::string());
         QCOMPARE(namesIn(directory), (std::set<std::string>{"log.1", "currentEpoch"}));
-        std::array<char, 8> room{};
-        const auto text = [&room](std::size_t count) { return std::string(room.data(), count); };
-        const std::string grows = text(directory.read("log.1", 0, room).value());  // zeros may follow
-        QVERIFY(grows == "abcd!" || grows == std::string("abcd!\0\0\0", room.size()));
-        QCOMPARE(text(directory.read("log.1", 1, std::span(room).first(3)).value()), std::string("bcd"));
+        std::array<char, 8> buffer{};
+        const auto text = [&buffer](std::size_t count) { return std::string(buffer.data(), count); };
+        const std::string grows = text(directory.read("log.1", 0, buffer).value());  // zeros may follow
+        QVERIFY(grows == "abcd!" || grows == std::string("abcd!\0\0\0", buffer.size()));
+        QCOMPARE(text(directory.read("log.1", 1, std::span(buffer).first(3)).value()), std::string("bcd"));
         QCOMPARE(directory.execute(storage::Create{"log.9"}), std::string());
-        QCOMPARE(text(directory.read("log.1", 0, room).value()), std::string("abcd!"));
-        QCOMPARE(directory.read("log.1", 5, room).value(), std::size_t{0});
+        QCOMPARE(text(directory.read("log.1", 0, buffer).value()), std::string("abcd!"));
+        QCOMPARE(directory.read("log.1", 5, buffer).value(), std::size_t{0});
         QCOMPARE(directory.execute(storage::Remove{"log.9"}), std::string());
-        QCOMPARE(text(directory.read("currentEpoch", 0, room).value()), std::string("7"));
-        const auto missing = directory.read("log.2", 0, room);
+        QCOMPARE(text(directory.read("currentEpoch", 0, buffer).value()), std::string("7"));
+        const auto missing = directory.read("log.2", 0, buffer);
         QVERIFY(!missing.ok());
         QVERIFY(missing.error().location.english.ends_with("version-2/log.2"));
     }
 
-    void logsInADirectoryOfTheirOwn() {
+    void supportsSeparateLogDirectory() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
         const std::string logs = folder.filePath("logs").toStdString();
@@ -123,7 +123,7 @@ private slots:
     }
 
     /// A directory whose name is not synced is gone after a loss of power, with all files in it.
-    void aNewDirectoryIsSyncedWhereItStands() {
+    void syncsParentOfNewDirectory() {
         const QTemporaryDir folder;
         synced.clear();
         opened(folder.filePath("new/data").toStdString(), folder.filePath("logs").toStdString());
@@ -133,7 +133,7 @@ private slots:
     }
 
     /// A disk that is not mounted leaves an empty folder. Without the logs the server would vote for an old history.
-    void logsThatAreNotMountedAreMissed() {
+    void detectsUnmountedLogDisk() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
         const std::string logs = folder.filePath("logs").toStdString();
@@ -147,7 +147,7 @@ private slots:
     }
 
     /// A zoo.cfg made anew may lack the line dataLogDir.
-    void logsThatNobodyNamesAreMissed() {
+    void detectsMissingDataLogDirSetting() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
         const std::string logs = folder.filePath("logs").toStdString();
@@ -172,7 +172,7 @@ private slots:
     }
 
     /// Apache's server takes no lock.
-    void aFileThatAnotherProcessWrites() {
+    void rejectsFileOpenInAnotherProcess() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
         QCOMPARE(opened(data).execute(storage::Create{"log.1"}), std::string());
@@ -186,7 +186,7 @@ private slots:
         QVERIFY(DataDirectory::open(data, {}, true).ok());
     }
 
-    void aMarkIsVoidOnceAnotherServerHasUsedTheDisk_data() {
+    void ignoresMarkerAfterAnotherServerUsedDisk_data() {
         QTest::addColumn<std::string>("mark");
         QTest::addColumn<std::string>("later");
         for (const std::string mark : {"truncate.1", "install.snapshot.7"})
@@ -194,7 +194,7 @@ private slots:
                 QTest::addRow("%s, %s", mark.c_str(), later.c_str()) << mark << later;
     }
     /// log.2 grows: the other server has made it anew.
-    void aMarkIsVoidOnceAnotherServerHasUsedTheDisk() {
+    void ignoresMarkerAfterAnotherServerUsedDisk() {
         QFETCH(const std::string, mark);
         QFETCH(const std::string, later);
         const QTemporaryDir folder;
@@ -223,7 +223,7 @@ private slots:
     }
 
     /// The mount point of a disk may hold the logs of an earlier start, which are seen when the disk is not mounted.
-    void earlierLogsAreNotTaken() {
+    void rejectsStaleLogsUnderMountPoint() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
         const std::string logs = folder.filePath("logs").toStdString();
@@ -243,7 +243,7 @@ private slots:
     }
 
     /// After a sync that failed, the page cache may hold what never reached the disk, and the next sync succeeds.
-    void logsAreReadFromTheDisk() {
+    void dropsPageCacheBeforeReadingLogs() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
         QCOMPARE(opened(data).execute(storage::Create{"log.1"}), std::string());
@@ -251,58 +251,59 @@ private slots:
         QVERIFY(log.open(QIODevice::WriteOnly));
         QCOMPARE(log.write(QByteArray(100'000, 'x')), qint64{100'000});
         log.close();
-        QVERIFY(test::inMemory(log.fileName()) > 0);
+        QVERIFY(test::bytesInPageCache(log.fileName()) > 0);
         const DataDirectory directory = opened(data);
         struct statfs system {};
         QCOMPARE(::statfs(qPrintable(folder.path()), &system), 0);
         if (system.f_type == TMPFS_MAGIC) QSKIP("tmpfs has no storage other than the page cache");
-        QCOMPARE(test::inMemory(log.fileName()), std::size_t{0});
+        QCOMPARE(test::bytesInPageCache(log.fileName()), std::size_t{0});
     }
 
-    void aLogHasRoomOnTheDiskUntilItEnds() {
-        constexpr std::int64_t Room = 1 << 20;
+    void preallocatesLogUntilClosed() {
+        constexpr std::int64_t Prealloc = 1 << 20;
         constexpr std::int64_t Block = 4096;
-        constexpr std::int64_t Size = 5 + Room + Block;  // bytes written to log.1
+        constexpr std::int64_t Size = 5 + Prealloc + Block;  // bytes written to log.1
         const QTemporaryDir folder;
-        if (!canSetAside(folder.filePath("probe"), Room)) QSKIP("this file system does not support preallocation");
+        if (!canPreallocate(folder.filePath("probe"), Prealloc))
+            QSKIP("this file system does not support preallocation");
         const std::string data = folder.filePath("data").toStdString();
         const QString first = folder.filePath("data/version-2/log.1");
         const QString second = folder.filePath("data/version-2/log.2");
         {
-            DataDirectory directory = opened(data, {}, Room);
+            DataDirectory directory = opened(data, {}, Prealloc);
             const auto write = [&directory](const char* name, std::size_t bytes) {
                 return directory.execute(storage::Append{name, std::string(bytes, 'x')});
             };
             QCOMPARE(directory.execute(storage::Create{"log.1"}), std::string());
             QCOMPARE(write("log.1", 5), std::string());
             QVERIFY(spaceOf(first).size >= 5 && spaceOf(first).size <= Block);
-            QVERIFY(spaceOf(first).onDisk >= Room);
+            QVERIFY(spaceOf(first).onDisk >= Prealloc);
             QCOMPARE(directory.execute(storage::Create{"currentEpoch"}), std::string());
             QCOMPARE(write("currentEpoch", 1), std::string());
-            QVERIFY(spaceOf(folder.filePath("data/version-2/currentEpoch")).onDisk < Room);
-            QCOMPARE(write("log.1", Room + Block), std::string());
-            QVERIFY(spaceOf(first).size >= Size && spaceOf(first).size <= Room + 2 * Block);
-            QVERIFY(spaceOf(first).onDisk >= 2 * Room);
+            QVERIFY(spaceOf(folder.filePath("data/version-2/currentEpoch")).onDisk < Prealloc);
+            QCOMPARE(write("log.1", Prealloc + Block), std::string());
+            QVERIFY(spaceOf(first).size >= Size && spaceOf(first).size <= Prealloc + 2 * Block);
+            QVERIFY(spaceOf(first).onDisk >= 2 * Prealloc);
             QCOMPARE(directory.execute(storage::Create{"log.2"}), std::string());
             QCOMPARE(write("log.2", 7), std::string());
             QCOMPARE(spaceOf(first).size, Size);
-            QVERIFY(spaceOf(first).onDisk < 2 * Room);
-            QVERIFY(spaceOf(second).onDisk >= Room);
+            QVERIFY(spaceOf(first).onDisk < 2 * Prealloc);
+            QVERIFY(spaceOf(second).onDisk >= Prealloc);
         }
-        QVERIFY(spaceOf(second).onDisk < Room);
+        QVERIFY(spaceOf(second).onDisk < Prealloc);
         // A killed process leaves its reserved space allocated. The next start frees it, but not before it is sure that
         // no other server uses the disk.
-        QVERIFY(canSetAside(first, 3 * Room));
+        QVERIFY(canPreallocate(first, 3 * Prealloc));
         DataDirectory next = opened(data);
-        QVERIFY(spaceOf(first).onDisk >= 2 * Room);
+        QVERIFY(spaceOf(first).onDisk >= 2 * Prealloc);
         QCOMPARE(next.prepare(), std::string());
         QCOMPARE(spaceOf(first).size, Size);
-        QVERIFY(spaceOf(first).onDisk < 2 * Room);
+        QVERIFY(spaceOf(first).onDisk < 2 * Prealloc);
     }
 
     /// The log that comes with a leader's snapshot is written whole under a temporary name, so no space is reserved for
     /// it.
-    void anInstalledLogHasNoRoom() {
+    void doesNotPreallocateInstalledLog() {
         const QTemporaryDir folder;
         {
             DataDirectory directory = opened(folder.filePath("data").toStdString(), {}, 1 << 20);
@@ -315,7 +316,7 @@ private slots:
         QCOMPARE(spaceOf(folder.filePath("data/version-2/log.5")).size, 6);
     }
 
-    void noneIsSetAsideOnADiskThatHasLittle() {
+    void doesNotPreallocateWhenSpaceIsLow() {
         const QTemporaryDir folder;
         struct statfs system {};
         QCOMPARE(::statfs(qPrintable(folder.path()), &system), 0);
@@ -338,7 +339,7 @@ private slots:
         QCOMPARE(namesIn(directory), (std::set<std::string>{"log.1", "snapshot.0"}));
     }
 
-    void oneServerADirectory() {
+    void allowsOneServerPerDirectory() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
         {
@@ -357,7 +358,7 @@ private slots:
         QVERIFY(DataDirectory::open(data, {}, true).ok());
     }
 
-    void whoComesNextWaitsForTheOneThatEnds() {
+    void waitsForPreviousServerToExit() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
         std::optional<DataDirectory> first = opened(data);
@@ -378,7 +379,7 @@ private slots:
         QVERIFY(!DataDirectory::open("/proc/nowhere", {}, true).ok());
     }
 
-    void foreignFilesAreLeftAlone() {
+    void ignoresUnrelatedFiles() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
         const DataDirectory directory = opened(data);

@@ -32,7 +32,7 @@ class TestEnsembleFiles : public QObject {
     Q_OBJECT
 
 private slots:
-    void oneThatIsInForceIsFoundAgain() {
+    void activeConfigSurvivesRestart() {
         const std::string first =
             "# ours\ntickTime=500\ninitLimit=5\nsyncLimit=5\ndataDir=/d\nclientPort=2181\nreconfigEnabled=true\n"
             "server.1=a:1:2\nserver.2=b:1:2\n";
@@ -62,7 +62,7 @@ private slots:
     }
 
     /// zoo.cfg loses clientPort only if the new server list has a client port for this server.
-    void theClientPortStaysWhereTheListHasNone() {
+    void keepsClientPortIfServerListHasNone() {
         write("dataDir=/d\nclientPort=2181\nserver.1=a:1:2\n");
         const zab::EnsemblePtr one =
             zab::parseEnsemble("server.1=a:1:2:participant\nserver.2=b:1:2:participant;b:3\nversion=10000000c");
@@ -74,7 +74,7 @@ private slots:
         QVERIFY(textOf(m_file).starts_with("dataDir=/d\ndynamicConfigFile="));
     }
 
-    void whatCannotBeWrittenIsNamed() {
+    void errorNamesUnwritableFile() {
         config::ZooConfig nowhere;
         nowhere.file = m_folder.path().toStdString() + "/none/zoo.cfg";
         const zab::EnsemblePtr one = zab::parseEnsemble("server.1=a:1:2:participant\nversion=5");
@@ -97,7 +97,7 @@ private slots:
     }
 
     /// The disk is full while zoo.cfg is copied, and has room again later.
-    void theCopyOfZooCfgIsWhole() {
+    void zooCfgBackupIsComplete() {
         const std::string first = "dataDir=/d\nserver.1=a:1:2\n" + std::string(4000, '#') + "\n";
         write(first);
         std::filesystem::remove(m_file + ".bak");

@@ -19,23 +19,23 @@ using asio::ip::tcp;
 namespace {
 
 /// Two streams on one event loop. When the loop runs, both have a byte to read.
-struct Two {
+struct TwoStreams {
     asio::io_context loop;
     tcp::acceptor acceptor{loop, tcp::endpoint(asio::ip::address_v4::loopback(), 0)};
     std::array<tcp::socket, 2> others{tcp::socket(loop), tcp::socket(loop)};
     std::array<StreamPtr, 2> streams;
-    std::string heard;
+    std::string received;
 
-    explicit Two(const std::function<void(std::size_t)>& onHeard) {
+    explicit TwoStreams(const std::function<void(std::size_t)>& onReceived) {
         for (std::size_t i = 0; i < 2; ++i) {
             tcp::socket own(loop);
             own.connect(acceptor.local_endpoint());
             acceptor.accept(others.at(i));
             streams.at(i) = std::make_shared<Stream>(std::move(own));
             streams.at(i)->start(
-                [this, onHeard, i](std::string_view bytes) {
-                    heard += bytes;
-                    onHeard(i);
+                [this, onReceived, i](std::string_view bytes) {
+                    received += bytes;
+                    onReceived(i);
                 },
                 [](const std::string&) {});
             asio::write(others.at(i), asio::buffer("x", 1));
@@ -48,7 +48,7 @@ struct Pair {
     asio::executor_work_guard<asio::io_context::executor_type> runs{loop.get_executor()};
     tcp::socket other{loop};
     StreamPtr stream;
-    std::string heard;
+    std::string received;
     std::string ended;
 
     Pair() {
@@ -57,16 +57,16 @@ struct Pair {
         own.connect(acceptor.local_endpoint());
         acceptor.accept(other);
         stream = std::make_shared<Stream>(std::move(own));
-        stream->start([this](std::string_view bytes) { heard += bytes; },
+        stream->start([this](std::string_view bytes) { received += bytes; },
                       [this](const std::string& why) { ended = why; });
     }
     ~Pair() {
         if (stream) stream->close();
     }
 
-    void say(const std::string& bytes) { asio::write(other, asio::buffer(bytes)); }
+    void sendFromPeer(const std::string& bytes) { asio::write(other, asio::buffer(bytes)); }
     /// Reads `count` bytes that the stream sends. Returns fewer if they do not come within ten seconds.
-    std::string takes(std::size_t count) {
+    std::string readAtPeer(std::size_t count) {
         std::string out(count, '\0');
         std::size_t taken = 0;
         other.non_blocking(true);
@@ -85,8 +85,8 @@ struct Pair {
             loop.run_one_for(50ms);
         return happened();
     }
-    bool hears(const std::string& all) {
-        return until([&] { return heard == all; });
+    bool receives(const std::string& all) {
+        return until([&] { return received == all; });
     }
 };
 
@@ -95,7 +95,7 @@ struct Pair {
 class TstStream : public QObject {
     Q_OBJECT
 private slots:
-    void aNameStandsForItsFirstAddressOfIpv4() {
+    void prefersFirstIpv4Address() {
         const tcp::endpoint six(asio::ip::address_v6::loopback(), 1);
         const tcp::endpoint four(asio::ip::address_v4::loopback(), 1);
         const auto chosen = [](std::vector<tcp::endpoint> all) {
@@ -107,13 +107,13 @@ private slots:
     }
 
     /// A new leader may begin to listen a moment after its followers have dialled it.
-    void whereItIsRefusedItIsTriedAgainForAWhile_data() {
+    void retriesRefusedConnection_data() {
         QTest::addColumn<int>("again");
         QTest::addColumn<bool>("connects");
         QTest::newRow("with retries") << 10'000 << true;
         QTest::newRow("without retries") << 0 << false;
     }
-    void whereItIsRefusedItIsTriedAgainForAWhile() {
+    void retriesRefusedConnection() {
         QFETCH(int, again);
         QFETCH(bool, connects);
         asio::io_context loop;
@@ -139,12 +139,12 @@ private slots:
     }
 
     /// A listener at the unspecified address of either family accepts both IPv4 and IPv6, as in ZooKeeper.
-    void anyAddressIsOfBothFamilies_data() {
+    void wildcardAddressIsDualStack_data() {
         QTest::addColumn<QString>("any");
         QTest::newRow("0.0.0.0") << "0.0.0.0";
         QTest::newRow("::") << "::";
     }
-    void anyAddressIsOfBothFamilies() {
+    void wildcardAddressIsDualStack() {
         QFETCH(const QString, any);
         asio::io_context loop;
         asio::error_code error;
@@ -154,31 +154,31 @@ private slots:
         if (error) QSKIP("IPv6 is not available");
         const std::uint16_t port = probe.local_endpoint().port();
         probe.close();
-        std::vector<StreamPtr> heard;
+        std::vector<StreamPtr> received;
         std::unique_ptr<Listener> listener;
         const tcp::endpoint at(asio::ip::make_address(any.toStdString()), port);
         QCOMPARE(Listener::open(
-                     loop, at, [&](const StreamPtr& stream) { heard.push_back(stream); }, listener),
+                     loop, at, [&](const StreamPtr& stream) { received.push_back(stream); }, listener),
                  std::string());
         std::vector<std::string> addresses;
         for (const char* from : {"127.0.0.1", "::1"}) {
             tcp::socket client(loop);
             client.connect(tcp::endpoint(asio::ip::make_address(from), port));
-            while (heard.empty() && loop.run_one_for(10s) > 0) {
+            while (received.empty() && loop.run_one_for(10s) > 0) {
             }
-            QCOMPARE(heard.size(), std::size_t{1});
-            QCOMPARE(heard[0]->port(), client.local_endpoint().port());
-            addresses.push_back(heard[0]->address());
-            heard.clear();
+            QCOMPARE(received.size(), std::size_t{1});
+            QCOMPARE(received[0]->port(), client.local_endpoint().port());
+            addresses.push_back(received[0]->address());
+            received.clear();
         }
         QCOMPARE(addresses, (std::vector<std::string>{"127.0.0.1", "0:0:0:0:0:0:0:1"}));
     }
 
     /// Unflushed bytes stay even while flushed ones are still being written.
-    void nothingLeavesBeforeItIsFlushed() {
+    void sendsNothingBeforeFlush() {
         Pair pair;
-        const std::string much(std::size_t{16} << 20U, 'm');
-        pair.stream->write(much);
+        const std::string large(std::size_t{16} << 20U, 'm');
+        pair.stream->write(large);
         pair.stream->flush();
         pair.loop.run_for(5ms);
         QVERIFY(pair.stream->unsent() > 0);
@@ -186,57 +186,57 @@ private slots:
         pair.stream->flush();
         pair.stream->write("not yet");
         pair.stream->finish();
-        QVERIFY(pair.takes(much.size() + 8).ends_with("mreleased"));
+        QVERIFY(pair.readAtPeer(large.size() + 8).ends_with("mreleased"));
         pair.loop.run_for(20ms);
         QCOMPARE(pair.other.available(), std::size_t{0});
         pair.stream->flush();
-        QCOMPARE(pair.takes(7), std::string("not yet"));
+        QCOMPARE(pair.readAtPeer(7), std::string("not yet"));
     }
 
-    void whatComesInComesLater() {
+    void delaysIncomingBytes() {
         Pair pair;
         pair.stream->delay(30ms);
         const auto begin = std::chrono::steady_clock::now();
-        pair.say("late");
-        QVERIFY(pair.hears("late"));
+        pair.sendFromPeer("late");
+        QVERIFY(pair.receives("late"));
         QVERIFY(std::chrono::steady_clock::now() - begin >= 30ms);
     }
 
     /// The end of the connection is delayed, too. A delay that is lifted frees the bytes that wait, and later ones do
     /// not overtake them.
-    void inItsOrder() {
+    void delayPreservesOrder() {
         Pair pair;
         pair.stream->delay(1h);
-        pair.say("a");
+        pair.sendFromPeer("a");
         pair.loop.run_for(10ms);
         pair.stream->delay(0ms);
-        pair.say("b");
+        pair.sendFromPeer("b");
         pair.other.shutdown(tcp::socket::shutdown_send);
         QVERIFY(pair.until([&] { return !pair.ended.empty(); }));
-        QCOMPARE(pair.heard, std::string("ab"));
+        QCOMPARE(pair.received, std::string("ab"));
     }
 
     /// hold() also holds bytes that have arrived and are still delayed.
-    void whatIsLateCanBeHeld() {
+    void holdsDelayedBytes() {
         Pair pair;
         pair.stream->delay(1s);  // longer than a busy machine needs for the next three lines
-        pair.say("a");
+        pair.sendFromPeer("a");
         pair.loop.run_for(5ms);
         pair.stream->hold(true);
-        pair.say("b");
+        pair.sendFromPeer("b");
         pair.loop.run_for(1100ms);
-        QCOMPARE(pair.heard, std::string());
+        QCOMPARE(pair.received, std::string());
         pair.stream->hold(false);
-        QVERIFY(pair.hears("ab"));
+        QVERIFY(pair.receives("ab"));
     }
 
-    void whatIsWrittenLeavesLaterAndInOrder() {
+    void delaysOutgoingBytesInOrder() {
         Pair pair;
         pair.stream->delayWriting(60ms);
         const auto begin = std::chrono::steady_clock::now();
         pair.stream->write("a");
         pair.stream->flush();
-        QCOMPARE(pair.takes(1), std::string("a"));
+        QCOMPARE(pair.readAtPeer(1), std::string("a"));
         QVERIFY(std::chrono::steady_clock::now() - begin >= 60ms);
         pair.stream->delayWriting(1h);
         pair.stream->write("b");
@@ -244,55 +244,55 @@ private slots:
         pair.stream->delayWriting(0ms);
         pair.stream->write("c");
         pair.stream->flush();
-        QCOMPARE(pair.takes(2), std::string("bc"));
+        QCOMPARE(pair.readAtPeer(2), std::string("bc"));
     }
 
     /// Both directions wait, and so does the end of the connection.
-    void aCutIsSilent() {
+    void cutIsSilent() {
         Pair pair;
         pair.stream->cut(true);
-        pair.say("a");
+        pair.sendFromPeer("a");
         pair.stream->write("b");
         pair.stream->flush();
         pair.loop.run_for(50ms);
-        QCOMPARE(pair.heard, std::string());
+        QCOMPARE(pair.received, std::string());
         pair.other.non_blocking(true);
         asio::error_code error;
-        std::array<char, 8> there{};
-        pair.other.read_some(asio::buffer(there), error);
+        std::array<char, 8> buffer{};
+        pair.other.read_some(asio::buffer(buffer), error);
         QVERIFY(error == asio::error::would_block);
         pair.stream->finish();
         pair.loop.run_for(50ms);
-        pair.other.read_some(asio::buffer(there), error);
+        pair.other.read_some(asio::buffer(buffer), error);
         QVERIFY(error == asio::error::would_block);
         pair.stream->cut(false);
-        QCOMPARE(pair.takes(1), std::string("b"));
+        QCOMPARE(pair.readAtPeer(1), std::string("b"));
     }
 
     /// hold(false) hands out nothing itself, because its caller may be iterating over its connections. The event loop
     /// hands out the bytes and the end of the connection later.
-    void whatWasHeldIsHandedOutByTheLoop() {
+    void eventLoopDeliversHeldBytes() {
         Pair pair;
         pair.stream->delay(20ms);
-        pair.say("a");
+        pair.sendFromPeer("a");
         pair.other.shutdown(tcp::socket::shutdown_send);
         pair.loop.run_for(5ms);
         pair.stream->hold(true);
         pair.loop.run_for(60ms);
-        const std::string before = pair.heard + pair.ended;
+        const std::string before = pair.received + pair.ended;
         pair.stream->hold(false);
-        QCOMPARE(pair.heard + pair.ended, before);
+        QCOMPARE(pair.received + pair.ended, before);
         QVERIFY(pair.until([&] { return !pair.ended.empty(); }));
-        QCOMPARE(pair.heard, std::string("a"));
+        QCOMPARE(pair.received, std::string("a"));
     }
 
     /// The callbacks of a stream may own it. A closed stream frees them, and so itself.
-    void aClosedConnectionIsFreed_data() {
+    void freesClosedConnection_data() {
         QTest::addColumn<QString>("end");
         for (const char* end : {"closed", "finished", "closed by the peer", "ended late"})
             QTest::newRow(end) << end;
     }
-    void aClosedConnectionIsFreed() {
+    void freesClosedConnection() {
         QFETCH(const QString, end);
         Pair pair;
         pair.stream->start([own = pair.stream](std::string_view) { own->close(); },
@@ -313,26 +313,27 @@ private slots:
 
     /// Both streams become readable in the same round of the loop. The stream that reads first closes the other one,
     /// which must then report no bytes.
-    void whoClosesAnotherHearsNothingOfItAnyMore() {
-        Two* both = nullptr;
-        Two two([&both](std::size_t i) { both->streams.at(1 - i)->close(); });
+    void streamClosedInSameRoundDeliversNothing() {
+        TwoStreams* both = nullptr;
+        TwoStreams two([&both](std::size_t i) { both->streams.at(1 - i)->close(); });
         both = &two;
         two.loop.run_for(20ms);
-        QCOMPARE(two.heard, std::string("x"));
+        QCOMPARE(two.received, std::string("x"));
     }
 
-    void afterARoundEveryoneWasServed() {
-        std::vector<std::string> heardThen;
-        Two* both = nullptr;
-        Two two([&](std::size_t) {
-            const bool inRound =
-                ReadPoller::of(both->loop.get_executor()).afterRound([&] { heardThen.push_back(both->heard); });
+    void afterRoundRunsOnceAllStreamsAreServed() {
+        std::vector<std::string> receivedAfterRound;
+        TwoStreams* both = nullptr;
+        TwoStreams two([&](std::size_t) {
+            const bool inRound = ReadPoller::of(both->loop.get_executor()).afterRound([&] {
+                receivedAfterRound.push_back(both->received);
+            });
             QVERIFY(inRound);
         });
         both = &two;
         QVERIFY(!ReadPoller::of(two.loop.get_executor()).afterRound([] { QFAIL("there was no round"); }));
         two.loop.run_for(20ms);
-        QCOMPARE(heardThen, (std::vector<std::string>{"xx", "xx"}));
+        QCOMPARE(receivedAfterRound, (std::vector<std::string>{"xx", "xx"}));
     }
 };
 

@@ -48,19 +48,19 @@ public:
         reports.durable = [this](std::uint64_t id) {
             const std::lock_guard lock(m_mutex);
             m_durable.push_back(id);
-            m_byOrderer = m_byOrderer || std::this_thread::get_id() == m_orderer;
-            m_heard.notify_all();
+            m_bySubmitter = m_bySubmitter || std::this_thread::get_id() == m_submitter;
+            m_reported.notify_all();
         };
         reports.failed = [this](const std::string& why) {
             const std::lock_guard lock(m_mutex);
             m_failures.push_back(why);
-            m_heard.notify_all();
+            m_reported.notify_all();
         };
         m_thread = std::make_unique<DiskThread>(std::move(directory), std::move(store), std::move(reports));
         submit(zab::SaveAcceptedEpoch{Epoch{1}});
     }
 
-    std::uint64_t ordered() const { return m_last; }
+    std::uint64_t submitted() const { return m_last; }
     void submit(zab::DurableOp op) {
         std::vector<zab::Persist> persists{{++m_last, std::move(op)}};
         m_thread->submit(persists);
@@ -75,15 +75,15 @@ public:
         submit(zab::AppendTxn{std::make_shared<const tree::Txn>(txn)});
     }
     /// Waits until all operations are reported durable. Returns false if that takes more than 20 seconds.
-    bool heardOfAll() {
-        return heard([this] { return !m_durable.empty() && m_durable.back() == m_last; });
+    bool waitForAll() {
+        return waitFor([this] { return !m_durable.empty() && m_durable.back() == m_last; });
     }
-    bool heardOfFailure() {
-        return heard([this] { return !m_failures.empty(); });
+    bool waitForFailure() {
+        return waitFor([this] { return !m_failures.empty(); });
     }
-    bool wroteItself() {
+    bool wroteInline() {
         const std::lock_guard lock(m_mutex);
-        return m_byOrderer;
+        return m_bySubmitter;
     }
     /// Waits until the disk thread has written and reported everything that was ordered, then ends it.
     void end() { m_thread.reset(); }
@@ -91,18 +91,18 @@ public:
     std::size_t failures() const { return m_failures.size(); }
 
 private:
-    bool heard(const std::function<bool()>& isSo) {
+    bool waitFor(const std::function<bool()>& condition) {
         constexpr std::chrono::seconds Timeout{20};
         std::unique_lock lock(m_mutex);
-        return m_heard.wait_for(lock, Timeout, isSo);
+        return m_reported.wait_for(lock, Timeout, condition);
     }
 
-    const std::thread::id m_orderer = std::this_thread::get_id();
+    const std::thread::id m_submitter = std::this_thread::get_id();
     std::mutex m_mutex;
-    std::condition_variable m_heard;
+    std::condition_variable m_reported;
     std::vector<std::uint64_t> m_durable;
     std::vector<std::string> m_failures;
-    bool m_byOrderer = false;
+    bool m_bySubmitter = false;
     std::uint64_t m_last = 0;
     std::uint64_t m_appended = 0;
     std::unique_ptr<DiskThread> m_thread;
@@ -135,49 +135,49 @@ class TestDiskThread : public QObject {
     Q_OBJECT
 
 private slots:
-    void aSyncWaitsForThoseWhoAreAboutToWrite() {
+    void groupCommitWaitsForExpectedWriters() {
         using namespace std::chrono_literals;
-        GroupCommitPolicy gathering;
-        QCOMPARE(gathering.targetBatchSize(), std::size_t{1});
-        gathering.onSynced(1, 400us, 2);
-        QCOMPARE(gathering.targetBatchSize(), std::size_t{1});
-        gathering.onSynced(1, 400us, 3);
-        QCOMPARE(gathering.targetBatchSize(), std::size_t{3});
-        gathering.onSynced(4, 100us, 0);
-        QVERIFY(gathering.maxWait() == 800us);
-        gathering.onSynced(30, 400us, 12);
-        QCOMPARE(gathering.targetBatchSize(), std::size_t{31});
-        gathering.onSynced(500, 80ms, 300);
-        QCOMPARE(gathering.targetBatchSize(), GroupCommitPolicy::MaxBatchSize);
-        QVERIFY(gathering.maxWait() == GroupCommitPolicy::MaxDelay);
-        gathering.onSynced(60, 80ms, 0);  // the estimated number of writers falls slowly
-        QCOMPARE(gathering.targetBatchSize(), GroupCommitPolicy::MaxBatchSize);
+        GroupCommitPolicy policy;
+        QCOMPARE(policy.targetBatchSize(), std::size_t{1});
+        policy.onSynced(1, 400us, 2);
+        QCOMPARE(policy.targetBatchSize(), std::size_t{1});
+        policy.onSynced(1, 400us, 3);
+        QCOMPARE(policy.targetBatchSize(), std::size_t{3});
+        policy.onSynced(4, 100us, 0);
+        QVERIFY(policy.maxWait() == 800us);
+        policy.onSynced(30, 400us, 12);
+        QCOMPARE(policy.targetBatchSize(), std::size_t{31});
+        policy.onSynced(500, 80ms, 300);
+        QCOMPARE(policy.targetBatchSize(), GroupCommitPolicy::MaxBatchSize);
+        QVERIFY(policy.maxWait() == GroupCommitPolicy::MaxDelay);
+        policy.onSynced(60, 80ms, 0);  // the estimated number of writers falls slowly
+        QCOMPARE(policy.targetBatchSize(), GroupCommitPolicy::MaxBatchSize);
         std::size_t rounds = 0;
-        for (; gathering.targetBatchSize() > 1; ++rounds)
-            gathering.onSynced(1, 400us, 0);
+        for (; policy.targetBatchSize() > 1; ++rounds)
+            policy.onSynced(1, 400us, 0);
         QVERIFY2(rounds > 10 && rounds < 60, qPrintable(QString::number(rounds)));
     }
 
-    void everythingIsReportedInItsOrderAndIsThere_data() {
+    void persistsAndReportsInOrder_data() {
         QTest::addColumn<bool>("forceSync");
         QTest::newRow("synced") << true;
         QTest::newRow("not synced") << false;
     }
-    void everythingIsReportedInItsOrderAndIsThere() {
+    void persistsAndReportsInOrder() {
         QFETCH(bool, forceSync);
         constexpr std::uint64_t Txns = 300;
         const QTemporaryDir folder;
         Disk disk(folder, forceSync);
         for (std::uint64_t i = 1; i <= Txns; ++i) {
             disk.append(i % 7 == 0 ? 5000 : 10);
-            if (i % 3 == 0) QVERIFY(disk.heardOfAll());
+            if (i % 3 == 0) QVERIFY(disk.waitForAll());
             if (i % 50 == 0) disk.submit(zab::SaveCurrentEpoch{Epoch{1}});
         }
         disk.end();
         QCOMPARE(disk.failures(), std::size_t{0});
         const std::vector<std::uint64_t> durable = disk.durable();
         QVERIFY(std::ranges::is_sorted(durable, std::less_equal<>()));
-        QCOMPARE(durable.back(), disk.ordered());
+        QCOMPARE(durable.back(), disk.submitted());
         DataDirectory directory = opened(folder, forceSync);
         const zab::DurableState state = recovered(directory).state;
         QVERIFY(state.history.lastZxid() == zxidOf(Txns));
@@ -186,7 +186,7 @@ private slots:
 
     /// Many transactions come together. Then comes a single one, an operation that is no transaction, or the end of the
     /// thread: none of these may wait for further transactions.
-    void whoComesAloneAfterManyIsNotForgotten() {
+    void flushesSingleWriteAfterBurst() {
         constexpr int Many = 20;
         const QTemporaryDir folder;
         Disk disk(folder, true);
@@ -195,52 +195,52 @@ private slots:
                 disk.append();
         };
         submitMany();
-        QVERIFY(disk.heardOfAll());
+        QVERIFY(disk.waitForAll());
         disk.append();
-        QVERIFY(disk.heardOfAll());
+        QVERIFY(disk.waitForAll());
         submitMany();
         disk.submit(zab::SaveCurrentEpoch{Epoch{1}});
-        QVERIFY(disk.heardOfAll());
+        QVERIFY(disk.waitForAll());
         submitMany();
-        QVERIFY(disk.heardOfAll());
+        QVERIFY(disk.waitForAll());
         disk.append();
         disk.end();
-        QCOMPARE(disk.durable().back(), disk.ordered());
+        QCOMPARE(disk.durable().back(), disk.submitted());
     }
 
-    void whatNeedsNoSyncIsWrittenAtOnce() {
+    void writesInlineWithoutForceSync() {
         constexpr int MaxAttempts = 10'000;
         const QTemporaryDir folder;
         Disk disk(folder, false);
-        for (int i = 0; i < MaxAttempts && !disk.wroteItself(); ++i) {
+        for (int i = 0; i < MaxAttempts && !disk.wroteInline(); ++i) {
             disk.append();
-            QVERIFY(disk.heardOfAll());
+            QVERIFY(disk.waitForAll());
         }
-        QVERIFY(disk.wroteItself());
+        QVERIFY(disk.wroteInline());
     }
-    void whatIsToBeSyncedNever() {
+    void neverWritesInlineWithForceSync() {
         constexpr int Txns = 50;
         const QTemporaryDir folder;
         Disk disk(folder, true);
         for (int i = 0; i < Txns; ++i) {
             disk.append();
-            QVERIFY(disk.heardOfAll());
+            QVERIFY(disk.waitForAll());
         }
-        QVERIFY(!disk.wroteItself());
+        QVERIFY(!disk.wroteInline());
     }
 
-    void afterAFailureNothingIsWritten_data() { everythingIsReportedInItsOrderAndIsThere_data(); }
-    void afterAFailureNothingIsWritten() {
+    void writesNothingAfterFailure_data() { persistsAndReportsInOrder_data(); }
+    void writesNothingAfterFailure() {
         QFETCH(bool, forceSync);
         const QTemporaryDir folder;
         Disk disk(folder, forceSync);
         disk.append();
-        QVERIFY(disk.heardOfAll());
-        const std::uint64_t before = disk.ordered();
+        QVERIFY(disk.waitForAll());
+        const std::uint64_t before = disk.submitted();
         {
             const Limit limit(1000);
             disk.append(2000);
-            QVERIFY(disk.heardOfFailure());
+            QVERIFY(disk.waitForFailure());
         }
         for (int i = 0; i < 10; ++i)
             disk.append();

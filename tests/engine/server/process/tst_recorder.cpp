@@ -27,14 +27,14 @@ void pass(Recorder& recorder, control::Collector& collector) {
 class TstRecorder : public QObject {
     Q_OBJECT
 private slots:
-    void streamsFollowOneAnother_data() {
+    void streamRolloverPreservesTrace_data() {
         QTest::addColumn<int>("longest");
         QTest::newRow("single stream") << 1'000'000'000;
         QTest::newRow("new stream each time") << 1;
     }
     /// The merged trace is the same however many streams there are, except that causes in an earlier stream are
     /// missing.
-    void streamsFollowOneAnother() {
+    void streamRolloverPreservesTrace() {
         QFETCH(int, longest);
         Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)}, static_cast<std::size_t>(longest));
         control::Collector collector({});
@@ -78,26 +78,26 @@ private slots:
         QCOMPARE(batch.texts.size(), std::size_t{1});
     }
 
-    void aNewStreamRepeatsLittle_data() {
+    void newStreamRepeatsLittleData_data() {
         QTest::addColumn<std::uint32_t>("committed");
         QTest::newRow("all but the last three") << std::uint32_t{57};
         QTest::newRow("nothing") << std::uint32_t{0};
     }
     /// The transactions together are far longer than a stream may be. Those that are not committed can be truncated.
-    void aNewStreamRepeatsLittle() {
+    void newStreamRepeatsLittleData() {
         QFETCH(std::uint32_t, committed);
         constexpr std::size_t Size = 512 * 1024;
         constexpr std::uint32_t Count = 60;
         Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)}, 10 * Size);
         control::Collector collector({});
         recorder.recovered(storage::recover(storage::Files{}).value());
-        std::size_t told = 0;
+        std::size_t totalBytes = 0;
         const auto persist = [&](std::uint64_t id, const zab::DurableOp& op) {
             recorder.updateClock();
             recorder.submitted({id, op});
             recorder.durable(id);
             const std::string sections = recorder.take();
-            told += sections.size();
+            totalBytes += sections.size();
             QCOMPARE(feed(collector, Self, sections), QString());
         };
         for (std::uint32_t i = 1; i <= Count; ++i) {
@@ -107,7 +107,7 @@ private slots:
             persist(i, zab::AppendTxn{std::make_shared<const tree::Txn>(large)});
         }
         persist(Count + 1, zab::TruncateLog{txn(57)->zxid});
-        QVERIFY(told < (committed > 0 ? 3 : 10) * Count * Size / 2);
+        QVERIFY(totalBytes < (committed > 0 ? 3 : 10) * Count * Size / 2);
         const trace::Batch batch = collector.take(VirtualTime::never());
         QCOMPARE(batch.txns.size(), std::size_t{Count});
         QCOMPARE(trace::as<trace::Persisted>(*all<trace::Persisted>(batch).back())->txn.index, std::uint32_t{57});
@@ -115,7 +115,7 @@ private slots:
 
     /// Later records refer to a waiting vote by its seq in the stream. So no new stream begins before the vote has been
     /// sent.
-    void aVoteThatWaitsKeepsItsStream() {
+    void queuedVoteDefersRollover() {
         Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)}, 1);
         control::Collector collector({});
         recorder.recovered(storage::recover(storage::Files{}).value());
@@ -135,7 +135,7 @@ private slots:
 
     /// What a server does for a client has the client's request as its cause. Requests that arrive together cause
     /// nothing of each other.
-    void aRequestIsACause() {
+    void requestCausesItsEffects() {
         Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)});
         control::Collector collector({});
         recorder.recovered(storage::recover(storage::Files{}).value());

@@ -13,7 +13,7 @@ namespace tst_tree_memory {
 class TestTreeMemory : public QObject {
     Q_OBJECT
 private slots:
-    void whatIsAllocatedAfterwardsIsGood() {
+    void laterAllocationsAreUsable() {
         constexpr std::uint64_t SnapshotBytes = std::uint64_t{100} << 20U;
         constexpr std::size_t Blocks = 200'000;
         constexpr std::size_t BlockBytes = 200;

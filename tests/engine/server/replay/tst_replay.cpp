@@ -18,14 +18,14 @@ constexpr ConnectionId Client{5};
 constexpr std::int64_t WallMs = 1'700'000'000'000;
 
 /// A standalone server with a driver that logs its inputs.
-class Alone {
+class Standalone {
 public:
-    Alone() : m_begin(beginning()), m_replica(m_begin.config, m_begin.durable, VirtualTime{}) {
+    Standalone() : m_begin(beginning()), m_replica(m_begin.config, m_begin.durable, VirtualTime{}) {
         node::Effects effects;
         m_replica.start(effects);
         m_begin.fingerprint = replay::fingerprintOf(effects, m_begin.config.zab);
         log = replay::encode(m_begin);
-        carryOut(effects);
+        execute(effects);
     }
 
     void feed(const node::Input& input) {
@@ -35,17 +35,17 @@ public:
         m_replica.step(input, m_now, effects);
         log += replay::encode(replay::Step{m_now, WallMs, input, replay::fingerprintOf(effects, m_begin.config.zab)});
         ++steps;
-        carryOut(effects);
+        execute(effects);
     }
-    void says(const std::string& bytes) { feed(node::ClientReceived{Client, bytes}); }
+    void send(const std::string& bytes) { feed(node::ClientReceived{Client, bytes}); }
     /// Plays a client that opens a session, writes and reads.
     void serve() {
         QVERIFY(m_replica.serving());
         feed(node::ClientOpened{Client, true, "127.0.0.1", 4000});
-        says(codec::encodeConnectRequest({{}, 4000, {}, {}, false, true}));
-        says(codec::encodeRequest(1, tree::CreateRequest{"/a", tree::Data("first"), *tree::openAcl()}));
-        says(codec::encodeRequest(2, codec::GetDataRequest{"/a", true}));
-        says(codec::encodeRequest(3, tree::SetDataRequest{"/a", tree::Data("second"), 0}));
+        send(codec::encodeConnectRequest({{}, 4000, {}, {}, false, true}));
+        send(codec::encodeRequest(1, tree::CreateRequest{"/a", tree::Data("first"), *tree::openAcl()}));
+        send(codec::encodeRequest(2, codec::GetDataRequest{"/a", true}));
+        send(codec::encodeRequest(3, tree::SetDataRequest{"/a", tree::Data("second"), 0}));
         feed(zab::Input{zab::TimerFired{TimerKind::SessionTick}});
         feed(node::ClientClosed{Client});
     }
@@ -64,7 +64,7 @@ private:
         return out;
     }
     /// Completes each persist at once, and fires each timer that has no delay.
-    void carryOut(const node::Effects& effects) {
+    void execute(const node::Effects& effects) {
         for (const node::Effect& effect : effects) {
             if (const auto* persist = std::get_if<zab::Persist>(&effect)) feed(zab::Input{zab::Persisted{persist->id}});
             const auto* set = std::get_if<zab::SetTimer>(&effect);
@@ -96,52 +96,52 @@ std::string framed(const std::string& payload) {
 class TestReplay : public QObject {
     Q_OBJECT
 private slots:
-    void aRunIsPlayedAgain() {
-        Alone alone;
-        alone.serve();
-        const auto outcome = replay::replay(alone.log);
+    void replaysRecordedRun() {
+        Standalone server;
+        server.serve();
+        const auto outcome = replay::replay(server.log);
         QVERIFY2(outcome.ok(), outcome.ok() ? "" : outcome.error().message().c_str());
         QVERIFY2(!outcome->difference, outcome->difference.value_or("").c_str());
-        QCOMPARE(outcome->steps, alone.steps);
+        QCOMPARE(outcome->steps, server.steps);
         QVERIFY(outcome->self == NodeId{1});
-        QCOMPARE(outcome->end.ms(), static_cast<std::int64_t>(alone.steps));
+        QCOMPARE(outcome->end.ms(), static_cast<std::int64_t>(server.steps));
     }
 
     /// A killed process may leave half a frame at the end of its log.
-    void oneThatIsCutOffIsPlayedAsFarAsItGoes() {
-        Alone alone;
-        alone.serve();
-        const auto outcome = replay::replay(std::string_view(alone.log).substr(0, alone.log.size() - 3));
+    void replaysTruncatedLogToLastFrame() {
+        Standalone server;
+        server.serve();
+        const auto outcome = replay::replay(std::string_view(server.log).substr(0, server.log.size() - 3));
         QVERIFY(outcome.ok() && !outcome->difference);
-        QCOMPARE(outcome->steps, alone.steps - 1);
+        QCOMPARE(outcome->steps, server.steps - 1);
     }
 
-    void anotherRunDiffers() {
-        Alone alone;
-        alone.serve();
-        std::string other = alone.log;
+    void reportsDivergence() {
+        Standalone server;
+        server.serve();
+        std::string other = server.log;
         other.replace(other.find("first"), 5, "other");
         const auto outcome = replay::replay(other);
         QVERIFY(outcome.ok() && outcome->difference);
         QVERIFY2(
             outcome->difference->find(" bytes on client connection 5, the replica now persists ") != std::string::npos,
             outcome->difference->c_str());
-        QVERIFY(outcome->steps < alone.steps);
+        QVERIFY(outcome->steps < server.steps);
     }
 
-    void damageIsNamed() {
-        Alone alone;
-        const std::size_t begun = alone.log.size();
+    void reportsCorruption() {
+        Standalone server;
+        const std::size_t begun = server.log.size();
         QCOMPARE(QByteArray(replay::replay("").error().message().c_str()), QByteArray("byte 0: not an input log"));
         QCOMPARE(QByteArray(replay::replay(framed("no such thing")).error().message().c_str()),
                  QByteArray("byte 4: not an input log"));
-        const auto outcome = replay::replay(alone.log + framed(std::string(24, '\x7f')));
+        const auto outcome = replay::replay(server.log + framed(std::string(24, '\x7f')));
         QVERIFY(!outcome.ok());
         QCOMPARE(QByteArray(outcome.error().message().c_str()),
                  QByteArray::fromStdString("byte " + std::to_string(begun + 4) + ": unknown input type"));
     }
 
-    void everyInputComesBack() {
+    void everyInputRoundTrips() {
         auto snapshot = std::make_shared<zab::Snapshot>();
         snapshot->last = tree::placeholderTxn(Zxid::of(Epoch{1}, 3));
         const tree::WriteRequest create{tree::CreateRequest{"/a", tree::Data("x"), *tree::openAcl()}};

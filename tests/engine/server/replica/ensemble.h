@@ -11,7 +11,7 @@
 
 #include "engine/base/overload.h"
 #include "engine/zookeeper/codec/jute.h"
-#include "tests/engine/server/replica/lone_server.h"
+#include "tests/engine/server/replica/single_server.h"
 
 namespace qs::node {
 
@@ -19,13 +19,13 @@ namespace qs::node {
 /// Of the timers, only those that end an election run out.
 class Ensemble {
 public:
-    /// `turn`: see ReplicaConfig. A client has its next turn at once, but chores wait for doChore().
-    explicit Ensemble(int voters, std::size_t turn = SIZE_MAX, int observers = 0)
+    /// `turn`: see ReplicaConfig. A client has its next turn at once, but chores wait for runDeferredWork().
+    explicit Ensemble(int voters, std::size_t budget = SIZE_MAX, int observers = 0)
         : m_leader{static_cast<std::uint8_t>(voters)} {
         for (int n = 1; n <= voters + observers; ++n) {
             ReplicaConfig config = memberOf(voters, observers);
             config.zab.self = NodeId{static_cast<std::uint8_t>(n)};
-            config.sliceBudget = turn;
+            config.sliceBudget = budget;
             m_servers.emplace(config.zab.self, Replica(config, {}, {}));
         }
         for (auto& [node, replica] : m_servers) {
@@ -69,7 +69,7 @@ public:
     }
 
     /// Gives the server one turn for its chores. Returns false if it has none.
-    bool doChore(NodeId node) {
+    bool runDeferredWork(NodeId node) {
         if (!at(node).hasDeferredWork()) return false;
         feed(node, ClientSlice{});
         run();
@@ -93,7 +93,7 @@ public:
         sendRequest(id, xid, tree::CreateRequest{path, tree::Data("x"), *tree::openAcl()});
     }
     /// Closes the connection from the client's side.
-    void leave(ConnectionId id) {
+    void disconnect(ConnectionId id) {
         feed(m_at.at(id), ClientClosed{id});
         run();
     }

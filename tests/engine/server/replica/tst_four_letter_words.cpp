@@ -4,7 +4,7 @@
 
 #include <regex>
 
-#include "tests/engine/server/replica/lone_server.h"
+#include "tests/engine/server/replica/single_server.h"
 
 namespace tst_four_letter_words {
 
@@ -25,7 +25,7 @@ tree::CreateRequest create(const string& path, bool ephemeral = false) {
 
 /// Opens two sessions: one with a timeout of 10 s, an ephemeral and three watches, and one with a timeout of 4 s and
 /// one watch.
-std::pair<ConnectionId, ConnectionId> furnish(Server& server) {
+std::pair<ConnectionId, ConnectionId> populate(Server& server) {
     const ConnectionId a = server.client(10000);
     server.sendRequest(a, 1, create("/a"));
     server.sendRequest(a, 2, create("/a/e", true));
@@ -52,7 +52,7 @@ class TestFourLetterWords : public QObject {
     Q_OBJECT
 
 private slots:
-    void shortOnes() {
+    void respondsToSimpleCommands() {
         Server server;
         SAME(server.word("ruok"), "imok");
         SAME(server.word("isro"), "rw");
@@ -70,7 +70,7 @@ private slots:
         SAME(server.word("gtmk"), "258");
     }
 
-    void notInTheWhitelist() {
+    void rejectsCommandsNotInWhitelist() {
         ReplicaConfig config = standalone();
         config.fourLetterWords = {"ruok", "gtmk"};
         Server server(config);
@@ -83,7 +83,7 @@ private slots:
         SAME(server.word("nope"), "");  // the server reads this as the length of a frame, which is too large
     }
 
-    void withoutALeader() {
+    void respondsWithoutLeader() {
         Server server(memberOf(3));
         const string refusal = "This ZooKeeper instance is not currently serving requests\n";
         for (const char* word :
@@ -96,7 +96,7 @@ private slots:
         QVERIFY(server.word("envi").starts_with("Environment:\nzookeeper.version=3.8.6-quorumscope"));
     }
 
-    void withoutALeaderButReadOnly() {
+    void respondsInReadOnlyMode() {
         ReplicaConfig config = memberOf(3);
         config.readOnlyMode = true;
         Server server(config);
@@ -113,9 +113,9 @@ private slots:
                  dump.c_str());
     }
 
-    void connections() {
+    void listsConnections() {
         Server server;
-        furnish(server);
+        populate(server);
         server.at(700);
         const string cons = server.word("cons");
         const std::regex shape(
@@ -133,7 +133,7 @@ private slots:
         SAME(lineOf(stat, "Connections"), "Connections: 3");
     }
 
-    void lastOperationOfAConnection() {
+    void reportsLastOperationOfConnection() {
         Server server;
         const ConnectionId a = server.client(10000);
         const auto lop = [&] {
@@ -169,9 +169,9 @@ private slots:
         QVERIFY2(cons.find("lop=PING,") != string::npos && cons.find(",lcxid=0xf,") != string::npos, cons.c_str());
     }
 
-    void readsAndUpdatesAreTimedApart() {
+    void tracksReadAndUpdateLatencySeparately() {
         Server server;
-        const auto [a, b] = furnish(server);
+        const auto [a, b] = populate(server);
         server.sendRequest(a, 6, codec::SyncRequest{"/"});
         server.sendRequest(b, codec::XidPing, codec::PingRequest{});
         server.sendRequest(b, codec::XidAuth, codec::AuthRequest{0, "sasl", {}});
@@ -182,9 +182,9 @@ private slots:
         SAME(lineOf(mntr, "zk_auth_failed_count"), "zk_auth_failed_count\t1");
     }
 
-    void connectionsAreCountedAnew() {
+    void crstResetsConnectionStats() {
         Server server;
-        furnish(server);
+        populate(server);
         SAME(server.word("crst"), "Connection stats reset.\n");
         const string cons = server.word("cons");
         const std::regex shape(
@@ -194,9 +194,9 @@ private slots:
         QVERIFY(lineOf(server.word("srvr"), "Received") != "Received: 1");  // crst keeps the server's counters
     }
 
-    void theServerCountsAnew() {
+    void srstResetsServerStats() {
         Server server;
-        furnish(server);
+        populate(server);
         QVERIFY(server.word("mntr").find("zk_connection_request_count\t2\n") != string::npos);
         SAME(server.word("srst"), "Server stats reset.\n");
         const string srvr = server.word("srvr");
@@ -212,7 +212,7 @@ private slots:
 
     /// The server is a leader without followers, not a standalone server. The size of a proposal is a header of 32
     /// bytes, the record, and a digest of 12 bytes. The proposal of a refused request has no digest.
-    void sizesOfProposals() {
+    void reportsProposalSizes() {
         Server server(memberOf(1));
         SAME(lineOf(server.word("srvr"), "Proposal"), "Proposal sizes last/min/max: -1/-1/-1");
         const ConnectionId a = server.client(10000);
@@ -230,9 +230,9 @@ private slots:
         SAME(lineOf(Server().word("srvr"), "Proposal"), "");  // a standalone server makes no proposals
     }
 
-    void dump() {
+    void dumpsSessionsAndEphemerals() {
         Server server;
-        furnish(server);
+        populate(server);
         server.at(3000);
         const string dump = server.word("dump");
         const std::regex shape(
@@ -250,7 +250,7 @@ private slots:
         QVERIFY2(std::regex_match(dump, shape), dump.c_str());
     }
 
-    void datesAreThoseOfTheCalendar_data() {
+    void formatsCalendarDates_data() {
         QTest::addColumn<qint64>("ms");
         QTest::addColumn<QString>("want");
         QTest::addRow("1970") << qint64{0} << "Thu Jan 01 00:00:10 UTC 1970";
@@ -259,7 +259,7 @@ private slots:
         QTest::addRow("end of a year") << qint64{1735689595000} << "Wed Jan 01 00:00:05 UTC 2025";
         QTest::addRow("not a leap year") << qint64{4107542390000} << "Mon Mar 01 00:00:00 UTC 2100";
     }
-    void datesAreThoseOfTheCalendar() {
+    void formatsCalendarDates() {
         QFETCH(qint64, ms);
         QFETCH(QString, want);
         ReplicaConfig config = standalone();
@@ -269,9 +269,9 @@ private slots:
         QVERIFY2(dump.find("1 expire at " + want.toStdString() + ":\n\tip: ") != string::npos, dump.c_str());
     }
 
-    void watches() {
+    void listsWatches() {
         Server server;
-        const auto [a, b] = furnish(server);
+        const auto [a, b] = populate(server);
         SAME(server.word("wchs"), "2 connections watching 2 paths\nTotal watches:3\n");
         const std::regex byConnection("(0x1[0-9a-f]+)\n\t/a\n\t/none\n(0x1[0-9a-f]+)\n\t/a\n\n");
         const std::regex byPath("/a\n\t(0x1[0-9a-f]+)\n\t(0x1[0-9a-f]+)\n/none\n\t\\1\n\n");
@@ -286,7 +286,7 @@ private slots:
 
     void watchersAreCountedByEvent() {
         Server server(memberOf(1));
-        const auto [a, b] = furnish(server);
+        const auto [a, b] = populate(server);
         server.sendRequest(b, 2, tree::SetDataRequest{"/a", {}});  // both watch it
         server.sendRequest(b, 3, create("/a/c"));                  // one watches its parent
         server.sendRequest(b, 4, create("/a/d"));                  // nobody
@@ -311,7 +311,7 @@ private slots:
         QVERIFY2(std::regex_match(hash, shape), hash.c_str());
     }
 
-    void withNothingAroundIt() {
+    void respondsWithoutProcessEnvironment() {
         Server server;
         SAME(server.word("dirs"), "datadir_size: 0\nlogdir_size: 0\n");
         const string conf = server.word("conf");
@@ -323,26 +323,26 @@ private slots:
         QVERIFY(server.word("mntr").find("descriptor") == string::npos);
     }
 
-    void withAProcessAroundIt() {
-        const string alone = Server(memberOf(1, 1)).word("conf");
-        SAME(alone.substr(alone.find("membership")),
+    void reportsProcessEnvironment() {
+        const string unlisted = Server(memberOf(1, 1)).word("conf");
+        SAME(unlisted.substr(unlisted.find("membership")),
              "membership: \nserver.1=participant\nserver.2=observer\nversion=0");
         ReplicaConfig listed = memberOf(1);
         listed.zab.ensemble = zab::parseEnsemble("server.1=h:2888:3888:participant\nversion=0");
         Server server(listed);
-        server.around.clientPort = 2181;
-        server.around.quorumPort = 2888;
-        server.around.electionPort = 3888;
-        server.around.maxClientConnections = 60;
-        server.around.dataDir = "/d/version-2";
-        server.around.dataLogDir = "/l/version-2";
-        server.around.dataBytes = 7;
-        server.around.logBytes = 8;
-        server.around.environment = {{"host.name", "h"}, {"os.name", "Linux"}};
-        server.around.openDescriptors = 12;
-        server.around.maxDescriptors = 1024;
-        server.around.logSyncs.emplace().add(7);
-        server.around.connectionsRefused = 3;
+        server.environment.clientPort = 2181;
+        server.environment.quorumPort = 2888;
+        server.environment.electionPort = 3888;
+        server.environment.maxClientConnections = 60;
+        server.environment.dataDir = "/d/version-2";
+        server.environment.dataLogDir = "/l/version-2";
+        server.environment.dataBytes = 7;
+        server.environment.logBytes = 8;
+        server.environment.environment = {{"host.name", "h"}, {"os.name", "Linux"}};
+        server.environment.openDescriptors = 12;
+        server.environment.maxDescriptors = 1024;
+        server.environment.logSyncs.emplace().add(7);
+        server.environment.connectionsRefused = 3;
         SAME(server.word("conf"),
              "clientPort=2181\nsecureClientPort=-1\ndataDir=/d/version-2\ndataDirSize=7\ndataLogDir=/l/version-2\n"
              "dataLogSize=8\ntickTime=500\nmaxClientCnxns=60\nminSessionTimeout=1000\nmaxSessionTimeout=10000\n"

@@ -2,7 +2,7 @@
 #include <QTest>
 
 #include "engine/base/rng.h"
-#include "tests/engine/server/replica/lone_server.h"
+#include "tests/engine/server/replica/single_server.h"
 
 Q_DECLARE_METATYPE(qs::codec::Request)
 
@@ -13,9 +13,9 @@ using namespace qs::node;
 
 namespace {
 
-constexpr std::size_t Turn = 1024;
+constexpr std::size_t Budget = 1024;
 constexpr int Children = 1000;
-constexpr int InOneStep = 8 * Turn / ZnodeVisitCost;  ///< most znodes that a step looks at
+constexpr int MaxZnodesPerStep = 8 * Budget / ZnodeVisitCost;  ///< most znodes that a step looks at
 const codec::GetChildrenRequest watchedList{"/p", true};
 
 tree::CreateRequest create(const std::string& path, tree::CreateMode mode = tree::CreateMode::Persistent) {
@@ -27,11 +27,11 @@ struct Listed : Server {
     ConnectionId reader = client(10000);
     ConnectionId writer = client(10000);
 
-    explicit Listed(std::size_t turn = Turn, trace::Level traced = trace::Level::Off,
+    explicit Listed(std::size_t budget = Budget, trace::Level traced = trace::Level::Off,
                     std::size_t maxFrame = codec::MaxFrame)
         : Server([=] {
               ReplicaConfig config = standalone();
-              config.sliceBudget = turn;
+              config.sliceBudget = budget;
               config.traceLevel = traced;
               config.maxFrame = maxFrame;
               return config;
@@ -60,13 +60,13 @@ struct Listed : Server {
     }
     /// Gives turns to the chores and to the client until all is answered. Returns the number of rounds.
     int finish(ConnectionId id) {
-        int turns = 0;
+        int rounds = 0;
         do {
             feed(ClientSlice{});
             feed(ClientSlice{id});
-            ++turns;
+            ++rounds;
         } while (replica().hasDeferredWork() || !replica().yieldedConnections().empty());
-        return turns;
+        return rounds;
     }
     /// The payload of the last frame that the client has got.
     std::string last(ConnectionId id) {
@@ -85,7 +85,7 @@ class TestLongReads : public QObject {
     Q_OBJECT
 
 private slots:
-    void aLongReadTakesTurnsAndSeesTheTreeOfItsBeginning_data() {
+    void longReadIsTimeSlicedAndSeesSnapshot_data() {
         QTest::addColumn<codec::Request>("read");
         codec::MultiReadRequest lists{{codec::GetDataRequest{"/p"}, codec::GetChildrenRequest{"/p"},
                                        codec::GetChildrenRequest{"/none"}, codec::GetChildrenRequest{"/p"},
@@ -98,11 +98,11 @@ private slots:
         QTest::newRow("multiRead of data")
             << codec::Request{codec::MultiReadRequest{{1000, codec::GetDataRequest{"/p/1999"}}}};
     }
-    void aLongReadTakesTurnsAndSeesTheTreeOfItsBeginning() {
+    void longReadIsTimeSlicedAndSeesSnapshot() {
         QFETCH(codec::Request, read);
-        Listed inTurns;
-        Listed atOnce(SIZE_MAX);
-        for (Listed* server : {&inTurns, &atOnce}) {
+        Listed sliced;
+        Listed unsliced(SIZE_MAX);
+        for (Listed* server : {&sliced, &unsliced}) {
             server->finish(server->reader);
             server->sendRequest(server->reader, 1, codec::AddWatchRequest{"/p/1999", 0});
             server->finish(server->reader);
@@ -111,10 +111,10 @@ private slots:
             server->write(tree::DeleteRequest{"/p/1999"});
             server->sendRequest(server->reader, 3, codec::ExistsRequest{"/p/1999"});
         }
-        QVERIFY(inTurns.replica().awaitsDeferredWork(inTurns.reader));
-        QVERIFY(inTurns.finish(inTurns.reader) >= Children / InOneStep - 1);
-        QVERIFY(inTurns.received(inTurns.reader) == atOnce.received(atOnce.reader));
-        QCOMPARE(inTurns.word("srvr"), atOnce.word("srvr"));
+        QVERIFY(sliced.replica().awaitsDeferredWork(sliced.reader));
+        QVERIFY(sliced.finish(sliced.reader) >= Children / MaxZnodesPerStep - 1);
+        QVERIFY(sliced.received(sliced.reader) == unsliced.received(unsliced.reader));
+        QCOMPARE(sliced.word("srvr"), unsliced.word("srvr"));
     }
 
     /// The expected frames come from the encoder of whole replies, which the golden bytes test.
@@ -149,7 +149,7 @@ private slots:
         QVERIFY(check(codec::GetEphemeralsRequest{"/p/12"}, codec::Opcode::GetEphemerals, body));
     }
 
-    void theLongPathOfAParentIsWorkForEachChild() {
+    void longParentPathCountsAsWorkPerChild() {
         Listed server;
         const std::string parent = "/" + std::string(16'000, 'x');
         server.write(create(parent));
@@ -162,20 +162,20 @@ private slots:
 
     void sendsLargeResponseInChunks() {
         Listed server;
-        server.write(tree::SetDataRequest{"/p", tree::Data(std::string(4 * Turn, 'x'))});
+        server.write(tree::SetDataRequest{"/p", tree::Data(std::string(4 * Budget, 'x'))});
         server.finish(server.reader);
         const std::size_t before = server.received(server.reader).size();
         server.begin(codec::MultiReadRequest{{100, codec::GetDataRequest{"/p"}}});
         while (server.replica().hasDeferredWork()) {
             const std::size_t size = server.received(server.reader).size();
             server.feed(ClientSlice{});
-            QVERIFY(server.received(server.reader).size() - size < 20 * Turn);
+            QVERIFY(server.received(server.reader).size() - size < 20 * Budget);
         }
-        QVERIFY(server.received(server.reader).size() - before > 400 * Turn);
+        QVERIFY(server.received(server.reader).size() - before > 400 * Budget);
     }
 
-    void aListThatProvesTooLongIsRefused() {
-        Listed server(Turn, trace::Level::Off, 200);
+    void rejectsOversizedChildList() {
+        Listed server(Budget, trace::Level::Off, 200);
         server.finish(server.reader);
         server.sendRequest(server.reader, 2, watchedList);
         QVERIFY(server.finish(server.reader) > 1);
@@ -198,7 +198,7 @@ private slots:
         QCOMPARE(codec::decodeReplyHeader(server.last(second))->xid, -1);
     }
 
-    void theReadsOfClientsThatHaveLeftAreDropped() {
+    void dropsReadsOfDisconnectedClients() {
         Listed server;
         const ConnectionId second = server.client(10000);
         server.finish(server.reader);
@@ -235,7 +235,7 @@ private slots:
     }
     void servesLargeListsBetweenTwoWrites() {
         QFETCH(bool, grows);
-        Listed server(16 * Turn);
+        Listed server(16 * Budget);
         server.write(create("/long"));
         server.finish(server.reader);
         server.holdDisk(grows);
@@ -253,16 +253,16 @@ private slots:
         QCOMPARE(codec::decodeReplyHeader(server.last(server.reader))->xid, 3);
     }
 
-    void aShorterReadPassesLongerOnesThatWait() {
+    void shortReadOvertakesQueuedLongReads() {
         Listed server;
         server.finish(server.reader);
-        std::vector<ConnectionId> crowd;
+        std::vector<ConnectionId> backlog;
         const codec::MultiReadRequest lists{{10, watchedList}};
         for (int i = 0; i < 20; ++i) {
-            server.sendRequest(crowd.emplace_back(server.client(10000)), 1, lists);
-            server.finish(crowd.back());
+            server.sendRequest(backlog.emplace_back(server.client(10000)), 1, lists);
+            server.finish(backlog.back());
         }
-        for (const ConnectionId id : crowd)
+        for (const ConnectionId id : backlog)
             server.sendRequest(id, 2, lists);
         server.sendRequest(server.reader, 2, watchedList);
         while (server.replica().awaitsDeferredWork(server.reader))
@@ -271,7 +271,7 @@ private slots:
     }
 
     void tracedReadIsNotTimeSliced() {
-        Listed server(Turn, trace::Level::Protocol);
+        Listed server(Budget, trace::Level::Protocol);
         server.finish(server.reader);
         server.sendRequest(server.reader, 2, watchedList);
         codec::ReplyBody body;
@@ -281,7 +281,7 @@ private slots:
 
     /// Each client keeps the number of children by its lists and its events, whose order must tell the truth: a list
     /// contains the changes of all events before it, and of none behind it.
-    void listsAndEventsComeInTheOrderOfTheLog() {
+    void listsAndEventsFollowLogOrder() {
         for (std::uint64_t seed = 1; seed <= 30; ++seed) {
             Rng random(seed);
             Listed server;
@@ -301,14 +301,14 @@ private slots:
             for (std::size_t i = 0; i < 100; ++i)  // a commit hides the yieldedConnections() of the step before
                 server.finish(clients[i % clients.size()]);
             for (const ConnectionId id : clients)
-                lists -= trueLists(server.received(id));
+                lists -= countConsistentLists(server.received(id));
             QVERIFY2(lists == 0, qPrintable(QString::number(seed)));
         }
     }
 
 private:
     /// Number of the answers with xid 2 that list a child for each event before them, and those of the beginning.
-    static int trueLists(const std::string& received) {
+    static int countConsistentLists(const std::string& received) {
         codec::FrameReader frames(codec::MaxReply);
         frames.feed(received);
         frames.next();  // the answer to the connect request

@@ -2,7 +2,7 @@
 #include <QTest>
 
 #include "engine/zookeeper/codec/txn_record.h"
-#include "tests/engine/server/replica/lone_server.h"
+#include "tests/engine/server/replica/single_server.h"
 
 namespace tst_long_transactions {
 
@@ -41,7 +41,7 @@ class TestLongTransactions : public QObject {
     Q_OBJECT
 
 private slots:
-    void aRequestIsRefused() {
+    void rejectsRequestWithOversizedTransaction() {
         Server server;
         const ConnectionId client = server.client(10000);
         for (int i = 0; i < 40; ++i)
@@ -56,7 +56,7 @@ private slots:
         QCOMPARE(std::get<tree::MultiTxn>(server.logged().back()->body).parts.size(), 200U);
     }
 
-    void aSessionEndsAllTheSame() {
+    void closesSessionWithManyEphemerals() {
         Server server;
         const ConnectionId client = server.client(10000);
         for (int i = 0; i < 9; ++i)

@@ -3,7 +3,7 @@
 
 #include "engine/zookeeper/codec/snapshot.h"
 #include "engine/zookeeper/tree/content_hash.h"
-#include "tests/engine/server/replica/lone_server.h"
+#include "tests/engine/server/replica/single_server.h"
 
 namespace tst_sessions {
 
@@ -15,30 +15,30 @@ class TestSessions : public QObject {
 private slots:
     /// As in ZooKeeper, a silent session ends less than a tick after its timeout, at a multiple of a tick
     /// (zookeeper-protocol.md 7.2). The tick is 500 ms.
-    void aSilentSessionEndsWithinATick() {
+    void idleSessionExpiresWithinOneTick() {
         for (const std::int64_t start : {0, 1, 100, 499, 500}) {
             Server server(memberOf(1), VirtualTime::ofMs(start));
-            server.passUntil(5001);
+            server.advanceTo(5001);
             server.client(4000);
-            server.passUntil(9499);
+            server.advanceTo(9499);
             QCOMPARE(server.traced<trace::SessionExpired>().size(), std::size_t{0});
-            server.passUntil(9500);
+            server.advanceTo(9500);
             QCOMPARE(server.traced<trace::SessionExpired>().size(), std::size_t{1});
         }
     }
 
     /// The process stood still for 3 s, and clients sent their pings to other servers meanwhile.
-    void theTimeInWhichALeaderStoodStillDoesNotCount() {
+    void leaderPauseDoesNotExpireSessions() {
         Server server;
-        server.passUntil(5001);
+        server.advanceTo(5001);
         server.client(1000);
         const auto expired = [&server] { return server.traced<trace::SessionExpired>().size(); };
         server.at(8300);
         server.feed(zab::Input{zab::TimerFired{TimerKind::SessionTick}});
         QCOMPARE(expired(), std::size_t{0});
-        server.passUntil(8800);  // the other servers have a tick in which to report them
+        server.advanceTo(8800);  // the other servers have a tick in which to report them
         QCOMPARE(expired(), std::size_t{0});
-        server.passUntil(10500);
+        server.advanceTo(10500);
         QCOMPARE(expired(), std::size_t{1});
     }
 
@@ -58,12 +58,12 @@ private slots:
         QVERIFY(tree::statOf(*tree.find("/e")).ephemeralOwner == session);
         const auto restored = codec::decodeSnapshot(codec::encodeSnapshot(tree), tree.lastZxid(), false);
         QCOMPARE(restored->ephemeralsOf(session), std::vector<std::string>{"/e"});
-        server.passUntil(9000);
+        server.advanceTo(9000);
         QVERIFY(!server.replica().tree().find("/e"));
     }
 
     /// The client is told that its write is done, so the znode must live on for its whole time.
-    void aWriteUnderWayKeepsAZnodeWithATimeToLive() {
+    void inFlightWriteKeepsTtlZnodeAlive() {
         Server server;
         const ConnectionId client = server.client(40000);
         server.sendRequest(
@@ -79,7 +79,7 @@ private slots:
     }
 
     /// Its clock is an hour ahead of that of the leader before it.
-    void aNewLeaderGivesAZnodeItsWholeTimeToLive() {
+    void newLeaderGrantsFullTtl() {
         auto txn = std::make_shared<tree::Txn>();
         txn->zxid = Zxid::of(Epoch{1}, 1);
         txn->timeMs = Midnight - 3'600'000;
@@ -95,28 +95,28 @@ private slots:
         }
     }
 
-    void theTraceNamesTheSuperuser() {
+    void traceRecordsSuperuser() {
         ReplicaConfig config = standalone();
         config.superDigest = tree::digestIdentity("super:secret");
         Server server(config);
         const ConnectionId client = server.client(4000);
         for (const char* who : {"ann:secret", "super:secret"})
             server.sendRequest(client, codec::XidAuth, codec::AuthRequest{0, "digest", tree::Data(who)});
-        const auto proved = server.traced<trace::Authenticated>();
-        QCOMPARE(proved.size(), std::size_t{2});
-        QCOMPARE(proved[0].identity, tree::identityHash("digest", tree::digestIdentity("ann:secret")));
-        QCOMPARE(proved[1].identity, tree::identityHash(tree::SuperScheme, ""));
+        const auto authenticated = server.traced<trace::Authenticated>();
+        QCOMPARE(authenticated.size(), std::size_t{2});
+        QCOMPARE(authenticated[0].identity, tree::identityHash("digest", tree::digestIdentity("ann:secret")));
+        QCOMPARE(authenticated[1].identity, tree::identityHash(tree::SuperScheme, ""));
     }
 
-    void withoutAccessControlEverybodyIsTheSuperuser() {
+    void skipAclMakesEveryClientSuperuser() {
         ReplicaConfig config = standalone();
         config.rules.skipAcl = true;
         Server server(config);
         const ConnectionId client = server.open();
-        const auto proved = server.traced<trace::Authenticated>();
-        QCOMPARE(proved.size(), std::size_t{1});
-        QVERIFY(proved[0].connection == client);
-        QCOMPARE(proved[0].identity, tree::identityHash(tree::SuperScheme, ""));
+        const auto authenticated = server.traced<trace::Authenticated>();
+        QCOMPARE(authenticated.size(), std::size_t{1});
+        QVERIFY(authenticated[0].connection == client);
+        QCOMPARE(authenticated[0].identity, tree::identityHash(tree::SuperScheme, ""));
     }
 };
 

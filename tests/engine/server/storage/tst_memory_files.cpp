@@ -31,7 +31,7 @@ class TestMemoryFiles : public QObject {
     Q_OBJECT
 private slots:
     /// Only the removal itself is durable. The other changes of the directory may still be lost.
-    void aVanishedFileTakesNoOtherWithIt() {
+    void vanishedFileDoesNotAffectOthers() {
         MemoryFiles files;
         files.execute(Create{"old"});
         files.execute(SyncDirectory{});
@@ -48,7 +48,7 @@ private slots:
     }
 
     /// Of a write that was not synced, each sector may be on the disk or not, in any order. What was synced stays.
-    void aLossOfPowerTakesAnySectors() {
+    void powerFailureLosesArbitrarySectors() {
         constexpr std::size_t Sector = 512;
         constexpr std::size_t Before = 100;
         MemoryFiles files;
@@ -76,7 +76,7 @@ private slots:
 
     /// The rename may be lost. The file does not come back under its earlier name then, nor does the one that it has
     /// replaced.
-    void aVanishedFileHasNoEarlierName() {
+    void vanishedFileDoesNotReappearUnderOldName() {
         MemoryFiles files;
         files.execute(Create{"log"});
         files.execute(Create{"log.new"});

@@ -86,7 +86,7 @@ public:
         m_floor = found.history.base().zxid();
     }
     zab::Persist next() {
-        zab::Persist persist{states.size(), invent()};
+        zab::Persist persist{states.size(), generate()};
         states.push_back(states.back());
         advance(states.back(), persist.op);
         return persist;
@@ -101,7 +101,7 @@ public:
     std::vector<DurableState> states{DurableState{}};  ///< [n]: state after the persist with id n
 
 private:
-    zab::DurableOp invent() {
+    zab::DurableOp generate() {
         const DurableState& now = states.back();
         const Zxid last = now.history.lastZxid();
         const std::uint64_t dice = m_rng.below(20);
@@ -135,12 +135,12 @@ private:
         txn.cxid = static_cast<std::int32_t>(m_rng.below(1000));
         txn.zxid = last.epoch() == epoch ? Zxid{last.value + 1} : Zxid::of(epoch, 1);
         txn.timeMs = 1767225600000 + static_cast<std::int64_t>(m_rng.below(100000));
-        txn.body = invent(tree);
+        txn.body = generate(tree);
         tree.apply(txn);
         if (!std::holds_alternative<tree::ErrorTxn>(txn.body)) txn.treeDigest = tree.digest();
         return std::make_shared<const tree::Txn>(txn);
     }
-    tree::TxnBody invent(const tree::Tree& tree) {
+    tree::TxnBody generate(const tree::Tree& tree) {
         const std::string path = "/n" + std::to_string(m_rng.below(8));
         const tree::Data data = tree::Data(std::string(m_rng.below(40), 'x'));
         const tree::Znode* znode = tree.find(path);
@@ -176,7 +176,7 @@ public:
     void dieAfter(std::uint64_t operations) { m_left = operations; }
     bool dead() const { return m_left == 0; }
     /// Carries out the steps until the machine dies. Returns the highest id reported durable; 0: none.
-    std::uint64_t carryOut(const storage::Steps& steps) {
+    std::uint64_t execute(const storage::Steps& steps) {
         std::uint64_t durable = 0;
         for (const storage::Step& step : steps) {
             if (dead()) break;
@@ -195,13 +195,13 @@ private:
     std::uint64_t m_left = 0;
 };
 
-constexpr std::uint64_t Ever = ~std::uint64_t{0};
+constexpr std::uint64_t Never = ~std::uint64_t{0};
 constexpr std::size_t Sector = 512;  ///< bytes that a disk writes completely or not at all
 
 /// A directory in memory that notes how its files are read.
-class Counted : public storage::DirectoryReader {
+class RecordingDirectory : public storage::DirectoryReader {
 public:
-    explicit Counted(storage::Files files) : m_files(std::move(files)) {}
+    explicit RecordingDirectory(storage::Files files) : m_files(std::move(files)) {}
     Result<std::vector<std::string>> names() const override {
         std::vector<std::string> out;
         for (const auto& [name, bytes] : m_files)
@@ -230,24 +230,24 @@ class TestStore : public QObject {
     Q_OBJECT
 
 private slots:
-    void aNewDirectoryIsANewReplica() {
+    void emptyDirectoryYieldsInitialState() {
         const auto found = storage::recover({});
         QVERIFY(found.ok());
         QCOMPARE(summary(found->state), summary(DurableState{}));
     }
 
-    void whateverDiesTheStateIsOneBehindAnOperation() {
+    void recoversDurablePrefixAfterAnyCrash() {
         int crashes = 0;
         for (std::uint64_t seed = 1; seed <= Seeds; ++seed) {
             Peer peer(seed);
             Machine machine(peer.rng().fork());
             std::uint64_t durable = 0;  // last durable id, an index into peer.states
-            for (int life = 0; life < 6; ++life) {
+            for (int run = 0; run < 6; ++run) {
                 auto found = start(peer, machine, durable, seed);
                 if (!found) return;
                 peer.restart(found->state);
                 machine.dieAfter(1 + peer.rng().below(60));
-                durable = live(peer, machine, found->store);
+                durable = runUntilCrash(peer, machine, found->store);
                 ++crashes;
                 if (peer.rng().chance(1, 2)) machine.losePower();
             }
@@ -255,14 +255,14 @@ private slots:
         QCOMPARE(crashes, static_cast<int>(Seeds) * 6);
     }
 
-    void aHoleInTheLogIsRefused() {
+    void rejectsGapInLog() {
         const auto found = storage::recover(directoryWithLog({1, 2, 4}));
         QVERIFY(!found.ok());
         QCOMPARE(found.error().message(),
                  std::string("log.100000001, byte 114: gap in the transaction log: 1:4 follows 1:2"));
     }
 
-    void aMissingLogIsRefused_data() {
+    void rejectsMissingLog_data() {
         QTest::addColumn<std::string>("missing");
         QTest::addColumn<std::string>("next");
         QTest::addColumn<bool>("apache");
@@ -273,11 +273,11 @@ private slots:
         }
     }
     /// Each epoch has a log of its own, as after a restart, so the zxids alone do not tell that one is missing.
-    void aMissingLogIsRefused() {
+    void rejectsMissingLog() {
         QFETCH(const std::string, missing);
         QFETCH(const std::string, next);
         QFETCH(const bool, apache);
-        storage::Files files = directoryWithLives({{{1, 1}, {1, 2}}, {{2, 1}, {2, 2}}, {{3, 1}, {3, 2}}});
+        storage::Files files = directoryWithRuns({{{1, 1}, {1, 2}}, {{2, 1}, {2, 2}}, {{3, 1}, {3, 2}}});
         if (apache) files = asApache(std::move(files));
         QVERIFY(storage::recover(files).ok());
         files.erase(missing);
@@ -286,8 +286,8 @@ private slots:
         QVERIFY2(found.error().message().starts_with(next + ", byte 16: "), found.error().message().c_str());
     }
 
-    void anOlderSnapshotAndTheLogsReplaceADamagedOne() {
-        storage::Files files = directoryWithLives({{{1, 1}, {1, 2}, {1, 3}}, {{2, 1}}});
+    void fallsBackToOlderSnapshotAndLogs() {
+        storage::Files files = directoryWithRuns({{{1, 1}, {1, 2}, {1, 3}}, {{2, 1}}});
         const auto all = storage::recover(files);
         QVERIFY(all.ok());
         const std::string snapshot = snapshotOf(all->state, 3);
@@ -304,33 +304,33 @@ private slots:
     }
 
     /// A damaged snapshot is refused if the logs may lack something that it held.
-    void nothingReplacesWhatTheLogsLack() {
-        const auto isRefused = [](const storage::Files& files, const std::string& snapshot) {
+    void rejectsCorruptSnapshotIfLogsAreIncomplete() {
+        const auto isRejected = [](const storage::Files& files, const std::string& snapshot) {
             const auto found = storage::recover(files);
             return !found && found.error().message().starts_with(snapshot + ", byte ");
         };
-        storage::Files files = asApache(directoryWithLives({{{1, 1}, {1, 2}}, {{2, 1}, {2, 2}}, {{3, 1}}}));
+        storage::Files files = asApache(directoryWithRuns({{{1, 1}, {1, 2}}, {{2, 1}, {2, 2}}, {{3, 1}}}));
         const auto all = storage::recover(files);
         QVERIFY(all.ok());
         files["snapshot.200000002"] = snapshotOf(all->state, 4).substr(0, 50);
         QVERIFY(storage::recover(files).ok());
         storage::Files gap = withoutDigests(files);
         gap.erase("log.200000001");
-        QVERIFY(isRefused(gap, "snapshot.200000002"));
+        QVERIFY(isRejected(gap, "snapshot.200000002"));
         gap.erase("snapshot.200000002");  // without it nothing tells that a log is missing
         QVERIFY(storage::recover(gap).ok());
         storage::Files shorter = files;
         shorter.erase("log.300000001");
         QVERIFY(storage::recover(shorter).ok());
         shorter["snapshot.200000003"] = "ZKSN";
-        QVERIFY(isRefused(shorter, "snapshot.200000003"));
+        QVERIFY(isRejected(shorter, "snapshot.200000003"));
         files.erase("snapshot.0");
-        QVERIFY(isRefused(files, "snapshot.200000002"));
+        QVERIFY(isRejected(files, "snapshot.200000002"));
     }
 
     /// ZooKeeper compresses its snapshots if it is told to.
-    void aCompressedSnapshotIsRead() {
-        storage::Files files = directoryWithLives({{{1, 1}, {1, 2}, {1, 3}}, {{2, 1}}});
+    void readsGzipSnapshot() {
+        storage::Files files = directoryWithRuns({{{1, 1}, {1, 2}, {1, 3}}, {{2, 1}}});
         const auto all = storage::recover(files);
         QVERIFY(all.ok());
         const std::string snapshot = snapshotOf(all->state, 3);
@@ -349,7 +349,7 @@ private slots:
         }
     }
 
-    void anotherCompressionIsNotPassedOver() {
+    void reportsUnsupportedCompression() {
         storage::Files files = directoryWithLog({1, 2, 3});
         files["snapshot.100000002.snappy"] = "";
         QVERIFY(storage::recover(files)->snapshotError);
@@ -363,12 +363,12 @@ private slots:
         }
     }
 
-    void logsAlone() {
+    void recoversFromLogsWithoutSnapshot() {
         const auto read = [](const storage::Files& files) {
-            return storage::recover(Counted(files), storage::HistoryLimit{}, tree::Tree(),
+            return storage::recover(RecordingDirectory(files), storage::HistoryLimit{}, tree::Tree(),
                                     storage::LogsWithoutSnapshot::Accept);
         };
-        storage::Files files = directoryWithLives({{{1, 1}, {1, 2}}, {{2, 1}}});
+        storage::Files files = directoryWithRuns({{{1, 1}, {1, 2}}, {{2, 1}}});
         const auto all = storage::recover(files);
         files.erase("snapshot.0");
         QCOMPARE(storage::recover(files).error().message(),
@@ -385,7 +385,7 @@ private slots:
                  std::string("log.200000001, byte 16: a transaction log is missing: 2:1 follows 0:0"));
     }
 
-    void aZxidThatIsUsedUpIsNoHole_data() {
+    void skippedZxidIsNotAGap_data() {
         QTest::addColumn<std::vector<std::vector<Position>>>("lives");
         using Lives = std::vector<std::vector<Position>>;
         QTest::newRow("within a log") << Lives{{{1, 1}, {1, 2}, {1, 4}}};
@@ -393,9 +393,9 @@ private slots:
         QTest::newRow("at the start of an epoch") << Lives{{{1, 1}, {1, 2}}, {{2, 3}, {2, 4}}};
     }
     /// A leader of ZooKeeper's uses up a zxid for a multi that it cannot read, and proposes nothing.
-    void aZxidThatIsUsedUpIsNoHole() {
+    void skippedZxidIsNotAGap() {
         QFETCH(const std::vector<std::vector<Position>>, lives);
-        const storage::Files files = directoryWithLives(lives);
+        const storage::Files files = directoryWithRuns(lives);
         for (const storage::Files& each : {files, asApache(files)}) {
             const auto found = storage::recover(each);
             QVERIFY2(found.ok(), found ? "" : found.error().message().c_str());
@@ -404,8 +404,8 @@ private slots:
     }
 
     /// The third record is gone without a trace. The digests behind it tell that it was there.
-    void aRecordThatWasThereIsMissed() {
-        storage::Files files = directoryWithLives({{{1, 1}, {1, 2}, {1, 3}, {1, 4}, {1, 5}}});
+    void detectsRemovedRecord() {
+        storage::Files files = directoryWithRuns({{{1, 1}, {1, 2}, {1, 3}, {1, 4}, {1, 5}}});
         std::string& log = files.at("log.100000001");
         const std::size_t record = (log.size() - codec::LogHeaderBytes) / 5;
         log.erase(codec::LogHeaderBytes + 2 * record, record);
@@ -414,16 +414,16 @@ private slots:
         QVERIFY(found.error().message().ends_with("gap in the transaction log: 1:4 follows 1:2"));
     }
 
-    void aTornRecordInAnOlderLog_data() {
+    void repairsTornRecordInOlderLog_data() {
         QTest::addColumn<Position>("next");
         QTest::newRow("its zxid is reused") << Position{1, 3};
         QTest::newRow("a new epoch") << Position{2, 1};
     }
     /// ZooKeeper leaves a torn record where it is, and goes on in a new file. The last whole record of that log must
     /// not be mistaken for one when it rots.
-    void aTornRecordInAnOlderLog() {
+    void repairsTornRecordInOlderLog() {
         QFETCH(const Position, next);
-        storage::Files files = asApache(directoryWithLives({{{1, 1}, {1, 2}}, {next}}));
+        storage::Files files = asApache(directoryWithRuns({{{1, 1}, {1, 2}}, {next}}));
         std::string& log = files.at("log.100000001");
         const std::string whole = log;
         log += log.substr(codec::LogHeaderBytes, 40) + std::string(100, '\0');
@@ -434,18 +434,18 @@ private slots:
         QVERIFY(repaired.at("log.100000001") == whole);
         log = whole;
         log[log.size() - 20] = 'x';
-        const auto rotten = storage::recover(files);
-        QVERIFY(!rotten.ok());
-        QVERIFY2(rotten.error().message().ends_with("checksum mismatch"), rotten.error().message().c_str());
+        const auto corrupt = storage::recover(files);
+        QVERIFY(!corrupt.ok());
+        QVERIFY2(corrupt.error().message().ends_with("checksum mismatch"), corrupt.error().message().c_str());
     }
 
-    void aWriteMayLoseAnySector_data() {
+    void toleratesLossOfAnySectorInLastWrite_data() {
         QTest::addColumn<std::vector<std::uint32_t>>("writes");
         QTest::newRow("first write in the log") << std::vector<std::uint32_t>{40};
         QTest::newRow("second write") << std::vector<std::uint32_t>{3, 40};
     }
     /// Power fails in a write of several sectors: any of them may be on the disk, whatever is missing before it.
-    void aWriteMayLoseAnySector() {
+    void toleratesLossOfAnySectorInLastWrite() {
         QFETCH(const std::vector<std::uint32_t>, writes);
         const Written all = directoryWithWrites(writes);
         const std::size_t begin = all.ends.size() > 1 ? all.ends.front() : 0;
@@ -461,28 +461,28 @@ private slots:
     }
 
     /// A later write tells that the one before was synced, so that its missing sectors are damage.
-    void aSectorThatWasSyncedIsMissed() {
+    void detectsLossOfSyncedSector() {
         const Written all = directoryWithWrites({3, 40, 5});
         const std::uint32_t sectors = all.sectorsFrom(all.ends[0]);
         for (std::uint32_t lost = 1; lost < 1U << (sectors - 1); ++lost)
             QVERIFY(!storage::recover(all.without(lost, all.ends[0], all.ends[1])).ok());
     }
 
-    void rotInTheLastWriteIsRefused() {
+    void rejectsBitRotInLastWrite() {
         const Written all = directoryWithWrites({3, 40});
         const std::size_t lastRecord = (all.ends[1] - all.ends[0]) / 40 + 1;
         for (std::size_t at = all.ends[0]; at < all.ends[1] - lastRecord; ++at) {
-            storage::Files rotten = all.files;
-            char& byte = rotten.at("log.100000001")[at];
+            storage::Files corrupt = all.files;
+            char& byte = corrupt.at("log.100000001")[at];
             byte = static_cast<char>(byte ^ 4);
-            QVERIFY2(!storage::recover(rotten).ok(), qPrintable(QString("byte %1 changed").arg(at)));
+            QVERIFY2(!storage::recover(corrupt).ok(), qPrintable(QString("byte %1 changed").arg(at)));
         }
     }
 
     void foldsUnretainedTransactionsIntoTree() {
         const storage::Files files = directoryWithLog({1, 2, 3, 4, 5, 6, 7, 8, 9});
         const auto all = storage::recover(files);
-        const auto some = storage::recover(Counted(files), storage::HistoryLimit{2});
+        const auto some = storage::recover(RecordingDirectory(files), storage::HistoryLimit{2});
         QVERIFY(all.ok() && some.ok());
         const zab::History& history = some->state.history;
         QVERIFY(history.log().size() >= 2 && history.log().size() < 4);
@@ -494,12 +494,12 @@ private slots:
     }
 
     /// Recovery must not load whole files: together they may be much larger than the memory of a replica.
-    void filesAreReadInPieces() {
+    void readsFilesInChunks() {
         constexpr std::uint32_t Many = 5000;
         std::vector<std::uint32_t> counters(Many);
         std::iota(counters.begin(), counters.end(), 1);
         const storage::Files files = directoryWithLog(counters);
-        const Counted folder(files);
+        const RecordingDirectory folder(files);
         const auto found = storage::recover(folder, storage::HistoryLimit{});
         QVERIFY(found.ok());
         QCOMPARE(found->state.history.log().size(), std::size_t{Many});
@@ -507,8 +507,8 @@ private slots:
         QVERIFY(folder.largest < files.at("log.100000001").size() / 3);
     }
 
-    void aFileThatCannotBeReadIsNamed() {
-        Counted folder(directoryWithLog({1, 2, 3}));
+    void errorNamesUnreadableFile() {
+        RecordingDirectory folder(directoryWithLog({1, 2, 3}));
         for (const std::string bad : {"snapshot.0", "log.100000001", "acceptedEpoch"}) {
             folder.bad = bad;
             const auto found = storage::recover(folder, storage::HistoryLimit{});
@@ -518,8 +518,8 @@ private slots:
     }
 
     /// A look at the disk of a member, by a client that writes nothing, changes none of the member's files.
-    void aStandaloneServerLeavesTheFilesOfAMember() {
-        const storage::Files before = directoryWithLives({{{1, 1}, {1, 2}}});
+    void standaloneServerPreservesMemberFiles() {
+        const storage::Files before = directoryWithRuns({{{1, 1}, {1, 2}}});
         storage::MemoryFiles disk;
         for (const auto& [name, bytes] : before) {
             disk.execute(storage::Create{name});
@@ -564,7 +564,7 @@ private slots:
         QCOMPARE(again->standaloneEpoch.value, 2U);
     }
 
-    void twoThingsUnderWayAreRefused() {
+    void rejectsTwoOperationsInProgress() {
         storage::Files files = directoryWithLog({1, 2, 3});
         files["truncate.100000002"] = "";
         QVERIFY(storage::recover(files).ok());
@@ -579,7 +579,7 @@ private slots:
 
     /// The zxid in the name of the log is below that of its first record. A truncation to the zxid in the name leaves
     /// no record, so recovery removes the file. Found by the fuzz target fuzz_disk.
-    void aTruncationMayLeaveNothingOfALog() {
+    void truncationMayRemoveWholeLog() {
         storage::Files files = directoryWithLog({2, 3});
         auto log = files.extract("log.100000002");
         log.key() = "log.100000001";
@@ -595,7 +595,7 @@ private slots:
         QVERIFY(again->state.history.lastZxid() == Zxid{});
     }
 
-    void damageBeforeTheLastRecordIsRefusedAndNamed() {
+    void reportsCorruptionBeforeLastRecord() {
         const storage::Files files = directoryWithLog({1, 2, 3});
         const std::string& log = files.at("log.100000001");
         QCOMPARE(log.size(), codec::LogHeaderBytes + 3 * 49);
@@ -614,12 +614,12 @@ private:
     /// Returns the files of a store that has logged transactions of epoch 1 with these counters.
     static storage::Files directoryWithLog(const std::vector<std::uint32_t>& counters) {
         Machine machine(Rng(1));
-        machine.dieAfter(Ever);
+        machine.dieAfter(Never);
         storage::Recovered found = storage::recover({}).value();
-        machine.carryOut(found.repairs);
+        machine.execute(found.repairs);
         const auto submit = [&](const zab::DurableOp& op) {
             const zab::Persist persist{1, op};
-            machine.carryOut(found.store.write({&persist, 1}));
+            machine.execute(found.store.write({&persist, 1}));
         };
         submit(zab::SaveAcceptedEpoch{Epoch{1}});
         for (const std::uint32_t counter : counters) {
@@ -637,18 +637,18 @@ private:
     };
     /// Returns the files of a server that has logged a znode at each of these places. It starts anew for each list, so
     /// that each has a log file of its own.
-    static storage::Files directoryWithLives(const std::vector<std::vector<Position>>& lives) {
+    static storage::Files directoryWithRuns(const std::vector<std::vector<Position>>& lives) {
         Machine machine(Rng(1));
-        machine.dieAfter(Ever);
+        machine.dieAfter(Never);
         tree::Tree tree;
-        for (const std::vector<Position>& life : lives) {
+        for (const std::vector<Position>& run : lives) {
             storage::Recovered found = storage::recover(machine.read()).value();
-            machine.carryOut(found.repairs);
-            std::vector<zab::Persist> persists{{1, zab::SaveAcceptedEpoch{Epoch{life.front().epoch}}}};
-            for (const Position& at : life)
+            machine.execute(found.repairs);
+            std::vector<zab::Persist> persists{{1, zab::SaveAcceptedEpoch{Epoch{run.front().epoch}}}};
+            for (const Position& at : run)
                 persists.push_back({1, zab::AppendTxn{created(tree, Zxid::of(Epoch{at.epoch}, at.counter))}});
             for (const zab::Persist& persist : persists)
-                machine.carryOut(found.store.write({&persist, 1}));
+                machine.execute(found.store.write({&persist, 1}));
         }
         return machine.read();
     }
@@ -675,11 +675,11 @@ private:
     /// Logs a znode each time, with that many in each write.
     static Written directoryWithWrites(const std::vector<std::uint32_t>& writes) {
         Machine machine(Rng(1));
-        machine.dieAfter(Ever);
+        machine.dieAfter(Never);
         storage::Recovered found = storage::recover({}).value();
-        machine.carryOut(found.repairs);
+        machine.execute(found.repairs);
         const zab::Persist epoch{1, zab::SaveAcceptedEpoch{Epoch{1}}};
-        machine.carryOut(found.store.write({&epoch, 1}));
+        machine.execute(found.store.write({&epoch, 1}));
         tree::Tree tree;
         Zxid last = Zxid::of(Epoch{1}, 0);
         Written out;
@@ -687,7 +687,7 @@ private:
             std::vector<zab::Persist> persists;
             for (std::uint32_t i = 0; i < count; ++i)
                 persists.push_back({1, zab::AppendTxn{created(tree, Zxid{++last.value})}});
-            machine.carryOut(found.store.write(persists));
+            machine.execute(found.store.write(persists));
             out.files = machine.read();
             out.ends.push_back(out.files.at("log.100000001").size());
         }
@@ -751,8 +751,8 @@ private:
                 return std::nullopt;
             }
             const bool cutShort = attempt < 3 && rng.chance(1, 2);
-            machine.dieAfter(cutShort ? 1 + rng.below(found->repairs.size()) : Ever);
-            machine.carryOut(found->repairs);
+            machine.dieAfter(cutShort ? 1 + rng.below(found->repairs.size()) : Never);
+            machine.execute(found->repairs);
             if (rng.chance(1, 2)) machine.losePower();
             if (cutShort) continue;
             const auto again = storage::recover(machine.read());
@@ -769,14 +769,14 @@ private:
         return false;
     }
     /// Orders operations until the machine dies. Returns the last id reported durable.
-    static std::uint64_t live(Peer& peer, Machine& machine, storage::Store& store) {
+    static std::uint64_t runUntilCrash(Peer& peer, Machine& machine, storage::Store& store) {
         std::uint64_t durable = 0;
         while (!machine.dead()) {
             std::vector<zab::Persist> batch;
             for (std::uint64_t n = 1 + peer.rng().below(5); n > 0; --n)
                 batch.push_back(peer.next());
-            durable = std::max(durable, machine.carryOut(store.write(batch)));
-            if (!machine.dead() && peer.rng().chance(1, 4)) machine.carryOut(store.roll(peer.snapshotNow()));
+            durable = std::max(durable, machine.execute(store.write(batch)));
+            if (!machine.dead() && peer.rng().chance(1, 4)) machine.execute(store.roll(peer.snapshotNow()));
         }
         return durable;
     }

@@ -24,9 +24,11 @@ std::vector<std::uint64_t> stateOf(const zab::QuorumPacket& packet) {
     return words.words();
 }
 
-struct End {
+struct Receiver {
     QuorumPacketDecoder packets;
-    explicit End(bool fromLeader, const std::string& all) : packets(fromLeader, MaxPacketBytes) { packets.feed(all); }
+    explicit Receiver(bool fromLeader, const std::string& all) : packets(fromLeader, MaxPacketBytes) {
+        packets.feed(all);
+    }
 };
 
 tree::TxnPtr txn(std::uint32_t counter) {
@@ -46,7 +48,7 @@ class TestPeerPackets : public QObject {
     Q_OBJECT
 
 private slots:
-    void fromLeaderAndBack() {
+    void leaderPacketsRoundTrip() {
         const std::vector<zab::QuorumPacket> all{zab::LeaderInfo{Epoch{4}},
                                                  zab::Diff{Zxid{77}},
                                                  zab::Trunc{Zxid{78}},
@@ -61,18 +63,18 @@ private slots:
         std::string stream;
         for (const auto& each : all)
             stream += encodeQuorumPacket(each, true, Two);
-        End end(true, stream);
+        Receiver receiver(true, stream);
         for (const auto& each : all) {
-            const auto read = end.packets.next();
-            QVERIFY2(read, end.packets.errorMessage().c_str());
+            const auto read = receiver.packets.next();
+            QVERIFY2(read, receiver.packets.errorMessage().c_str());
             QCOMPARE(read->index(), each.index());
             QVERIFY(stateOf(*read) == stateOf(each));
         }
-        QVERIFY(!end.packets.next());
-        QVERIFY(end.packets.errorMessage().empty());
+        QVERIFY(!receiver.packets.next());
+        QVERIFY(receiver.packets.errorMessage().empty());
     }
 
-    void fromLearnerAndBack() {
+    void learnerPacketsRoundTrip() {
         const zab::Request create{
             SessionId{8}, 5, tree::WriteRequest{tree::CreateRequest{"/a", tree::Data("x"), {}}}, {{"ip", "127.0.0.1"}}};
         const std::vector<zab::QuorumPacket> all{
@@ -90,10 +92,10 @@ private slots:
         std::string stream;
         for (const auto& each : all)
             stream += encodeQuorumPacket(each, false, Two);
-        End end(false, stream);
+        Receiver receiver(false, stream);
         for (const auto& each : all) {
-            const auto read = end.packets.next();
-            QVERIFY2(read, end.packets.errorMessage().c_str());
+            const auto read = receiver.packets.next();
+            QVERIFY2(read, receiver.packets.errorMessage().c_str());
             QCOMPARE(read->index(), each.index());
             QVERIFY(stateOf(*read) == stateOf(each));
             if (const auto* request = std::get_if<zab::Request>(&*read)) {
@@ -102,23 +104,23 @@ private slots:
                 QVERIFY(request->identities == sent.identities);
             }
         }
-        QVERIFY(end.packets.learner() == NodeId{2});
+        QVERIFY(receiver.packets.learner() == NodeId{2});
     }
 
-    void theIdOfAnEnsembleGoesEveryWay() {
+    void ensembleIdRoundTrips() {
         const zab::EnsembleId id{~std::uint64_t{5}, Epoch{3}, true};
         zab::LearnerInfo info{Epoch{3}, false, 7, Epoch{2}};
         info.id = id;
-        End learner(false, encodeQuorumPacket(info, false, Two));
+        Receiver learner(false, encodeQuorumPacket(info, false, Two));
         QVERIFY(std::get<zab::LearnerInfo>(*learner.packets.next()).id == id);
         const auto snapshot = std::make_shared<const zab::Snapshot>();
-        End leader(true, encodeQuorumPacket(zab::Diff{Zxid{77}, id}, true, Two) +
-                             encodeQuorumPacket(zab::Trunc{Zxid{77}, id}, true, Two) +
-                             encodeQuorumPacket(zab::Snap{snapshot, 1, id}, true, Two));
+        Receiver leader(true, encodeQuorumPacket(zab::Diff{Zxid{77}, id}, true, Two) +
+                                  encodeQuorumPacket(zab::Trunc{Zxid{77}, id}, true, Two) +
+                                  encodeQuorumPacket(zab::Snap{snapshot, 1, id}, true, Two));
         QVERIFY(std::get<zab::Diff>(*leader.packets.next()).id == id);
         QVERIFY(std::get<zab::Trunc>(*leader.packets.next()).id == id);
         QVERIFY(std::get<zab::Snap>(*leader.packets.next()).id == id);
-        End done(true, encodeQuorumPacket(zab::UpToDate{true}, true, Two));
+        Receiver done(true, encodeQuorumPacket(zab::UpToDate{true}, true, Two));
         QVERIFY(std::get<zab::UpToDate>(*done.packets.next()).isAgreed);
         zab::Notification vote;
         vote.vote = {NodeId{2}, Zxid{5}, Epoch{0}};
@@ -131,12 +133,12 @@ private slots:
     }
 
     /// The leader must refuse a request for the same reason as the learner.
-    void aRefusedRequestKeepsItsReason() {
+    void rejectedRequestKeepsErrorCode() {
         for (const tree::ErrorCode code : {tree::ErrorCode::MarshallingError, tree::ErrorCode::BadArguments}) {
             const zab::Request refused{SessionId{8}, 5, tree::WriteRequest{tree::RejectedRequest{code}}, {}};
-            End end(false, encodeQuorumPacket(refused, false, Two));
-            const auto read = end.packets.next();
-            QVERIFY2(read, end.packets.errorMessage().c_str());
+            Receiver receiver(false, encodeQuorumPacket(refused, false, Two));
+            const auto read = receiver.packets.next();
+            QVERIFY2(read, receiver.packets.errorMessage().c_str());
             const auto& op = std::get<tree::WriteRequest>(std::get<zab::Request>(*read).op);
             QVERIFY(std::get<tree::RejectedRequest>(op).code == code);
         }
@@ -148,9 +150,9 @@ private slots:
             "01000016bc2d0000 00000001 00000001 000000022f74 0000000164 00000001 0000001f 00000005776f726c64 "
             "00000006616e796f6e65 00000000");
         codec::RawPacket raw{codec::PacketType::ForwardedRequest, Zxid{~std::uint64_t{0}}, tree::Data(data), {}};
-        End end(false, codec::encodePacket(raw));
-        const auto read = end.packets.next();
-        QVERIFY2(read, end.packets.errorMessage().c_str());
+        Receiver receiver(false, codec::encodePacket(raw));
+        const auto read = receiver.packets.next();
+        QVERIFY2(read, receiver.packets.errorMessage().c_str());
         const auto& request = std::get<zab::Request>(*read);
         QCOMPARE(request.session.value, std::int64_t{0x01000016bc2d0000});
         const auto& create = std::get<tree::CreateRequest>(std::get<tree::WriteRequest>(request.op));
@@ -164,9 +166,9 @@ private slots:
         const std::string data =
             bytes("01000016bc2d0000 00000032 00000010 ffffffff 0000000133 ffffffff ffffffffffffffff");
         codec::RawPacket raw{codec::PacketType::ForwardedRequest, Zxid{~std::uint64_t{0}}, tree::Data(data), {}};
-        End end(false, codec::encodePacket(raw));
-        const auto read = end.packets.next();
-        QVERIFY2(read, end.packets.errorMessage().c_str());
+        Receiver receiver(false, codec::encodePacket(raw));
+        const auto read = receiver.packets.next();
+        QVERIFY2(read, receiver.packets.errorMessage().c_str());
         const auto& request = std::get<zab::Request>(*read);
         const auto& reconfig = std::get<tree::ReconfigRequest>(std::get<tree::WriteRequest>(request.op));
         QVERIFY(!reconfig.joining && !reconfig.newMembers);
@@ -177,7 +179,7 @@ private slots:
                  hex(bytes("00000009 0000000000000009 00000008 0000000000000003 ffffffff")));
     }
 
-    void whatMakesAnotherEnsemble() {
+    void reconfigPacketsRoundTrip() {
         const zab::EnsemblePtr ensemble = zab::parseEnsemble("server.2=h:1:2:participant;h:3\nversion=10000000a");
         QVERIFY(ensemble);
         const std::vector<zab::QuorumPacket> all{zab::NewLeader{Epoch{2}, ensemble}, zab::Commit{Zxid{9}, NodeId{3}},
@@ -185,13 +187,13 @@ private slots:
         std::string stream;
         for (const auto& each : all)
             stream += encodeQuorumPacket(each, true, Two);
-        End end(true, stream);
-        QCOMPARE(std::get<zab::NewLeader>(*end.packets.next()).ensemble->text, ensemble->text);
-        const auto commit = std::get<zab::Commit>(*end.packets.next());
+        Receiver receiver(true, stream);
+        QCOMPARE(std::get<zab::NewLeader>(*receiver.packets.next()).ensemble->text, ensemble->text);
+        const auto commit = std::get<zab::Commit>(*receiver.packets.next());
         QVERIFY(commit.zxid == Zxid{9} && commit.designatedLeader == NodeId{3});
-        const auto inform = std::get<zab::Inform>(*end.packets.next());
+        const auto inform = std::get<zab::Inform>(*receiver.packets.next());
         QVERIFY(inform.txn->zxid == txn(1)->zxid && inform.designatedLeader == NodeId{3});
-        QVERIFY(!std::get<zab::Inform>(*end.packets.next()).designatedLeader);
+        QVERIFY(!std::get<zab::Inform>(*receiver.packets.next()).designatedLeader);
         const zab::Notification vote{trace::Role::Leading, {NodeId{3}, Zxid{9}, Epoch{1}}, 4, ensemble};
         const auto frame = encodeVote(vote, Two);
         const auto read = decodeVote(codec::decodeNotification(std::string_view(frame).substr(4)).value());
@@ -200,25 +202,25 @@ private slots:
     }
 
     /// Learners before ZooKeeper 3.5 send fewer fields in FOLLOWERINFO.
-    void shortIntroductions() {
-        for (const auto& [said, version] :
+    void acceptsLegacyFollowerInfo() {
+        for (const auto& [payload, version] :
              {std::pair{"00000008 0000000000000002", 0}, std::pair{"0000000c 0000000000000002 00010000", 0},
               std::pair{"00000014 0000000000000002 00010000 0000000000000007", 7}}) {
-            End end(false, bytes(std::string("0000000b 0000000300000000 ") + said + " ffffffff"));
-            const auto read = end.packets.next();
-            QVERIFY2(read, end.packets.errorMessage().c_str());
+            Receiver receiver(false, bytes(std::string("0000000b 0000000300000000 ") + payload + " ffffffff"));
+            const auto read = receiver.packets.next();
+            QVERIFY2(read, receiver.packets.errorMessage().c_str());
             QCOMPARE(std::get<zab::LearnerInfo>(*read).configVersion, static_cast<std::uint64_t>(version));
         }
     }
 
-    void pingsOfBothEnds() {
+    void encodesPingsInBothDirections() {
         QCOMPARE(hex(encodeQuorumPacket(zab::Ping{Zxid::of(Epoch{1}, 0), {}}, false, Two)),
                  hex(bytes("00000005 0000000100000000 00000000 ffffffff")));
         QCOMPARE(hex(encodeQuorumPacket(zab::Ping{Zxid::of(Epoch{1}, 0), {}}, true, Two)),
                  hex(bytes("00000005 0000000100000000 ffffffff ffffffff")));
     }
 
-    void aSnapshotIsHeardOfOnceItIsWhole() {
+    void deliversSnapshotOnlyWhenComplete() {
         auto snapshot = std::make_shared<zab::Snapshot>();
         snapshot->tree.apply(*txn(1));
         snapshot->last = txn(1);
@@ -240,7 +242,7 @@ private slots:
         QVERIFY(std::holds_alternative<zab::NewLeader>(*packets.next()));
     }
 
-    void whatAPeerMayNotSay_data() {
+    void rejectsInvalidPacket_data() {
         QTest::addColumn<bool>("fromLeader");
         QTest::addColumn<QString>("all");
         QTest::addColumn<QString>("problem");
@@ -260,16 +262,16 @@ private slots:
         row(false, "00000001 ffffffffffffffff 00000017 0000000000000001 00000001 00000004 000000012f0000 ffffffff",
             "REQUEST that a learner must not forward: type 4");
     }
-    void whatAPeerMayNotSay() {
+    void rejectsInvalidPacket() {
         QFETCH(bool, fromLeader);
         QFETCH(QString, all);
         QFETCH(QString, problem);
-        End end(fromLeader, bytes(all.toStdString()));
-        QVERIFY(!end.packets.next());
-        QCOMPARE(QString::fromStdString(end.packets.errorMessage()), problem);
+        Receiver receiver(fromLeader, bytes(all.toStdString()));
+        QVERIFY(!receiver.packets.next());
+        QCOMPARE(QString::fromStdString(receiver.packets.errorMessage()), problem);
     }
 
-    void votes() {
+    void votesRoundTrip() {
         const zab::Notification ofZero{trace::Role::Leading, {NodeId{0}, Zxid{7}, Epoch{2}}, 9};
         const auto zero = decodeVote(*codec::decodeNotification(encodeVote(ofZero, Two).substr(4)));
         QVERIFY(zero && zero->vote == ofZero.vote);
@@ -281,10 +283,10 @@ private slots:
         QVERIFY(read->vote == vote.vote);
         QCOMPARE(read->round, 9U);
         // An observer votes for no server. Apache writes that as -2^63 in the fields leader and zxid.
-        const auto asks = *codec::decodeNotification(encodeVote({trace::Role::Looking, {}, 1}, Two).substr(4));
-        QCOMPARE(asks.leader, std::numeric_limits<std::int64_t>::min());
-        QCOMPARE(asks.zxid, std::numeric_limits<std::int64_t>::min());
-        QVERIFY(decodeVote(asks) && !decodeVote(asks)->vote.leader);
+        const auto query = *codec::decodeNotification(encodeVote({trace::Role::Looking, {}, 1}, Two).substr(4));
+        QCOMPARE(query.leader, std::numeric_limits<std::int64_t>::min());
+        QCOMPARE(query.zxid, std::numeric_limits<std::int64_t>::min());
+        QVERIFY(decodeVote(query) && !decodeVote(query)->vote.leader);
         codec::ElectionNotification bad;
         bad.leader = 256;
         QVERIFY(!decodeVote(bad));

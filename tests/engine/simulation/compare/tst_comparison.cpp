@@ -16,7 +16,7 @@ using namespace qs::compare;
 constexpr VirtualTime CutAt = VirtualTime::ofMs(8000);
 constexpr VirtualTime HealedAt = VirtualTime::ofMs(20000);
 
-Plan planOf(const char* name) {
+Plan loadPlan(const char* name) {
     QFile file(QStringLiteral(QS_SOURCE_DIR "/resources/comparisons/%1.comparison").arg(name));
     if (!file.open(QIODevice::ReadOnly)) qFatal("%s cannot be read", qPrintable(file.fileName()));
     const auto plan = parsePlan(file.readAll().toStdString(), name);
@@ -25,7 +25,7 @@ Plan planOf(const char* name) {
 }
 
 /// Runs ZAB and a store with the given settings on five nodes for 16 s. `script` has the faults.
-Comparison played(const QString& script, const QString& store = {}, const QString& load = "rate=10/s keys=2") {
+Comparison runComparison(const QString& script, const QString& store = {}, const QString& load = "rate=10/s keys=2") {
     const QString text =
         "system zab replicas=5\nsystem eventual replicas=5 " + store + "\nload " + load + "\n" + script + "\nat 16s\n";
     const auto plan = parsePlan(text.toStdString(), "f");
@@ -48,7 +48,7 @@ class TestComparison : public QObject {
 
 private slots:
     void initTestCase() {
-        const Plan plan = planOf("one_cut_two_answers");
+        const Plan plan = loadPlan("one_cut_two_answers");
         QVERIFY(plan.systems[0].config.protocol == Protocol::Zab &&
                 plan.systems[1].config.protocol == Protocol::Eventual);
         m_comparison.emplace(plan);
@@ -78,14 +78,14 @@ private slots:
         QVERIFY(all.overall.due > 1000);
     }
 
-    void zabLosesNothingThatItConfirmed() {
+    void zabLosesNoAcknowledgedWrite() {
         QCOMPARE(countLostWrites(zab().history(), zab().lineage(), zab().partitions()).count(), 0U);
         QCOMPARE(zab().atRisk(), 0U);
     }
 
     /// What is at risk is read from the disks before the cut ends. What is lost is counted afterwards, from what the
     /// clients were told and from the writes that replaced theirs.
-    void theStoreLosesWhatWasAtRisk() {
+    void apStoreLosesWritesAtRisk() {
         const LostWriteCounts lost = countLostWrites(store().history(), store().lineage(), store().partitions());
         QVERIFY(store().atRisk() > 0);
         QCOMPARE(lost.toOtherSide, store().atRisk());
@@ -95,14 +95,14 @@ private slots:
 
     /// The same number from the clients alone. Each server is asked for each register after the load, before the cut
     /// ends and long after it: the values that are gone were lost.
-    void clientsMissWhatWasLost_data() {
+    void lostWritesMatchClientObservations_data() {
         QTest::addColumn<QString>("cut");
         QTest::newRow("two sides") << "cut 1,2<->3,4,5";
         QTest::newRow("three sides") << "cut 1,2<->3,4,5; cut 3,4<->5";
     }
-    void clientsMissWhatWasLost() {
+    void lostWritesMatchClientObservations() {
         QFETCH(QString, cut);
-        Plan plan = planOf("one_cut_two_answers");
+        Plan plan = loadPlan("one_cut_two_answers");
         plan.systems.erase(plan.systems.begin());
         plan.script.clear();
         for (const QString& command : cut.split("; "))
@@ -149,7 +149,7 @@ private slots:
     void countsWritesThatZabLosesWithItsDisks() {
         QFETCH(QString, script);
         QFETCH(int, sinceMs);
-        const Comparison comparison = played(script, {}, "rate=4/s until=7500ms");
+        const Comparison comparison = runComparison(script, {}, "rate=4/s until=7500ms");
         const System& system = comparison.systems()[0];
         const auto expected = std::ranges::count_if(system.history(), [&](const Operation& op) {
             return op.isWrite && op.outcome == Outcome::Ok && op.completedAt.ms() > sinceMs;
@@ -158,18 +158,18 @@ private slots:
                  static_cast<std::size_t>(expected));
     }
 
-    void clockSkewPutsAllLaterWritesOfASideAtRisk() {
+    void clockSkewPutsLaterWritesOfOneSideAtRisk() {
         const Comparison comparison =
-            played("at 4s skew 1 20s\ncut 1<->2,3,4,5\nat 4150ms kill 1\nat 12s restart 1\nheal all", {},
-                   "rate=10/s keys=1 until=10s");
+            runComparison("at 4s skew 1 20s\ncut 1<->2,3,4,5\nat 4150ms kill 1\nat 12s restart 1\nheal all", {},
+                          "rate=10/s keys=1 until=10s");
         const System& system = comparison.systems()[1];
         const LostWriteCounts lost = countLostWrites(system.history(), system.lineage(), system.partitions());
         QVERIFY(lost.toOtherSide > 50);
         QCOMPARE(system.atRisk(), lost.toOtherSide);
     }
 
-    void aReadThatFindsNoRegisterIsStale() {
-        const Comparison comparison = played("at 8s kill all\ndisk all wipe\nrestart all");
+    void readOfMissingRegisterIsStale() {
+        const Comparison comparison = runComparison("at 8s kill all\ndisk all wipe\nrestart all");
         const History& history = comparison.systems()[1].history();
         const std::vector<VirtualTime> ages = readStaleness(history);
         int empty = 0;
@@ -181,10 +181,10 @@ private slots:
         QVERIFY(empty > 0);
     }
 
-    void aReadThatReturnsTheLastWriteAsASiblingIsFresh() {
-        const auto op = [](bool isWrite, const char* value, int ms, std::vector<std::string> beside = {}) {
+    void readWithLatestWriteAsSiblingIsFresh() {
+        const auto op = [](bool isWrite, const char* value, int ms, std::vector<std::string> siblings = {}) {
             return Operation{
-                NodeId{1},  isWrite, 0, value, std::move(beside), VirtualTime::ofMs(ms), VirtualTime::ofMs(ms + 1),
+                NodeId{1},  isWrite, 0, value, std::move(siblings), VirtualTime::ofMs(ms), VirtualTime::ofMs(ms + 1),
                 Outcome::Ok};
         };
         QCOMPARE(countStaleReads({op(true, "1", 10), op(true, "2", 20), op(false, "1", 30, {"2"})}).count, 0U);
@@ -194,7 +194,7 @@ private slots:
     void overlappingQuorumsMissWritesUnderClockSkew() {
         const auto staleReads = [](const QString& skew) {
             const Comparison comparison =
-                played("at 4s delay all->2 500ms\n" + skew, "r=3 w=3", "rate=20/s reads=90% keys=4");
+                runComparison("at 4s delay all->2 500ms\n" + skew, "r=3 w=3", "rate=20/s reads=90% keys=4");
             return countStaleReads(comparison.systems()[1].history()).count;
         };
         QCOMPARE(staleReads({}), 0U);
@@ -208,14 +208,14 @@ private slots:
         QCOMPARE(paragraphs.filter("clock skew"), paragraphs);
     }
 
-    void anObserverHasADistance() {
+    void reportsDistanceForObserver() {
         const auto plan = parsePlan("system zab replicas=2 observers=1\nsystem eventual replicas=3\nat 4s\n", "f");
         Comparison comparison(*plan);
         comparison.runUntil(plan->end);
         QCOMPARE(metricsByDistance(comparison.systems()[0]).size(), 3U);
     }
 
-    void verdictsNameWhatWasGivenUp() {
+    void reportsConsistencyOfEachSystem() {
         QVERIFY(classifyConsistency(zab().history(), zab().lineage()) == Consistency::Sequential);
         // No client both reads and writes, so some order may still explain what each of them saw.
         QVERIFY(classifyConsistency(store().history(), store().lineage()) == Consistency::Undecided);
@@ -223,7 +223,7 @@ private slots:
         QVERIFY(latencyOf(store().history(), true).median < latencyOf(zab().history(), true).median);
     }
 
-    void eachRunsAsItWouldAlone() {
+    void eachSystemMatchesItsStandaloneScenario() {
         for (System& system : m_comparison->systems()) {
             std::string together;
             trace::StreamWriter(together, system.simulator().setting()).write(system.takeBatch());
@@ -234,7 +234,7 @@ private slots:
     }
 
     /// As if the comparison had gone no further.
-    void aRunAloneCanEndEarlier() {
+    void standaloneScenarioCanEndEarly() {
         const VirtualTime end = VirtualTime::ofMs(9990);
         Comparison half(m_comparison->plan());
         half.runUntil(end);
@@ -244,8 +244,8 @@ private slots:
     }
 
     /// A plan with everything that was done to it can be saved, and gives the same run.
-    void aPlanIsTheSameAsText() {
-        Comparison comparison(planOf("by_hand"));
+    void planRoundTripsThroughText() {
+        Comparison comparison(loadPlan("by_hand"));
         comparison.runUntil(VirtualTime::ofMs(5000));
         comparison.add({VirtualTime::ofMs(5000), "cut 1,2<->3,4,5"});
         comparison.add({VirtualTime::ofMs(7000), "heal all"});
@@ -273,8 +273,8 @@ private slots:
     }
 
     /// Two of five servers may be far away at no cost for the others. With a third one, every write has to wait.
-    void aWriteTakesTheWayToAQuorum() {
-        Plan plan = planOf("no_fault_still_a_price");
+    void writeLatencyDependsOnDistanceToQuorum() {
+        Plan plan = loadPlan("no_fault_still_a_price");
         plan.script = {{VirtualTime::ofMs(4000), "delay 1,2<->3,4,5 90ms"},
                        {VirtualTime::ofMs(8000), "delay 3<->4,5 90ms"}};
         Comparison comparison(plan);
@@ -296,8 +296,8 @@ private slots:
 
     /// A sync before each read makes it wait for the leader: nothing old is read, each read takes longer, and the small
     /// side of a cut answers none from the moment that it is cut off.
-    void aSyncMakesReadsFresh() {
-        Plan plan = planOf("one_cut_two_answers");
+    void syncPreventsStaleReads() {
+        Plan plan = loadPlan("one_cut_two_answers");
         plan.systems[1] = plan.systems[0];
         plan.systems[1].syncsReads = true;
         const auto read = parsePlan(format(plan), "f");
@@ -330,7 +330,7 @@ private slots:
     /// The servers of the small side become read-only, and take no session of the ensemble: the readers there open
     /// sessions of their own.
     void readOnlyServerServesReads() {
-        Plan plan = planOf("one_cut_two_answers");
+        Plan plan = loadPlan("one_cut_two_answers");
         plan.systems[1] = plan.systems[0];
         plan.systems[1].config.readOnly = true;
         plan.load.until = VirtualTime::never();
@@ -359,8 +359,8 @@ private slots:
 
     /// A leader without a quorum shows what it could not commit, once it is read-only. That is newer than what its
     /// clients had seen, so nobody goes back.
-    void aWriteThatIsNotCommittedIsNoStepBack() {
-        Plan plan = planOf("one_cut_two_answers");
+    void uncommittedReadDoesNotViolateMonotonicity() {
+        Plan plan = loadPlan("one_cut_two_answers");
         plan.systems[0].config.readOnly = true;
         plan.load.until = VirtualTime::never();
         plan.script = {{CutAt, "cut 1,2<->3,4,5"}, {CutAt, "cut 3,4<->5"}};
@@ -376,8 +376,8 @@ private slots:
 
     /// A leader that is cut off and becomes read-only shows its last writes, which were never confirmed. They get old
     /// while the other side takes new ones.
-    void whatWasNeverConfirmedGetsOld() {
-        Plan plan = planOf("one_cut_two_answers");
+    void unacknowledgedValueBecomesStale() {
+        Plan plan = loadPlan("one_cut_two_answers");
         plan.systems[0].config.readOnly = true;
         plan.load.until = VirtualTime::never();
         plan.script = {{CutAt, "cut 4,5<->1,2,3"}};
@@ -399,8 +399,8 @@ private slots:
 
     /// While there is no leader for a moment, the clients keep their sessions, as those of servers that never are
     /// read-only do.
-    void anElectionEndsNoSession() {
-        Plan plan = planOf("one_cut_two_answers");
+    void electionKeepsSessionsInReadOnlyMode() {
+        Plan plan = loadPlan("one_cut_two_answers");
         plan.systems[1] = plan.systems[0];
         plan.systems[1].config.readOnly = true;
         plan.load.until = VirtualTime::never();
@@ -421,8 +421,8 @@ private slots:
 
     /// Where two servers take part in each request, a server that is alone answers nothing, and both sides of 3 | 2
     /// answer.
-    void twoTakePartInEachRequest() {
-        Plan plan = planOf("one_cut_two_answers");
+    void quorumOfTwoServesBothSidesButNotIsolatedNode() {
+        Plan plan = loadPlan("one_cut_two_answers");
         plan.systems[1].config.eventual.rules = {2, 2};
         plan.script = {{VirtualTime::ofMs(5000), "cut 1,2<->3,4,5"}, {VirtualTime::ofMs(9000), "cut 1<->2"}};
         const auto read = parsePlan(format(plan), "f");
@@ -438,16 +438,16 @@ private slots:
             if (op.invokedAt >= VirtualTime::ofMs(8000) && op.invokedAt < VirtualTime::ofMs(9000))
                 continue;  // some wait still
             if (op.invokedAt >= VirtualTime::ofMs(12000)) continue;
-            const bool isAlone = isMinority(op.node) && op.invokedAt >= VirtualTime::ofMs(9000);
-            QCOMPARE(op.outcome == Outcome::Ok, !isAlone);
-            refused += isAlone ? 1 : 0;
+            const bool isIsolated = isMinority(op.node) && op.invokedAt >= VirtualTime::ofMs(9000);
+            QCOMPARE(op.outcome == Outcome::Ok, !isIsolated);
+            refused += isIsolated ? 1 : 0;
         }
         QVERIFY(refused > 50);
     }
 
     /// Clients that read before they write lose nothing to a cut: they find the values of both sides, and replace them.
-    void siblingsLoseNothing() {
-        Plan plan = planOf("one_cut_two_answers");
+    void siblingsPreventLostWrites() {
+        Plan plan = loadPlan("one_cut_two_answers");
         plan.systems[1].config.eventual.rules.keepsSiblings = true;
         const auto read = parsePlan(format(plan), "f");
         QVERIFY(read.ok());
@@ -469,7 +469,7 @@ private slots:
         QVERIFY(scenario::run(system.toScenario()).trace == together);
     }
 
-    void aBadPlanNamesItsLine_data() {
+    void invalidPlanReportsLine_data() {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("error");
         const QString two = QStringLiteral("system zab\nsystem eventual\n");
@@ -505,7 +505,7 @@ private slots:
         QTest::newRow("time goes backward") << two + "at 2s\nat 1s\n"
                                             << "f:4: this time is earlier than the previous step";
     }
-    void aBadPlanNamesItsLine() {
+    void invalidPlanReportsLine() {
         QFETCH(QString, text);
         QFETCH(QString, error);
         const auto plan = parsePlan(text.toStdString(), "f");

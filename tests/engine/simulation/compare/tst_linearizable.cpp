@@ -49,7 +49,7 @@ bool searchFrom(const History& history, std::uint32_t done, const std::string& v
 class TestLinearizable : public QObject {
     Q_OBJECT
 
-    static History anyHistory(Rng& rng) {
+    static History randomHistory(Rng& rng) {
         History out;
         const auto writes = static_cast<int>(rng.between(1, 4));
         const auto reads = static_cast<int>(rng.between(1, 4));
@@ -66,12 +66,12 @@ class TestLinearizable : public QObject {
     }
 
 private slots:
-    void agreesWithASearch() {
+    void agreesWithBruteForce() {
         Rng rng(11);
         int yes = 0;
         constexpr int Runs = 100'000;
         for (int run = 0; run < Runs; ++run) {
-            const History history = anyHistory(rng);
+            const History history = randomHistory(rng);
             const bool found = searchFrom(history, 0, InitialValue);
             yes += found ? 1 : 0;
             if (found) QCOMPARE(countStaleReads(history).count, 0U);
@@ -89,23 +89,23 @@ private slots:
     }
 
     /// The few operations that are shown as a proof prove it by themselves.
-    void aBreachIsSmallAndBreaksThePromise() {
+    void anomalyIsSmallAndNotLinearizable() {
         Rng rng(12);
         int broken = 0;
         for (int run = 0; run < 20'000; ++run) {
-            const History history = anyHistory(rng);
-            const History breach = findLinearizabilityAnomaly(history);
-            QCOMPARE(breach.empty(), !findContradiction(history));
-            if (breach.empty()) continue;
+            const History history = randomHistory(rng);
+            const History anomaly = findLinearizabilityAnomaly(history);
+            QCOMPARE(anomaly.empty(), !findContradiction(history));
+            if (anomaly.empty()) continue;
             ++broken;
-            QVERIFY(breach.size() <= 4);
-            QVERIFY(findContradiction(breach));
-            QVERIFY(std::ranges::is_sorted(breach, {}, &Operation::invokedAt));
+            QVERIFY(anomaly.size() <= 4);
+            QVERIFY(findContradiction(anomaly));
+            QVERIFY(std::ranges::is_sorted(anomaly, {}, &Operation::invokedAt));
         }
         QVERIFY(broken > 1000);
     }
 
-    void anOldReadStandsBehindTheWriteThatItMissed() {
+    void anomalyShowsStaleReadAfterMissedWrite() {
         const History history{op(true, "1", 0, 2),  op(false, "1", 3, 4),   op(true, "2", 5, 7),
                               op(false, "2", 8, 9), op(false, "1", 10, 11), op(false, "2", 12, 13)};
         QStringList shown;
@@ -116,7 +116,7 @@ private slots:
 
     /// A leader that was cut off shows its last write, which nobody has confirmed, while the other side goes on. The
     /// proof ends with that answer, and not with a right one.
-    void aValueThatWasNeverConfirmedGetsOld() {
+    void unacknowledgedValueBecomesStale() {
         const History history{op(true, "1", 0, 5, Outcome::Unknown),
                               op(true, "2", 5, 7),
                               op(false, "1", 8, 9),
@@ -132,7 +132,7 @@ private slots:
         QCOMPARE(shown, (QStringList{"read 1", "write 3", "read 1"}));
     }
 
-    void aRefusedWriteMustNotBeSeen() {
+    void canceledWriteMustNotBeVisible() {
         const History seen{op(true, "1", 0, 5, Outcome::Withdrawn), op(false, "1", 6, 7)};
         QVERIFY(findContradiction(seen));
         const History unseen{op(true, "1", 0, 5, Outcome::Withdrawn), op(false, "0", 6, 7)};

@@ -96,7 +96,7 @@ class TestSequentialConsistency : public QObject {
     Q_OBJECT
 
     /// Two writers and two readers of two registers. All writes are done.
-    static History anyHistory(Rng& rng) {
+    static History randomHistory(Rng& rng) {
         History out;
         const std::int64_t writes = rng.between(2, 4);
         for (std::int64_t i = 1; i <= writes + 6; ++i) {
@@ -122,7 +122,7 @@ private slots:
         int inexplicable = 0;
         int denied = 0;
         for (int run = 0; run < Runs; ++run) {
-            const History history = anyHistory(rng);
+            const History history = randomHistory(rng);
             const bool isDenied = violatesSequentialConsistency(history);
             const bool isExplained = isSequential(history);
             QVERIFY(!(isDenied && isExplained));
@@ -135,11 +135,11 @@ private slots:
     }
 
     /// The verdict of the meter, which also knows the order that the system gave the writes.
-    void noVerdictContradictsASearch() {
+    void verdictAgreesWithBruteForce() {
         Rng rng(6);
         std::map<Consistency, int> verdicts;
         for (int run = 0; run < Runs; ++run) {
-            History history = anyHistory(rng);
+            History history = randomHistory(rng);
             for (Operation& op : history)
                 op.invokedAt = VirtualTime{rng.between(0, 1000)};
             std::ranges::stable_sort(history, {}, &Operation::invokedAt);
@@ -159,7 +159,7 @@ private slots:
             qInfo("%s: %d", toString(verdict).data(), count);
     }
 
-    void aValueThatNobodyWroteIsInexplicable() {
+    void rejectsReadOfUnwrittenValue() {
         Operation read;
         read.outcome = Outcome::Ok;
         read.value = "7";

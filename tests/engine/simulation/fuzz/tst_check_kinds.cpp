@@ -13,14 +13,14 @@ using namespace qs;
 class TestCheckKinds : public QObject {
     Q_OBJECT
 private slots:
-    void nothingElseMatters_data() {
+    void filteringRecordsDoesNotChangeResult_data() {
         QTest::addColumn<int>("replicas");
         QTest::addColumn<quint64>("seed");
         for (const int replicas : {3, 5})
             for (quint64 seed = 1; seed <= 4; ++seed)
                 QTest::addRow("seed %llu of %d", seed, replicas) << replicas << seed;
     }
-    void nothingElseMatters() {
+    void filteringRecordsDoesNotChangeResult() {
         QFETCH(int, replicas);
         QFETCH(quint64, seed);
         const auto parsed = scenario::parse(campaign::runSeed({seed, replicas}).scenario, "seed");
@@ -32,17 +32,17 @@ private slots:
 
         const trace::EnsembleSettings setting = runner.simulator().setting();
         for (const auto& check : check::makeCheckers(setting, check::SharedState(setting))) {
-            const auto choosy = check->clone();
+            const auto filtered = check->clone();
             check->setSharedState(check::SharedState(setting));
-            choosy->setSharedState(check::SharedState(setting));
+            filtered->setSharedState(check::SharedState(setting));
             for (const trace::Record& r : batch.records) {
                 check->observe(r, runner.simulator().tables());
-                if (check->kinds().contains(r.event.index())) choosy->observe(r, runner.simulator().tables());
+                if (check->kinds().contains(r.event.index())) filtered->observe(r, runner.simulator().tables());
             }
             const std::string id(check->status().id);
-            QVERIFY2(check->status().evaluated == choosy->status().evaluated, id.c_str());
-            QVERIFY2(check->status().premiseTrue == choosy->status().premiseTrue, id.c_str());
-            QVERIFY2(check->status().violations == choosy->status().violations, id.c_str());
+            QVERIFY2(check->status().evaluated == filtered->status().evaluated, id.c_str());
+            QVERIFY2(check->status().premiseTrue == filtered->status().premiseTrue, id.c_str());
+            QVERIFY2(check->status().violations == filtered->status().violations, id.c_str());
         }
     }
 };

@@ -22,23 +22,23 @@ std::uint64_t reached(const History& h, int number, int voters = 3) {
     return watch.counts()[static_cast<std::size_t>(number - 1)];
 }
 void role(History& h, int n, trace::Role role, trace::Phase phase = trace::Phase::None) {
-    h.say(n, trace::RoleChanged{role, phase, {}, {}, {}});
+    h.add(n, trace::RoleChanged{role, phase, {}, {}, {}});
 }
 void start(History& h, int voters) {
     for (int n = 1; n <= voters; ++n)
-        h.say(n, trace::NodeStarted{1});
+        h.add(n, trace::NodeStarted{1});
 }
 void vote(History& h, int n, int whom, std::uint32_t epoch, std::uint32_t counter) {
-    h.say(n, trace::VoteChanged{node(whom), Zxid::of(Epoch{1}, counter), Epoch{epoch}, 1});
+    h.add(n, trace::VoteChanged{node(whom), Zxid::of(Epoch{1}, counter), Epoch{epoch}, 1});
 }
 void cut(History& h, int a, int b) {
-    h.say(0, trace::LinkChanged{node(a), node(b), trace::LinkState::Cut});
+    h.add(0, trace::LinkChanged{node(a), node(b), trace::LinkState::Cut});
 }
 void epochOnDisk(History& h, int n) {
-    h.say(n, trace::Persisted{trace::DurableKind::CurrentEpoch, Epoch{2}, {}, {}});
+    h.add(n, trace::Persisted{trace::DurableKind::CurrentEpoch, Epoch{2}, {}, {}});
 }
 void call(History& h, int xid, std::int32_t opcode) {
-    h.say(1, trace::ClientCall{ConnectionId{7}, SessionId{9}, xid, opcode, {}});
+    h.add(1, trace::ClientCall{ConnectionId{7}, SessionId{9}, xid, opcode, {}});
 }
 
 }  // namespace
@@ -54,7 +54,7 @@ private slots:
         QCOMPARE(idOf(goals()[6]), std::string("W-07"));
     }
 
-    void aSplitIsTwoAgainstThreeAndWhole() {
+    void detectsOnlyCompleteThreeTwoPartition() {
         History h;
         for (const int a : {1, 2})
             for (const int b : {3, 4, 5})
@@ -69,12 +69,12 @@ private slots:
         QCOMPARE(reached(leaky, 2, 5), std::uint64_t{0});
     }
 
-    void aDuelIsThreeBallotsThatOvertakeEachOther() {
+    void detectsDuelingProposers() {
         const auto duel = [](std::initializer_list<int> rejected, bool isChosenBetween) {
             History h;
             for (const int proposer : rejected) {
-                h.say(proposer, trace::BallotAbandoned{Ballot::of(1, node(proposer)), Ballot::of(2, node(1)), node(3)});
-                if (isChosenBetween) h.say(3, trace::ValueChosen{});
+                h.add(proposer, trace::BallotAbandoned{Ballot::of(1, node(proposer)), Ballot::of(2, node(1)), node(3)});
+                if (isChosenBetween) h.add(3, trace::ValueChosen{});
             }
             return reached(h, 41);
         };
@@ -83,7 +83,7 @@ private slots:
         QCOMPARE(duel({1, 2, 1}, true), std::uint64_t{0});
     }
 
-    void votesChangeForOneReasonAtATime() {
+    void attributesEachVoteChangeToOneReason() {
         History h;
         vote(h, 1, 1, 1, 5);
         vote(h, 1, 2, 1, 5);
@@ -94,15 +94,15 @@ private slots:
         QCOMPARE(reached(h, 7), std::uint64_t{1});
     }
 
-    void aDeathIsBetweenHistoryAndEpochOrBetweenEpochAndAck() {
+    void detectsCrashBeforeAndAfterEpochIsPersisted() {
         const auto dying = [](bool withEpoch, bool acked) {
             History h;
             start(h, 3);
-            h.say(3, trace::SyncChosen{node(1), trace::SyncMode::Diff, {}, 1});
+            h.add(3, trace::SyncChosen{node(1), trace::SyncMode::Diff, {}, 1});
             h.durable(1, h.txn(1, 1, {}));
             if (withEpoch) epochOnDisk(h, 1);
-            if (acked) h.say(3, trace::MessageReceived{1, node(1), trace::MessageKind::Ack, trace::Channel::Quorum});
-            h.say(1, trace::NodeKilled{1});
+            if (acked) h.add(3, trace::MessageReceived{1, node(1), trace::MessageKind::Ack, trace::Channel::Quorum});
+            h.add(1, trace::NodeKilled{1});
             return h;
         };
         QCOMPARE(reached(dying(false, false), 16), std::uint64_t{1});
@@ -111,28 +111,28 @@ private slots:
         QCOMPARE(reached(dying(true, true), 17), std::uint64_t{0});
     }
 
-    void aSyncCutShortIsOneThatNeverServed() {
+    void detectsSyncInterruptedBeforeServing() {
         History h;
         start(h, 3);
-        h.say(3, trace::SyncChosen{node(1), trace::SyncMode::Snap, {}, 0});
+        h.add(3, trace::SyncChosen{node(1), trace::SyncMode::Snap, {}, 0});
         h.serving(1);
-        h.say(1, trace::NodeKilled{1});
+        h.add(1, trace::NodeKilled{1});
         QCOMPARE(reached(h, 14), std::uint64_t{0});
-        h.say(3, trace::SyncChosen{node(2), trace::SyncMode::Snap, {}, 0});
-        h.say(2, trace::MessageReceived{0, node(3), trace::MessageKind::SnapData, trace::Channel::Quorum});
+        h.add(3, trace::SyncChosen{node(2), trace::SyncMode::Snap, {}, 0});
+        h.add(2, trace::MessageReceived{0, node(3), trace::MessageKind::SnapData, trace::Channel::Quorum});
         role(h, 2, trace::Role::Looking);
         QCOMPARE(reached(h, 14), std::uint64_t{1});
     }
 
-    void aProposalOfALostLeaderIsTakenOverOrLost() {
+    void detectsAdoptedAndDiscardedProposals() {
         History h;
         start(h, 3);
         role(h, 3, trace::Role::Leading);
         const auto kept = h.txn(1, 1, {});
         const auto lost = h.txn(1, 2, kept);
-        h.say(3, trace::Proposed{kept, h.zxid(kept)});
-        h.say(3, trace::Proposed{lost, h.zxid(lost)});
-        h.say(3, trace::NodeKilled{1});
+        h.add(3, trace::Proposed{kept, h.zxid(kept)});
+        h.add(3, trace::Proposed{lost, h.zxid(lost)});
+        h.add(3, trace::NodeKilled{1});
         QCOMPARE(reached(h, 3), std::uint64_t{1});
         h.established(1, 2, kept);
         QCOMPARE(reached(h, 22), std::uint64_t{1});
@@ -143,9 +143,9 @@ private slots:
         const auto lost = [](std::int32_t opcode, bool committed) {
             History h;
             start(h, 3);
-            h.say(1, trace::SessionOpened{ConnectionId{7}, SessionId{9}, 4000, false});
+            h.add(1, trace::SessionOpened{ConnectionId{7}, SessionId{9}, 4000, false});
             call(h, 5, opcode);
-            h.say(1, trace::ClientDisconnected{ConnectionId{7}, SessionId{9}, {}});
+            h.add(1, trace::ClientDisconnected{ConnectionId{7}, SessionId{9}, {}});
             tree::Txn txn;
             txn.session = SessionId{9};
             txn.cxid = 5;
@@ -162,13 +162,13 @@ private slots:
         QCOMPARE(reached(lost(GetData, false), 38), std::uint64_t{0});
     }
 
-    void allDownThenABareQuorum() {
+    void detectsBareQuorumAfterFullOutage() {
         History h;
         start(h, 3);
         for (int n = 1; n <= 3; ++n)
-            h.say(n, trace::NodeKilled{1});
-        h.say(1, trace::NodeStarted{2});
-        h.say(2, trace::NodeStarted{2});
+            h.add(n, trace::NodeKilled{1});
+        h.add(1, trace::NodeStarted{2});
+        h.add(2, trace::NodeStarted{2});
         h.established(2, 2);
         QCOMPARE(reached(h, 40), std::uint64_t{1});
         h.established(2, 3);

@@ -32,8 +32,8 @@ History ensemble(int onThree, std::uint32_t epochOfThree = 1) {
     }
     for (int n = 1; n <= 3; ++n) {
         const Epoch epoch{n == 3 ? epochOfThree : 1};
-        h.say(n, trace::Persisted{trace::DurableKind::AcceptedEpoch, epoch, last, h.zxid(last)});
-        h.say(n, trace::Persisted{trace::DurableKind::CurrentEpoch, epoch, last, h.zxid(last)});
+        h.add(n, trace::Persisted{trace::DurableKind::AcceptedEpoch, epoch, last, h.zxid(last)});
+        h.add(n, trace::Persisted{trace::DurableKind::CurrentEpoch, epoch, last, h.zxid(last)});
     }
     return h;
 }
@@ -62,7 +62,7 @@ bool isOutOfModel(const std::string& command) {
 class TestOutOfModelFaults : public QObject {
     Q_OBJECT
 private slots:
-    void everyReplicaMayLoseWhatAllOthersHold() {
+    void anyReplicaMayLoseFullyReplicatedData() {
         std::set<std::string> hit;
         for (const std::string& command : drawn(ensemble(4), Draws))
             if (isOutOfModel(command)) hit.insert(command.substr(0, 6));
@@ -70,14 +70,14 @@ private slots:
     }
 
     /// If node 3 lacks the last transaction, only node 3 may lose its disk: the others hold everything that it holds.
-    void nobodyLosesWhatOneOtherLacks() {
+    void neverLosesDataThatAnotherReplicaLacks() {
         for (const std::string& command : drawn(ensemble(3), Draws))
             QVERIFY2(!isOutOfModel(command) || command.starts_with("disk 3"), command.c_str());
         for (const std::string& command : drawn(ensemble(2), Draws))
             QVERIFY2(!isOutOfModel(command) || command.starts_with("disk 3"), command.c_str());
     }
 
-    void epochsCountLikeTransactions() {
+    void protectsEpochsLikeTransactions() {
         for (const std::string& command : drawn(ensemble(4, 2), Draws))
             QVERIFY2(!isOutOfModel(command) || !command.starts_with("disk 3"), command.c_str());
     }
@@ -103,12 +103,12 @@ private slots:
         }
     }
 
-    void theLastRecordNeverRotsForRefusal() {
+    void neverCorruptsLastRecordToBlockRestart() {
         for (const std::string& command : drawn(ensemble(4), Draws))
             QVERIFY2(!command.ends_with("zxid=1:4"), command.c_str());
     }
 
-    void hostileBytesDiffer() {
+    void malformedRequestsAreVaried() {
         std::set<std::string> all;
         for (std::uint64_t seed = 0; seed < 300; ++seed) {
             Rng rng(seed);

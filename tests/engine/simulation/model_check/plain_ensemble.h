@@ -180,7 +180,7 @@ private:
     void feed(NodeId id, const NodeInput& input) {
         NodeOutputs outputs;
         m_nodes.at(id).step(input, outputs);
-        NodeId dialled;
+        NodeId dialed;
         std::vector<const DurableLog*> disks;
         for (const auto& [other, node] : m_nodes)
             disks.push_back(&node.durable());
@@ -193,18 +193,18 @@ private:
                 if (!closed->silently && m_nodes.at(closed->peer).openEnds().contains(id))
                     m_queues[{id, closed->peer}].push_back(std::nullopt);
             } else if (const auto* dial = std::get_if<Dialed>(&output)) {
-                dialled = dial->peer;
+                dialed = dial->peer;
             } else {
                 m_ghost.observe(id, output, disks, m_membership, *m_histories);
             }
         }
         m_broken = m_broken || m_ghost.violation() || m_nodes.at(id).violation();
-        if (!dialled) return;
-        if (!m_nodes.at(dialled).acceptsLearners()) return feed(id, ConnectionRefused{dialled});
-        m_queues.erase({id, dialled});
-        m_queues.erase({dialled, id});
-        feed(dialled, ConnectionOpened{id});
-        feed(id, ConnectionOpened{dialled});
+        if (!dialed) return;
+        if (!m_nodes.at(dialed).acceptsLearners()) return feed(id, ConnectionRefused{dialed});
+        m_queues.erase({id, dialed});
+        m_queues.erase({dialed, id});
+        feed(dialed, ConnectionOpened{id});
+        feed(id, ConnectionOpened{dialed});
     }
     void take(NodeId from, const SentMessage& sent) {
         const ModelNode& receiver = m_nodes.at(sent.to);

@@ -15,10 +15,10 @@ using namespace qs::explorer;
 namespace {
 
 /// A Lab in which no time passes: a message arrives when it is delivered.
-class Table {
+class ManualRun {
 public:
-    explicit Table(ProtocolVariant variant, int acceptors = 3)
-        : m_simulator(configOf(variant, acceptors)), coach(m_simulator.config().paxos.rules) {
+    explicit ManualRun(ProtocolVariant variant, int acceptors = 3)
+        : m_simulator(makeConfig(variant, acceptors)), coach(m_simulator.config().paxos.rules) {
         follow();
     }
 
@@ -30,7 +30,7 @@ public:
         return isDone;
     }
     /// Does anything that a person may do.
-    void play(Rng& rng) {
+    void makeRandomMove(Rng& rng) {
         static constexpr const char* Values[] = {"tea", "coffee", "cocoa"};
         const std::string proposer = "P" + std::to_string(rng.between(1, 2));
         const std::string acceptor =
@@ -38,14 +38,15 @@ public:
         if (rng.chance(1, 12)) execute("propose " + proposer + " " + Values[rng.below(3)]);
         if (rng.chance(1, 40))
             execute((rng.chance(1, 2) ? "kill " : "restart ") + (rng.chance(1, 2) ? proposer : acceptor));
-        if (m_underWay.empty()) return;
-        const auto letter = std::next(m_underWay.begin(), static_cast<std::ptrdiff_t>(rng.below(m_underWay.size())));
-        execute((rng.chance(1, 5) ? "drop " : "deliver ") + letter->second + " sent=" + std::to_string(letter->first));
+        if (m_inFlight.empty()) return;
+        const auto message = std::next(m_inFlight.begin(), static_cast<std::ptrdiff_t>(rng.below(m_inFlight.size())));
+        execute((rng.chance(1, 5) ? "drop " : "deliver ") + message->second +
+                " sent=" + std::to_string(message->first));
     }
     const std::set<std::string>& chosen() const { return m_chosen; }
 
 private:
-    static sim::SimulatorConfig configOf(ProtocolVariant variant, int acceptors) {
+    static sim::SimulatorConfig makeConfig(ProtocolVariant variant, int acceptors) {
         sim::SimulatorConfig out;
         out.protocol = Protocol::Paxos;
         out.variant = variant;
@@ -61,15 +62,15 @@ private:
             if (const auto* chosen = trace::as<trace::ValueChosen>(r))
                 m_chosen.insert(m_simulator.tables().text(chosen->value));
             if (const auto* sent = trace::as<trace::MessageSent>(r))
-                m_underWay[r.seq] = m_simulator.tables().nameOf(r.node) + "->" + m_simulator.tables().nameOf(sent->to);
-            if (const auto* received = trace::as<trace::MessageReceived>(r)) m_underWay.erase(received->sent);
-            if (const auto* dropped = trace::as<trace::MessageDropped>(r)) m_underWay.erase(dropped->sent);
+                m_inFlight[r.seq] = m_simulator.tables().nameOf(r.node) + "->" + m_simulator.tables().nameOf(sent->to);
+            if (const auto* received = trace::as<trace::MessageReceived>(r)) m_inFlight.erase(received->sent);
+            if (const auto* dropped = trace::as<trace::MessageDropped>(r)) m_inFlight.erase(dropped->sent);
         }
     }
 
     sim::Simulator m_simulator;
     std::set<std::string> m_chosen;
-    std::map<std::uint64_t, std::string> m_underWay;  ///< the link of each message, by its MessageSent record
+    std::map<std::uint64_t, std::string> m_inFlight;  ///< the link of each message, by its MessageSent record
 
 public:
     PaxosCoach coach;
@@ -90,31 +91,31 @@ class TestPaxosGame : public QObject {
     Q_OBJECT
 private slots:
     /// Each advice is one move of a shortest way, so the way gets shorter by it.
-    void theWayIsShortestAndCanBePlayed_data() { addVariants(); }
-    void theWayIsShortestAndCanBePlayed() {
+    void solutionIsShortestAndPlayable_data() { addVariants(); }
+    void solutionIsShortestAndPlayable() {
         QFETCH(const ProtocolVariant, variant);
         QFETCH(const int, moves);
-        Table table(variant);
+        ManualRun run(variant);
         int left = moves;
-        for (auto way = table.coach.solve(); !way.empty(); way = table.coach.solve()) {
-            QCOMPARE(int(way.size()), left);
-            QVERIFY2(table.execute(way.front().command), way.front().command.c_str());
-            if (way.front().kind != PaxosMove::Kind::Crash) --left;  // a crash and the start after it are one move
+        for (auto solution = run.coach.solve(); !solution.empty(); solution = run.coach.solve()) {
+            QCOMPARE(int(solution.size()), left);
+            QVERIFY2(run.execute(solution.front().command), solution.front().command.c_str());
+            if (solution.front().kind != PaxosMove::Kind::Crash) --left;  // a crash and the start after it are one move
         }
         QCOMPARE(left, 0);
-        QCOMPARE(table.chosen(), (std::set<std::string>{"tea", "coffee"}));
+        QCOMPARE(run.chosen(), (std::set<std::string>{"tea", "coffee"}));
     }
 
     /// With a quorum of three the search has to leave out what leads nowhere.
-    void theWayIsFoundWithFiveAcceptors() {
-        Table table(ProtocolVariant::IgnoreAccepted, 5);
-        QCOMPARE(table.coach.solve().size(), std::size_t{20});
-        QCOMPARE(Table(ProtocolVariant::HalfQuorum, 5).coach.solve().size(), std::size_t{20});
+    void solvesFiveAcceptors() {
+        ManualRun run(ProtocolVariant::IgnoreAccepted, 5);
+        QCOMPARE(run.coach.solve().size(), std::size_t{20});
+        QCOMPARE(ManualRun(ProtocolVariant::HalfQuorum, 5).coach.solve().size(), std::size_t{20});
     }
 
     /// The search is right only if no event brings two chosen values nearer by more than one.
-    void noMoveIsWorthMoreThanOne_data() { addVariants(); }
-    void noMoveIsWorthMoreThanOne() {
+    void heuristicIsConsistent_data() { addVariants(); }
+    void heuristicIsConsistent() {
         QFETCH(const ProtocolVariant, variant);
         PaxosRules rules = PaxosRules::withSeparateRoles(2, variant == ProtocolVariant::HalfQuorum ? 4 : 3, 0);
         rules.variant = variant;
@@ -145,22 +146,24 @@ private slots:
         int lost = 0;  // with most mistakes a value can win so clearly that no second one can be chosen any more
         for (std::uint64_t seed = 1; seed <= 8; ++seed) {
             Rng rng(seed);
-            Table table(variant);
+            ManualRun run(variant);
             for (std::uint64_t i = 0; i < 2 * seed; ++i)
-                table.play(rng);
-            auto way = table.coach.solve();
-            if (way.empty() && table.chosen().size() < 2) ++lost;
-            for (int moves = 0; !way.empty(); way = table.coach.solve()) {
-                QVERIFY2(table.execute(way.front().command), (std::to_string(seed) + way.front().command).c_str());
+                run.makeRandomMove(rng);
+            auto solution = run.coach.solve();
+            if (solution.empty() && run.chosen().size() < 2) ++lost;
+            for (int moves = 0; !solution.empty(); solution = run.coach.solve()) {
+                QVERIFY2(run.execute(solution.front().command),
+                         (std::to_string(seed) + solution.front().command).c_str());
                 QVERIFY(++moves < 60);
-                if (way.size() == 1 && way.front().kind != PaxosMove::Kind::Crash) QCOMPARE(table.chosen().size(), 2U);
+                if (solution.size() == 1 && solution.front().kind != PaxosMove::Kind::Crash)
+                    QCOMPARE(run.chosen().size(), 2U);
             }
         }
         if (variant == ProtocolVariant::IgnoreAccepted) QCOMPARE(lost, 0);
         QVERIFY(lost < 8);
     }
 
-    void theTraceTellsWholeMessages() {
+    void traceRecordsCompleteMessages() {
         const Ballot ballot = Ballot::of(2, NodeId{1});
         const paxos::Proposal tea{Ballot::of(1, NodeId{2}), "tea"};
         const std::vector<paxos::Message> all{paxos::Prepare{ballot},
@@ -174,12 +177,13 @@ private slots:
                                               paxos::Ask{},
                                               paxos::Ask{true}};
         for (const paxos::Message& message : all) {
-            const trace::EmittedEvent said = describe(message);
+            const trace::EmittedEvent emitted = describe(message);
             StateEncoding want;
             paxos::appendState(message, want);
             StateEncoding got;
             paxos::appendState(
-                paxos::messageOf(std::get<trace::MessageSent>(said.event), said.text.value_or(Text()).english), got);
+                paxos::messageOf(std::get<trace::MessageSent>(emitted.event), emitted.text.value_or(Text()).english),
+                got);
             QCOMPARE(got.words(), want.words());
         }
     }

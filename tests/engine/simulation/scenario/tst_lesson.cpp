@@ -11,19 +11,19 @@ using Stage = LessonPosition::Stage;
 
 namespace {
 
-const std::string Begun = "expect leader as L\nexpect role 1,2 following\n";
+const std::string Preamble = "expect leader as L\nexpect role 1,2 following\n";
 const std::string Question = "ask \"Q\"\n  right \"R\"\n  wrong \"W\" because \"B\"\n";
 
 std::string taskOf(const std::string& commands) {
-    return Begun + Question + "task \"T\"\n" + commands + "expect leader\nexplain \"E\"\nverify\n";
+    return Preamble + Question + "task \"T\"\n" + commands + "expect leader\nexplain \"E\"\nverify\n";
 }
 
-QString problemOf(const std::string& text) {
+QString parseError(const std::string& text) {
     const auto parsed = parse(text, "f");
     return parsed ? QString() : QString::fromStdString(parsed.error().message());
 }
 
-Runner taught(const std::string& text, std::size_t page = 1) {
+Runner startLesson(const std::string& text, std::size_t page = 1) {
     const auto parsed = parse(text, "f");
     if (!parsed) qFatal("%s", parsed.error().message().c_str());
     Runner runner(*parsed);
@@ -32,13 +32,13 @@ Runner taught(const std::string& text, std::size_t page = 1) {
 }
 
 /// Gives a command as the window does.
-void give(Runner& runner, const std::string& text) {
+void execute(Runner& runner, const std::string& text) {
     const auto command = command::parse(text);
-    const command::Command meant = resolveSelectors(*command, runner.simulator());
+    const command::Command resolved = resolveSelectors(*command, runner.simulator());
     const auto response = runner.simulator().execute(*command, trace::CommandSource::User);
     if (!response) qFatal("%s", response.error().message().c_str());
     runner.collect();
-    runner.onUserCommand(meant);
+    runner.onUserCommand(resolved);
 }
 
 }  // namespace
@@ -46,7 +46,7 @@ void give(Runner& runner, const std::string& text) {
 class TestLesson : public QObject {
     Q_OBJECT
 private slots:
-    void mistakesInTheFormAreNamed_data() {
+    void reportsSyntaxErrors_data() {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("problem");
         const auto add = [](const char* name, const std::string& text, const char* problem) {
@@ -76,14 +76,14 @@ private slots:
         add("invalid command", Question + "task \"T\"\n  kil 1\n" + end, "f:5:3: ");
         add("branches", Question + end + "branch \"B\"\n  kill 1\n", "f:1:1: a lesson cannot have branches");
     }
-    void mistakesInTheFormAreNamed() {
+    void reportsSyntaxErrors() {
         QFETCH(QString, text);
         QFETCH(QString, problem);
-        const QString found = problemOf(text.toStdString());
+        const QString found = parseError(text.toStdString());
         QVERIFY2(found.startsWith(problem) && !problem.isEmpty(), qPrintable(found));
     }
 
-    void aPlainRunAnswersAndDoesTheTaskItself() {
+    void plainRunAnswersAndPerformsTask() {
         const auto parsed = parse(taskOf("  kill 3\n"), "f");
         const Outcome o = run(*parsed);
         QVERIFY2(o.exitCode == 0, o.transcript.c_str());
@@ -91,29 +91,29 @@ private slots:
             QVERIFY2(o.transcript.find(line) != std::string::npos, line);
     }
 
-    void theLessonWaitsForItsPupil() {
-        Runner r = taught(taskOf("  kill L\n"));
-        const VirtualTime asked = r.simulator().now();
+    void waitsForStudent() {
+        Runner r = startLesson(taskOf("  kill L\n"));
+        const VirtualTime askedAt = r.simulator().now();
         QVERIFY(r.lessonPosition().stage == Stage::Question);
-        r.runUntil(asked + VirtualTime::ofMs(5000));
-        QVERIFY(r.simulator().now() == asked);
+        r.runUntil(askedAt + VirtualTime::ofMs(5000));
+        QVERIFY(r.simulator().now() == askedAt);
         r.continueLesson();
-        r.runUntil(asked + VirtualTime::ofMs(5000));
+        r.runUntil(askedAt + VirtualTime::ofMs(5000));
         QVERIFY(r.lessonPosition().stage == Stage::Task);
         QVERIFY(r.lessonPosition().task == std::vector<std::string>{"kill 3"});
         r.continueLesson();  // a second click on Next does nothing here
         QVERIFY(r.lessonPosition().stage == Stage::Task);
-        QVERIFY(r.simulator().now() == asked);
+        QVERIFY(r.simulator().now() == askedAt);
         r.doTask();
         QVERIFY(!r.simulator().alive(NodeId{3}));
-        r.runUntil(asked + VirtualTime::ofMs(5000));
+        r.runUntil(askedAt + VirtualTime::ofMs(5000));
         QVERIFY(r.lessonPosition().stage == Stage::Explanation);
         r.continueLesson();
         QVERIFY(r.lessonPosition().stage == Stage::Finished);
         QVERIFY(r.finished());
     }
 
-    void aTaskIsNoticedHoweverItIsDone_data() {
+    void detectsEquivalentCommandsAsTaskCompletion_data() {
         QTest::addColumn<QString>("task");
         QTest::addColumn<QString>("given");
         QTest::addColumn<bool>("done");
@@ -140,48 +140,48 @@ private slots:
         add("poweroff of the leader", "  poweroff leader\n", "poweroff leader", true);
         add("any follower", "  kill any followers\n", "kill 2", true);
     }
-    void aTaskIsNoticedHoweverItIsDone() {
+    void detectsEquivalentCommandsAsTaskCompletion() {
         QFETCH(QString, task);
         QFETCH(QString, given);
         QFETCH(bool, done);
-        Runner r = taught(taskOf(task.toStdString()));
+        Runner r = startLesson(taskOf(task.toStdString()));
         r.continueLesson();
         r.step();
         QVERIFY(r.lessonPosition().stage == Stage::Task);
         for (const QString& command : given.split('|'))
-            give(r, command.toStdString());
+            execute(r, command.toStdString());
         QCOMPARE(r.lessonPosition().stage == Stage::Playing, done);
     }
 
-    void aTaskDoneBeforeTheGuessCounts() {
-        Runner r = taught(taskOf("  client amy at 1\n  client amy: create /hello \"a\"\n"));
-        give(r, "client eve at 1");
-        give(r, "client eve: create /hello \"b\"");
+    void countsTaskDoneBeforeAnswering() {
+        Runner r = startLesson(taskOf("  client amy at 1\n  client amy: create /hello \"a\"\n"));
+        execute(r, "client eve at 1");
+        execute(r, "client eve: create /hello \"b\"");
         QVERIFY(r.lessonPosition().stage == Stage::Question);
         r.continueLesson();
         r.step();
         QVERIFY(r.lessonPosition().stage == Stage::Explanation);  // the run needs no time to show the answer
     }
 
-    void theHolderOfTheLockIsKnownByItsName() {
-        Runner r = taught("expect leader\nrecipe lock /l\nwait 2s\n" + Question +
-                          "task \"T\"\n  kill holder\nexpect leader\nexplain \"E\"\n");
+    void resolvesLockHolderToClientName() {
+        Runner r = startLesson("expect leader\nrecipe lock /l\nwait 2s\n" + Question +
+                               "task \"T\"\n  kill holder\nexpect leader\nexplain \"E\"\n");
         const std::string holder = r.simulator().lockHolder();
         QVERIFY(!holder.empty());
         r.continueLesson();
         r.step();
         QVERIFY(r.lessonPosition().task == std::vector<std::string>{"kill client " + holder});
-        give(r, "kill client " + holder);
+        execute(r, "kill client " + holder);
         QVERIFY(r.lessonPosition().stage == Stage::Playing);
     }
 
-    void onlyWhatIsMissingIsDoneForThePupil() {
-        Runner r = taught("ensemble zab replicas=5\n" + taskOf("  kill 1\n  kill 2,3\n"));
+    void doTaskPerformsOnlyRemainingCommands() {
+        Runner r = startLesson("ensemble zab replicas=5\n" + taskOf("  kill 1\n  kill 2,3\n"));
         r.continueLesson();
         r.step();
-        give(r, "kill 1");
+        execute(r, "kill 1");
         QVERIFY(r.lessonPosition().task == std::vector<std::string>{"kill 2,3"});
-        give(r, "kill 3");
+        execute(r, "kill 3");
         QVERIFY(r.lessonPosition().task == std::vector<std::string>{"kill 2"});
         r.doTask();
         QVERIFY(r.lessonPosition().stage == Stage::Playing);
@@ -189,45 +189,45 @@ private slots:
     }
 
     /// Each in the stage that its name tells.
-    void anotherFaultEndsTheLessonAtOnce_data() {
+    void unrelatedFaultFailsLessonImmediately_data() {
         QTest::addColumn<int>("steps");
         QTest::newRow("asked") << 0;
         QTest::newRow("task") << 1;
         QTest::newRow("playing") << 2;
     }
-    void anotherFaultEndsTheLessonAtOnce() {
+    void unrelatedFaultFailsLessonImmediately() {
         QFETCH(int, steps);
-        Runner r = taught(taskOf("  kill 3\n"));
+        Runner r = startLesson(taskOf("  kill 3\n"));
         if (steps > 0) {
             r.continueLesson();
             r.step();
         }
-        if (steps > 1) give(r, "kill 3");
-        give(r, "kill 1");
+        if (steps > 1) execute(r, "kill 3");
+        execute(r, "kill 1");
         QVERIFY(r.lessonPosition() == (LessonPosition{1, Stage::Failed}));
         r.runUntil(VirtualTime::ofMs(60000));
         QVERIFY(r.lessonPosition().stage == Stage::Failed);
     }
 
     /// The next page would tell of an ensemble that is not there. It can be played again.
-    void aFaultAfterTheExplanationEndsTheLessonAtTheNextPage() {
+    void faultAfterExplanationFailsNextPage() {
         const std::string next = Question + "expect leader\nexplain \"F\"\nrestart 1\n";
-        Runner r = taught(Begun + Question + "expect leader\nexplain \"E\"\nkill 1\n" + next);
+        Runner r = startLesson(Preamble + Question + "expect leader\nexplain \"E\"\nkill 1\n" + next);
         r.continueLesson();
         r.step();
-        give(r, "kill 2");
+        execute(r, "kill 2");
         QVERIFY(r.lessonPosition() == (LessonPosition{1, Stage::Explanation}));
         r.continueLesson();
         QVERIFY(r.lessonPosition() == (LessonPosition{2, Stage::Failed}));
     }
 
-    void aFaultAfterTheLastExplanationChangesNothing() {
-        Runner r = taught(taskOf("  kill 1\n") + "restart 1\n");
+    void ignoresFaultAfterLastExplanation() {
+        Runner r = startLesson(taskOf("  kill 1\n") + "restart 1\n");
         r.continueLesson();
         r.step();
         r.doTask();
         r.runUntil(VirtualTime::ofMs(60000));
-        give(r, "restart 1");
+        execute(r, "restart 1");
         r.continueLesson();
         QVERIFY(r.lessonPosition() == (LessonPosition{1, Stage::Finished}));
     }
@@ -235,10 +235,10 @@ private slots:
     void limitsTheStepsBeforeAQuestion() {
         const std::string page = Question + "expect leader\nexplain \"E\"\n";
         const std::string limit = "the run exceeds the limit of 200000 trace records for the steps before a question";
-        const Runner first = taught("wait 36000s\n" + page);
+        const Runner first = startLesson("wait 36000s\n" + page);
         QVERIFY(first.lessonPosition().stage == Stage::Failed);
         QCOMPARE(first.failure()->message(), "f:1: " + limit);
-        Runner second = taught(page + "wait 36000s\n" + page);
+        Runner second = startLesson(page + "wait 36000s\n" + page);
         second.continueLesson();
         second.runUntil(VirtualTime::ofMs(10000));
         second.continueLesson();
@@ -246,9 +246,9 @@ private slots:
         QCOMPARE(second.failure()->message(), "f:6: " + limit);
     }
 
-    void aLessonBeginsWithAnyPage() {
+    void startsAtAnyPage() {
         const std::string two = taskOf("  kill 1\n") + "restart 1\n" + Question + "expect leader\nexplain \"F\"\n";
-        const Runner r = taught(two, 2);
+        const Runner r = startLesson(two, 2);
         QVERIFY(r.lessonPosition() == (LessonPosition{2, Stage::Question}));
         QVERIFY(r.simulator().alive(NodeId{1}));
     }

@@ -12,11 +12,11 @@ using namespace qs::scenario;
 
 namespace {
 
-const std::string Begun = "expect leader as L\nclient a at followers\nclient a: create /z\nexpect response a ok\n";
+const std::string Preamble = "expect leader as L\nclient a at followers\nclient a: create /z\nexpect response a ok\n";
 
 /// Why the scenario fails, after a beginning in which L leads and the client `a` has written once; empty: it does not.
 QString failureOf(const std::string& steps) {
-    const auto parsed = parse(Begun + steps, "f");
+    const auto parsed = parse(Preamble + steps, "f");
     if (!parsed) return QString::fromStdString(parsed.error().message());
     const Outcome o = run(*parsed);
     return o.failure ? QString::fromStdString(o.failure->message()) : QString();
@@ -27,7 +27,7 @@ QString failureOf(const std::string& steps) {
 class TestScenarioEvents : public QObject {
     Q_OBJECT
 private slots:
-    void stepsThatAreMet_data() {
+    void stepSucceeds_data() {
         QTest::addColumn<QString>("steps");
         const auto add = [](const char* name, const char* steps) { QTest::newRow(name) << QString(steps); };
         add("multi operation is committed",
@@ -59,13 +59,13 @@ private slots:
         add("the followers return to LOOKING", "kill leader\non followers looking within 9s\n");
         add("the leader died, after narration", "kill leader\nsay \"It is gone.\"\non leader died within 1s\n");
     }
-    void stepsThatAreMet() {
+    void stepSucceeds() {
         QFETCH(QString, steps);
         QCOMPARE(failureOf(steps.toStdString()), QString());
     }
 
     /// A refused multi changes nothing, so it is about no path.
-    void aRefusedMultiCommitsNoPath() {
+    void failedMultiCommitsNoPath() {
         const QString failure = failureOf(
             "client a: multi create /a; delete /none\n"
             "expect response a NoNode\n"
@@ -73,13 +73,13 @@ private slots:
         QVERIFY2(failure.contains("/a was not committed after 1s"), qPrintable(failure));
     }
 
-    void aFollowerIsNotTheLeaderThatDied() {
+    void followerCrashDoesNotMatchLeaderDied() {
         const QString failure = failureOf("kill follower\non leader died within 1s\n");
         QVERIFY2(failure.contains("no `died` event"), qPrintable(failure));
     }
 
     /// Waits that add up to more than a run may last fail, at once and long before the virtual time overflows.
-    void aRunHasAnEnd() {
+    void limitsRunDuration() {
         std::string waits = "kill all\n";
         for (int i = 0; i < 11; ++i)
             waits += "wait 86400000s\n";
@@ -91,15 +91,15 @@ private slots:
     }
 
     /// The longest tick that a scenario may name, and the shortest one, leave room for sessions.
-    void aClientHasASessionAtEachTick_data() {
+    void clientGetsSessionAtExtremeTicks_data() {
         QTest::addColumn<QString>("tick");
         QTest::newRow("longest") << "86400s";
         QTest::newRow("shortest") << "20ms";
     }
-    void aClientHasASessionAtEachTick() {
+    void clientGetsSessionAtExtremeTicks() {
         QFETCH(QString, tick);
         const auto parsed =
-            parse("ensemble zab latency=100us fsync=100us tick=" + tick.toStdString() + "\n" + Begun, "f");
+            parse("ensemble zab latency=100us fsync=100us tick=" + tick.toStdString() + "\n" + Preamble, "f");
         QVERIFY(parsed.ok());
         const Outcome o = run(*parsed);
         QCOMPARE(o.failure ? QString::fromStdString(o.failure->message()) : QString(), QString());
@@ -108,7 +108,7 @@ private slots:
 
     /// No leader can last if a message takes longer than half of syncLimit. That is the setting, and no fault of the
     /// protocol. With time enough, a leader that nobody follows would be one.
-    void livenessIsNotPromisedToHurriedTicks() {
+    void livenessIsNotCheckedIfTickIsTooShort() {
         const auto liveness = [](const char* setting) {
             const Outcome o = run(*parse(std::string("ensemble zab ") + setting + "\nwait 100s\n", "f"));
             for (const auto& check : o.checks)

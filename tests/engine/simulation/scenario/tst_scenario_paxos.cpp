@@ -21,7 +21,7 @@ Scenario read(const std::string& text) {
 class TestScenarioPaxos : public QObject {
     Q_OBJECT
 private slots:
-    void stepsThatFail_data() {
+    void reportsFailingStep_data() {
         QTest::addColumn<QString>("steps");
         QTest::addColumn<QString>("reason");
         const auto add = [](const char* steps, const char* reason) { QTest::newRow(steps) << steps << reason; };
@@ -33,7 +33,7 @@ private slots:
         add("propose P1 tea\nkill P1\nrestart P1\npropose P1 tea\nexpect ballots >= 2 within 1s\n",
             "only 1 ballots were started after 1s");
     }
-    void stepsThatFail() {
+    void reportsFailingStep() {
         QFETCH(const QString, steps);
         QFETCH(const QString, reason);
         const Outcome o = run(read("ensemble paxos\n" + steps.toStdString()));
@@ -43,18 +43,18 @@ private slots:
     }
 
     /// Two proposers without back-off obstruct each other until their own nodes know what is chosen.
-    void replicasThatKnowComeToRest() {
+    void trafficStopsOnceValueIsLearned() {
         Runner runner(read("ensemble paxos replicas=5 backoff=none\npropose 1 tea\npropose 2 coffee\nwait 60s\n"));
         runner.run();
-        NodeSet knowing;
+        NodeSet learned;
         VirtualTime last;
         for (const trace::Record& r : runner.takeBatch().records) {
-            if (trace::as<trace::ValueLearned>(r)) knowing.insert(r.node);
+            if (trace::as<trace::ValueLearned>(r)) learned.insert(r.node);
             if (trace::as<trace::BallotStarted>(r))
-                QVERIFY2(!knowing.contains(r.node), qPrintable(QString::number(r.seq)));
+                QVERIFY2(!learned.contains(r.node), qPrintable(QString::number(r.seq)));
             if (trace::as<trace::MessageSent>(r)) last = r.at;
         }
-        QCOMPARE(knowing.size(), 5);
+        QCOMPARE(learned.size(), 5);
         QVERIFY2(last < VirtualTime::ofMs(1000), formatDuration(last).c_str());
     }
 

@@ -60,7 +60,7 @@ private slots:
         }
     }
 
-    void sameScenarioSameBytes() {
+    void isDeterministic() {
         const Outcome a = run(read(Writes));
         const Outcome b = run(read(Writes));
         QVERIFY(a.trace == b.trace);
@@ -70,7 +70,7 @@ private slots:
         QVERIFY(run(other).trace != a.trace);
     }
 
-    void stepByStepIsTheSameAsAtOnce() {
+    void timeSlicedRunMatchesSingleRun() {
         Runner whole(read(Writes));
         whole.run();
         Runner slices(read(Writes));
@@ -82,7 +82,7 @@ private slots:
         QCOMPARE(slices.transcript(), whole.transcript());
     }
 
-    void eventByEventIsTheSameAsAtOnce() {
+    void singleSteppedRunMatchesSingleRun() {
         Runner whole(read(Writes));
         whole.run();
         Runner events(read(Writes));
@@ -98,40 +98,40 @@ private slots:
 
     /// Time goes on after a text, until the scenario says or does something again. Then it stands until the text is
     /// read. The run is the same as without readers.
-    void aTextIsReadBeforeTheNextStep() {
-        const char* const said =
+    void pausesUntilNarrationIsRead() {
+        const char* const narrated =
             "expect leader as A\nsay first\nafter 300ms kill A\nsay second\nsay third\n"
             "expect leader not A\nrestart A\nexpect converged\n";
-        Runner whole(read(said));
+        Runner whole(read(narrated));
         whole.run();
-        Runner patient(read(said));
-        patient.setPauseOnNarration(true);
+        Runner pausing(read(narrated));
+        pausing.setPauseOnNarration(true);
         QStringList texts;
-        while (!patient.finished()) {
-            while (!patient.finished() && patient.step())
+        while (!pausing.finished()) {
+            while (!pausing.finished() && pausing.step())
                 continue;
-            if (!patient.isPaused()) continue;
-            const VirtualTime stood = patient.simulator().now();
-            patient.runUntil(stood + VirtualTime::ofMs(5000));
-            QCOMPARE(patient.simulator().now().us, stood.us);
-            QVERIFY(!patient.nextAt());
-            texts << QString::fromStdString(patient.unreadNarration()->text);
-            patient.markRead();
+            if (!pausing.isPaused()) continue;
+            const VirtualTime pausedAt = pausing.simulator().now();
+            pausing.runUntil(pausedAt + VirtualTime::ofMs(5000));
+            QCOMPARE(pausing.simulator().now().us, pausedAt.us);
+            QVERIFY(!pausing.nextAt());
+            texts << QString::fromStdString(pausing.unreadNarration()->text);
+            pausing.markRead();
         }
         QCOMPARE(texts, (QStringList{u"first"_qs, u"second"_qs, u"third"_qs}));
-        QCOMPARE(patient.transcript(), whole.transcript());
-        QCOMPARE(bytesOf(patient), bytesOf(whole));
+        QCOMPARE(pausing.transcript(), whole.transcript());
+        QCOMPARE(bytesOf(pausing), bytesOf(whole));
     }
 
     /// With disks or messages so slow that no leader can last, or no write can be answered in time, nothing is
     /// promised.
-    void slowDisksAndMessagesBreakNoPromise_data() {
+    void slowDisksAndMessagesViolateNoInvariant_data() {
         QTest::addColumn<QString>("settings");
         for (const char* settings :
              {"fsync=3s", "fsync=40s", "fsync=300ms tick=50ms", "fsync=3s initLimit=100", "latency=70ms tick=50ms"})
             QTest::newRow(settings) << settings;
     }
-    void slowDisksAndMessagesBreakNoPromise() {
+    void slowDisksAndMessagesViolateNoInvariant() {
         QFETCH(const QString, settings);
         Runner r(read("ensemble zab " + settings.toStdString() +
                       "\nwait 1s\nclient a at all\nrepeat 9 client a: create -s /a\nwait 1000s\n"
@@ -141,7 +141,7 @@ private slots:
     }
 
     /// A step that names what is not there would be met for ever.
-    void aStepAboutNobodyFails() {
+    void failsOnUnknownClient() {
         const Outcome o = run(read("expect leader\nexpect responses ghost SessionExpired\n"));
         QVERIFY(o.failure);
         QCOMPARE(o.failure->message(), std::string("f.scenario:2: client ghost has not sent any requests"));
@@ -159,7 +159,7 @@ private slots:
         QCOMPARE(arrived, 0);
     }
 
-    void aStepOfEventsAndTheSourceOfCommands() {
+    void recordsEventCountAndSourceOfCommands() {
         Runner r(read("step 100\nby user\nkill 1\nstep\nby scenario\nrestart 1\n"));
         r.run();
         QVERIFY(!r.failure());
@@ -189,7 +189,7 @@ private slots:
         QCOMPARE(rest.records.back().seq, expected.records.back().seq);
     }
 
-    void timeGoesOnAfterTheLastStep() {
+    void timeAdvancesAfterLastStep() {
         Runner r(read("expect leader\n"));
         r.runUntil(VirtualTime::ofMs(4000));
         QVERIFY(r.finished());
@@ -197,7 +197,7 @@ private slots:
         QVERIFY(r.takeBatch().records.back().at.ms() > 3000);
     }
 
-    void runUntilStopsThere() {
+    void runUntilStopsAtGivenTime() {
         Runner r(read("at 3s kill leader\nexpect no leader within 10ms\n"));
         r.runUntil(VirtualTime::ofMs(2999));
         QVERIFY(!r.finished());
@@ -206,7 +206,7 @@ private slots:
         QVERIFY(!r.simulator().leader());
     }
 
-    void whatHappensAtAnInstantComesBeforeTheStepAnchoredToIt() {
+    void eventsPrecedeStepAtSameInstant() {
         // Runs the same ensemble twice, the second time with a step at the very instant of an event.
         Runner plain(read("wait 3s\n"));
         plain.run();
@@ -223,7 +223,7 @@ private slots:
         QCOMPARE(command - more.begin(), sameInstant);
     }
 
-    void failures_data() {
+    void reportsFailingStep_data() {
         QTest::addColumn<QString>("text");
         QTest::addColumn<int>("line");
         QTest::addColumn<QString>("words");
@@ -279,7 +279,7 @@ private slots:
         row("impossible command", "restart 1\n", 1, "restart 1: 1 is running");
         row("leaderless command", "kill leader\n", 1, "there is currently no leader");
     }
-    void failures() {
+    void reportsFailingStep() {
         QFETCH(QString, text);
         QFETCH(int, line);
         QFETCH(QString, words);
@@ -292,7 +292,7 @@ private slots:
     }
 
     /// Test programs show the first line of a failure.
-    void aReportBeginsWithTheFailure() {
+    void reportStartsWithFailure() {
         const auto lines = [](const char* text) {
             const Scenario scenario = read(text);
             Runner r(scenario);
@@ -308,7 +308,7 @@ private slots:
         QVERIFY(good.back().startsWith("ok: "));
     }
 
-    void aReportKeepsNoPassword() {
+    void reportOmitsPassword() {
         const Scenario scenario = read("client nobody: auth digest u:secret\n");
         Runner r(scenario);
         r.run();
@@ -392,7 +392,7 @@ private slots:
         QCOMPARE(run(read(text + "on any acked path=/y within 1s\n")).exitCode, 1);
     }
 
-    void aStarNamesAllZnodesBelow() {
+    void wildcardMatchesDescendants() {
         const std::string text =
             "expect leader as A\nclient x at A\nclient x: create /locks 1\nclient x: create /locks/a-7 1\n";
         const std::string found = "on any committed path=/locks/* within 1s\nexpect committed path=/locks/*\n";
@@ -401,7 +401,7 @@ private slots:
         QCOMPARE(run(read(text + "on any committed path=/lock* within 1s\n")).exitCode, 1);
     }
 
-    void onByZxid() {
+    void onMatchesZxid() {
         const std::string text = "expect leader as A\nclient x at A\nclient x: create /x 1\n";
         QCOMPARE(run(read(text + "on any committed path=/x zxid=1:2 within 1s\n")).exitCode, 0);
         QCOMPARE(run(read(text + "on any committed path=/x zxid=1:3 within 1s\n")).exitCode, 1);
@@ -414,7 +414,7 @@ private slots:
         QCOMPARE(QString::fromStdString(o.failure ? o.failure->message() : ""), QString());
     }
 
-    void manyLinesOfAKindAreCountedNotWritten() {
+    void transcriptOmitsRepetitiveLines() {
         const Outcome o =
             run(read("expect leader as A\n"
                      "client x at A\n"

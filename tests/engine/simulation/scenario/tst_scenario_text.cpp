@@ -81,7 +81,7 @@ const char* const Everything =
 class TestScenarioText : public QObject {
     Q_OBJECT
 private slots:
-    void anEnsembleLineStandsForItself() {
+    void ensembleLineRoundTrips() {
         sim::SimulatorConfig config;
         config.voters = 5;
         config.finalizeWait = {};
@@ -107,7 +107,7 @@ private slots:
             QCOMPARE(refused.error().message(), std::string(error));
         }
     }
-    void anEnsembleLineOfPaxosStandsForItself() {
+    void paxosEnsembleLineRoundTrips() {
         for (const char* line :
              {"ensemble paxos", "ensemble paxos replicas=5 backoff=fixed retry=1s",
               "ensemble paxos proposers=3 acceptors=5 learners=0 seed=7 variant=ignore-accepted backoff=none"}) {
@@ -121,13 +121,13 @@ private slots:
         }
     }
     /// The tables in GRAMMAR.md name every setting of the ensemble line, with its default.
-    void grammarNamesEachSettingAndItsDefault_data() {
+    void grammarListsEachSettingWithDefault_data() {
         QTest::addColumn<QString>("protocol");
         QTest::newRow("zab") << "zab";
         QTest::newRow("paxos") << "paxos";
         QTest::newRow("eventual") << "eventual";
     }
-    void grammarNamesEachSettingAndItsDefault() {
+    void grammarListsEachSettingWithDefault() {
         QFETCH(const QString, protocol);
         const QString ensemble = "ensemble " + protocol;
         QFile file(QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/GRAMMAR.md"));
@@ -158,7 +158,7 @@ private slots:
         QCOMPARE(named, known);
     }
 
-    void header() {
+    void parsesHeader() {
         const auto s = parse(Everything, "f");
         QVERIFY2(s.ok(), message(Everything).toUtf8());
         QCOMPARE(s->name.text, std::string("All of it: \"quoted\", \xe4\xbd\xa0\xe5\xa5\xbd"));
@@ -175,7 +175,7 @@ private slots:
         QCOMPARE(s->config.syncLimit, 9);
     }
 
-    void steps() {
+    void parsesSteps() {
         const auto s = parse("at 3s kill 2\nafter 5ms heal all\non 1 logged path=/x\n  say \"now\"\nverify\n", "f");
         QVERIFY(s.ok());
         On logged;
@@ -200,7 +200,7 @@ private slots:
         QCOMPARE(verify.checks, (std::vector<std::string>{"Z-03", "S-01", "Z-08"}));
     }
 
-    void linesMayEndInCrLf() { QCOMPARE(message("wait 1s\r\nverify\r\n"), QString("no error")); }
+    void acceptsCrLf() { QCOMPARE(message("wait 1s\r\nverify\r\n"), QString("no error")); }
 
     void parseFormatParseIsIdentity() {
         const auto first = parse(Everything, "f");
@@ -225,7 +225,7 @@ private slots:
         QVERIFY(second->steps == first->steps);
     }
 
-    void settingsReplaceParameters() {
+    void settingsOverrideParameters() {
         const char* text = "param n=3\nensemble zab replicas=$n\nkill $n\n";
         const auto asWritten = parse(text, "f");
         QVERIFY(asWritten.ok());
@@ -239,7 +239,7 @@ private slots:
         QCOMPARE(QString::fromStdString(unknown.error().message()), QString("f: cannot set unknown parameter \"m\""));
     }
 
-    void everyBranchIsAFutureOfItsOwn() {
+    void expandsEachBranchToSeparateScenario() {
         const auto s = parse("wait 1s\nbranch a\n  kill 1\nbranch b\n  kill 2\nverify\n", "f");
         QVERIFY(s.ok());
         const auto all = expandBranches(*s);
@@ -250,7 +250,7 @@ private slots:
         QVERIFY(std::holds_alternative<Verify>(all[1].steps[2].action));
     }
 
-    void textsHaveATranslation() {
+    void parsesTranslations() {
         const auto s = parse("scenario X zh_CN Y\nsay a zh_CN b\nsay c\nbranch d zh_CN e\nbranch f\n", "f");
         QVERIFY(s.ok());
         QVERIFY(s->steps[0].action == Action(Say{{"a", "b"}}));
@@ -260,7 +260,7 @@ private slots:
         QVERIFY(all[1].name == (BilingualText{"X: f", "Y：f"}));
     }
 
-    void aVerbIsNoText() {
+    void rejectsQuotedKeyword() {
         for (const char* text : {"\"wait\" 1s\n", "\"kill\" 1\n", "at 1s \"after\" 2s\n"})
             QVERIFY2(!parse(text, "f").ok(), text);
     }
@@ -406,18 +406,18 @@ private slots:
         QCOMPARE(message(text.toStdString()), error);
     }
 
-    void hugeTextIsRefused() {
+    void rejectsOversizedText() {
         QCOMPARE(message(std::string(MaxScenarioBytes + 1, '#')),
                  QString("f.scenario: a scenario must not exceed 256 MiB"));
     }
 
-    void aByteOrderMarkIsSkipped() {
+    void skipsByteOrderMark() {
         QCOMPARE(message("\xef\xbb\xbfwait 1s\n"), QString("no error"));
         QCOMPARE(message("wait 1s\n\xef\xbb\xbfwait 1s\n").section(':', 0, 2), QString("f.scenario:2:1"));
     }
 
     /// A name ends before a character that no name has.
-    void aParameterEndsWithItsName() {
+    void parameterEndsAtNonNameCharacter() {
         const auto s = parse("param A=1\nparam N=7\ncut $A->2\nclient a: create /job-$N-part\n", "f");
         QVERIFY2(s.ok(), s ? "" : s.error().message().c_str());
         QCOMPARE(std::get<Do>(s->steps[0].action).text, std::string("cut 1->2"));
@@ -431,7 +431,7 @@ private slots:
         QCOMPARE(std::get<Do>(s->steps[1].action).text, std::string("client a: set /x \"\""));
     }
 
-    void manyTimesInOneLine() {
+    void parsesManyTimePrefixesOnOneLine() {
         std::string line;
         for (int i = 0; i < 200'000; ++i)
             line += "at 0s ";
@@ -440,7 +440,7 @@ private slots:
         QCOMPARE(s->steps.size(), std::size_t{200'001});
     }
 
-    void limitsWhatAFileExpandsTo() {
+    void limitsExpandedSize() {
         const auto params = [](int count) {  // The last value has 10^count bytes.
             std::string out = "param p1=0123456789\n";
             for (int i = 2; i <= count; ++i) {
@@ -472,7 +472,7 @@ private slots:
             message("ensemble eventual antiEntropy=1us\nverify\n").contains("antiEntropy must be a duration from 1ms"));
     }
 
-    void utf8() {
+    void detectsInvalidUtf8() {
         QVERIFY(!findInvalidUtf8("plain, \xc3\xa9, \xe4\xbd\xa0, \xf0\x9f\x98\x80"));
         QCOMPARE(findInvalidUtf8("ab\x80").value(), 2U);
         QCOMPARE(findInvalidUtf8("\xc0\xaf").value(), 0U);          // overlong

@@ -13,12 +13,12 @@ using namespace qs::sim;
 namespace {
 
 /// A Lab with a leader, to whose node 1 the program `billing` is connected.
-struct Bench {
+struct Fixture {
     Simulator simulator{SimulatorConfig{}};
     const ConnectionId connection{1};
 
-    Bench() {
-        pass(3000);
+    Fixture() {
+        advance(3000);
         connect(connection, "billing");
     }
     void connect(ConnectionId id, const std::string& name) {
@@ -27,7 +27,7 @@ struct Bench {
         executeExternal(command::ConnectionOpen{id, NodeId{1}});
         executeExternal(command::NameClient{id, name});
         executeExternal(command::ConnectionSend{id, codec::encodeConnectRequest(request)});
-        pass(200);
+        advance(200);
         simulator.takeClientOutput();
     }
     void executeExternal(const command::Command& command) {
@@ -37,16 +37,16 @@ struct Bench {
         executeExternal(command::ConnectionSend{connection, codec::encodeRequest(xid, request)});
     }
     QString execute(const std::string& text) {
-        const auto said = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
-        return QString::fromStdString(said ? "ok " + said->english : said.error().text.english);
+        const auto result = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
+        return QString::fromStdString(result ? "ok " + result->english : result.error().text.english);
     }
     void run(std::initializer_list<std::string> commands) {
         for (const std::string& each : commands) {
-            const QString said = execute(each);
-            QVERIFY2(said.startsWith("ok "), qPrintable(said));
+            const QString result = execute(each);
+            QVERIFY2(result.startsWith("ok "), qPrintable(result));
         }
     }
-    void pass(std::int64_t ms) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(ms)); }
+    void advance(std::int64_t ms) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(ms)); }
     /// The numbers of the requests whose answers have reached the program, in order.
     QList<int> receivedXids() {
         codec::FrameReader frames;
@@ -72,65 +72,65 @@ class TestClientFaults : public QObject {
     Q_OBJECT
 private slots:
     void healPreservesResponseOrder() {
-        Bench b;
+        Fixture b;
         b.send(1, tree::CreateRequest{"/y", tree::Data(""), *tree::openAcl()});
         b.run({"cut client billing"});
         b.send(2, codec::GetDataRequest{"/y"});
-        b.pass(500);
+        b.advance(500);
         QCOMPARE(b.receivedXids(), QList<int>());
         QCOMPARE(b.execute("heal all"), "ok healed");
         QCOMPARE(b.receivedXids(), (QList{1, 2}));
     }
 
-    void aCutAndAFrozenNodeKeepTheOrderOfWrites() {
-        Bench b;
+    void cutAndFrozenNodePreserveWriteOrder() {
+        Fixture b;
         b.run({"client ada at 1", "client ada: create /a 0"});
-        b.pass(500);
+        b.advance(500);
         b.run({"cut client ada", "client ada: set /a 1"});
-        b.pass(20);
+        b.advance(20);
         b.run({"freeze 1", "client ada: set /a 2"});
-        b.pass(20);
+        b.advance(20);
         b.run({"heal client ada", "thaw 1"});
-        b.pass(500);
+        b.advance(500);
         QCOMPARE(b.successes(), (QList{true, true, true}));
         QVERIFY(!b.simulator.activity().any());
     }
 
     void cutAndFrozenClientPreserveResponseOrder() {
-        Bench b;
+        Fixture b;
         b.run({"client ada at 1"});
-        b.pass(500);
+        b.advance(500);
         b.run({"client ada: get /", "client ada: create /a 0", "freeze client ada"});
-        b.pass(5);
+        b.advance(5);
         b.run({"cut client ada"});
-        b.pass(200);
+        b.advance(200);
         b.run({"thaw client ada", "heal client ada"});
-        b.pass(200);
+        b.advance(200);
         QCOMPARE(b.successes(), (QList{true, true}));
     }
 
-    void theEndOfADelayConcernsWhatIsUnderWay() {
-        Bench b;
+    void removingDelayAffectsMessagesInFlight() {
+        Fixture b;
         b.run({"delay client billing 1s"});
         b.send(1, codec::GetDataRequest{"/"});
-        b.pass(1500);
+        b.advance(1500);
         b.send(2, codec::GetDataRequest{"/"});
         b.run({"delay client billing ok"});
         b.send(3, codec::GetDataRequest{"/"});
         QCOMPARE(b.receivedXids(), (QList{1, 2, 3}));
     }
 
-    void aShorterDelayConcernsWhatIsUnderWay() {
-        Bench b;
+    void shorterDelayAffectsMessagesInFlight() {
+        Fixture b;
         b.run({"client ada at 1"});
-        b.pass(500);
+        b.advance(500);
         b.run({"delay client ada 60s", "client ada: get /", "client ada: get /", "delay client ada 10ms"});
-        b.pass(22);
+        b.advance(22);
         QCOMPARE(b.successes(), (QList{true, true}));
     }
 
-    void aProgramThatIsAwayIsStillAClient() {
-        Bench b;
+    void disconnectedExternalClientKeepsItsName() {
+        Fixture b;
         b.run({"drop client billing"});
         QVERIFY(!b.simulator.hasClient("billing"));
         QCOMPARE(b.execute("drop client billing"), "client billing is not connected");
@@ -140,31 +140,31 @@ private slots:
         b.connect(ConnectionId{3}, "other");
         QCOMPARE(b.execute("name conn 3 billing"), "a different client named billing already exists");
         b.run({"expire client billing"});
-        b.pass(200);
+        b.advance(200);
         QCOMPARE(b.execute("expire client billing"), "client billing does not exist");
     }
 
-    void aNewSessionTakesTheNameFromAnOlderOne() {
-        Bench b;
+    void newSessionTakesNameFromOlderSession() {
+        Fixture b;
         b.connect(ConnectionId{3}, "billing");
         b.run({"expire client billing"});
-        b.pass(200);
-        const auto heard = b.simulator.takeClientOutput();
-        QVERIFY(heard.size() == 1 && heard[0].connection == ConnectionId{3} && heard[0].closed);
+        b.advance(200);
+        const auto output = b.simulator.takeClientOutput();
+        QVERIFY(output.size() == 1 && output[0].connection == ConnectionId{3} && output[0].closed);
         QVERIFY(!b.simulator.nameUsage("billing").isExternal);
     }
 
-    void aConnectionThatHasEndedIsForgotten() {
-        Bench b;
+    void forgetsClosedConnection() {
+        Fixture b;
         b.run({"kill 1"});
         QCOMPARE(b.execute("name conn 1 ghost"), b.execute("name conn 99 ghost"));
-        b.pass(1);
+        b.advance(1);
         b.run({"conn 3 open 2", "conn 1 open 2"});
     }
 
     /// The program tries another node, and is to have its name there.
-    void aConnectionThatItsClientHasLeftHoldsNoName() {
-        Bench b;
+    void connectionClosedByClientReleasesName() {
+        Fixture b;
         b.run({"freeze 2", "conn 3 open 2", "name conn 3 other"});
         QVERIFY(b.simulator.nameUsage("other").isExternal);
         b.run({"conn 3 close"});

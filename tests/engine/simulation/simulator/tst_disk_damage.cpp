@@ -23,21 +23,21 @@ void run(Simulator& simulator, const std::string& text) {
     if (!response) qFatal("refused: %s: %s", text.c_str(), response.error().message().c_str());
 }
 
-void pass(Simulator& simulator, std::int64_t millis) {
+void advance(Simulator& simulator, std::int64_t millis) {
     simulator.runUntil(simulator.now() + ms(millis));
 }
 
 /// Returns a Lab with three replicas that hold ten znodes.
-Simulator used(std::uint64_t seed, std::size_t snapCount = 1000) {
+Simulator populated(std::uint64_t seed, std::size_t snapCount = 1000) {
     SimulatorConfig c;
     c.seed = seed;
     c.snapCount = snapCount;
     Simulator simulator(c);
-    pass(simulator, 3000);
+    advance(simulator, 3000);
     run(simulator, "client x at all");
     for (int i = 0; i < 10; ++i)
         run(simulator, "client x: create -s /n- 0123456789");
-    pass(simulator, 1000);
+    advance(simulator, 1000);
     return simulator;
 }
 
@@ -54,7 +54,7 @@ int count(Simulator& simulator) {
 class TestDiskDamage : public QObject {
     Q_OBJECT
 private slots:
-    void aDamagedDiskIsRefusedOrHarmless_data() {
+    void corruptDiskIsRejectedOrHarmless_data() {
         QTest::addColumn<QString>("damage");
         QTest::addColumn<bool>("everRefused");
         QTest::newRow("garbage") << "garbage" << true;
@@ -64,12 +64,12 @@ private slots:
         QTest::newRow("tail") << "tail" << false;
         QTest::newRow("wipe") << "wipe" << false;
     }
-    void aDamagedDiskIsRefusedOrHarmless() {
+    void corruptDiskIsRejectedOrHarmless() {
         QFETCH(QString, damage);
         QFETCH(bool, everRefused);
         int refused = 0;
         for (std::uint64_t seed = 1; seed <= 12; ++seed) {
-            Simulator simulator = used(seed);
+            Simulator simulator = populated(seed);
             QVERIFY(!attempt(simulator, "disk 2 " + damage.toStdString()).ok());  // node 2 is alive
             run(simulator, "kill 2");
             simulator.takeBatch();
@@ -77,7 +77,7 @@ private slots:
             QCOMPARE(count<trace::DiskDamaged>(simulator), 1);
             const bool started = attempt(simulator, "restart 2").ok();
             QCOMPARE(started, simulator.alive(NodeId{2}));
-            pass(simulator, 8000);
+            advance(simulator, 8000);
             if (!simulator.alive(NodeId{2})) {
                 ++refused;
                 QVERIFY(!simulator.canStart(NodeId{2}));
@@ -89,8 +89,8 @@ private slots:
         QCOMPARE(refused > 0, everRefused);
     }
 
-    void aSpoiledTailIsADiskThatLost() {
-        Simulator simulator = used(1);
+    void corruptTailIsReportedAsDataLoss() {
+        Simulator simulator = populated(1);
         run(simulator, "kill 2");
         run(simulator, "disk 2 tail");
         simulator.takeBatch();
@@ -99,11 +99,11 @@ private slots:
     }
 
     /// Of a group, only the disks are damaged for which it is possible.
-    void aGroupIsDamagedWhereItCanBe() {
-        Simulator simulator = used(9);
+    void groupCorruptionSkipsIneligibleDisks() {
+        Simulator simulator = populated(9);
         run(simulator, "kill 2");
         run(simulator, "client x: create /last");
-        pass(simulator, 1000);
+        advance(simulator, 1000);
         const std::string rot = "rot zxid=" + toString(simulator.treeOf(simulator.leader())->lastZxid());
         const auto alive = attempt(simulator, "disk all " + rot);
         QCOMPARE(alive.error().text.english,
@@ -115,54 +115,54 @@ private slots:
         QCOMPARE(attempt(simulator, "disk any all not 1 tail")->english, std::string("corrupted the disk on 2"));
     }
 
-    void swappedDisks() {
-        Simulator simulator = used(3);
+    void recoversFromSwappedDisks() {
+        Simulator simulator = populated(3);
         run(simulator, "kill 1,2");
         QVERIFY(!attempt(simulator, "disk 1 swap 3").ok());  // node 3 is alive
         QVERIFY(!attempt(simulator, "disk 1 swap 1").ok());
         run(simulator, "disk 1 swap 2");
         run(simulator, "restart 1,2");
-        pass(simulator, 8000);
+        advance(simulator, 8000);
         QVERIFY(simulator.serving(NodeId{1}) && simulator.serving(NodeId{2}));
     }
 
-    void withoutFilesTheNextLogCannotBegin() {
-        Simulator simulator = used(4, 5);
+    void logRollFailsWithoutFileDescriptors() {
+        Simulator simulator = populated(4, 5);
         run(simulator, "disk 2 nofiles");
         for (int i = 0; i < 20; ++i)
             run(simulator, "client x: create -s /n- 0123456789");
-        pass(simulator, 2000);
+        advance(simulator, 2000);
         QVERIFY(!simulator.alive(NodeId{2}));
         run(simulator, "disk 2 ok");
         run(simulator, "restart 2");
-        pass(simulator, 8000);
+        advance(simulator, 8000);
         QVERIFY(simulator.serving(NodeId{2}));
     }
 
-    void aShortWriteTakesTwoOperations() {
-        Simulator simulator = used(5);
+    void shortWriteTakesTwoOperations() {
+        Simulator simulator = populated(5);
         run(simulator, "disk 2 short");
         run(simulator, "disk 2 crash 3");  // the two of a write, and its sync
         run(simulator, "client x: create /a 0123456789");
-        pass(simulator, 1000);
+        advance(simulator, 1000);
         QVERIFY(simulator.alive(NodeId{2}));
         run(simulator, "client x: create /b 0123456789");
-        pass(simulator, 1000);
+        advance(simulator, 1000);
         QVERIFY(!simulator.alive(NodeId{2}));
     }
 
     /// The disk writes in pieces. If the process dies between two of them, a torn record is left.
-    void aShortWriteCanBeTheLast() {
+    void crashDuringShortWriteTearsRecord() {
         int torn = 0;
         for (int operations = 0; operations < 8; ++operations) {
-            Simulator simulator = used(5);
+            Simulator simulator = populated(5);
             run(simulator, "disk 2 short");
             run(simulator, "disk 2 crash " + std::to_string(operations));
             for (int i = 0; i < 5; ++i) {
                 run(simulator, "client x: create -s /n- 0123456789");
-                pass(simulator, 100);  // so that each znode is a write of its own
+                advance(simulator, 100);  // so that each znode is a write of its own
             }
-            pass(simulator, 1500);
+            advance(simulator, 1500);
             QVERIFY(!simulator.alive(NodeId{2}));
             run(simulator, "disk 2 ok");
             simulator.takeBatch();
@@ -171,15 +171,15 @@ private slots:
                 const auto* read = trace::as<trace::DiskRead>(r);
                 if (read && read->torn) ++torn;
             }
-            pass(simulator, 8000);
+            advance(simulator, 8000);
             QVERIFY(simulator.serving(NodeId{2}));
         }
         QVERIFY(torn > 0);
     }
 
-    void aConnectionBreaksBetweenTwoMessages() {
+    void resetsConnectionAfterMessageCount() {
         for (const int messages : {1, 2, 5}) {
-            Simulator simulator = used(6);
+            Simulator simulator = populated(6);
             const std::string leader = toString(simulator.leader());
             const NodeId follower{static_cast<std::uint8_t>(simulator.leader() == NodeId{1} ? 2 : 1)};
             run(simulator, "reset " + leader + "->" + toString(follower) + " after " + std::to_string(messages));
@@ -196,15 +196,15 @@ private slots:
                 }
             }
             QCOMPARE(arrived, messages);
-            pass(simulator, 8000);
+            advance(simulator, 8000);
             QVERIFY(simulator.serving(follower));
         }
     }
 
     /// Each direction counts for itself, and the first one to reach the number breaks the connection.
-    void aConnectionBreaksAfterTheMessagesOfEitherDirection() {
+    void resetCountsEachDirectionSeparately() {
         for (const char* link : {"2<->3", "3<->2"}) {
-            Simulator simulator = used(6);
+            Simulator simulator = populated(6);
             run(simulator, std::string("reset ") + link + " after 4");
             simulator.takeBatch();
             for (int i = 0; i < 10; ++i)
@@ -223,7 +223,7 @@ private slots:
     }
 
     void forgetsClosedExternalConnection() {
-        Simulator simulator = used(7);
+        Simulator simulator = populated(7);
         run(simulator, "conn 7 open 1");
         QVERIFY(!attempt(simulator, "conn 7 open 1").ok());
         run(simulator, "conn 7 close");
@@ -232,15 +232,15 @@ private slots:
 
     /// A simulated client closes its connection when its session has ended, and when the replica is silent for too
     /// long. The replica may die before it notices.
-    void aConnectionClosedByItsClientIsForgotten() {
+    void forgetsConnectionClosedByClient() {
         for (const auto& [cause, then] : {std::pair{"client x: close", "kill 2"}, std::pair{"freeze all", "thaw all"},
                                           std::pair{"freeze all", "kill all"}}) {
-            Simulator simulator = used(8);
+            Simulator simulator = populated(8);
             QVERIFY(!attempt(simulator, "conn 2 open 3").ok());  // the connection of client x
             run(simulator, cause);
-            pass(simulator, 10000);
+            advance(simulator, 10000);
             run(simulator, then);
-            pass(simulator, 1000);
+            advance(simulator, 1000);
             [[maybe_unused]] const auto response = attempt(simulator, "restart all");  // refused if none has died
             QVERIFY2(attempt(simulator, "conn 2 open 3").ok(), then);
         }

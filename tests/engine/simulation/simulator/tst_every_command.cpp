@@ -110,13 +110,13 @@ class TestEveryCommand : public QObject {
     };
 
 private slots:
-    void everyCommandMakesADifference_data() {
+    void everyCommandHasEffect_data() {
         QTest::addColumn<QString>("before");
         QTest::addColumn<QString>("words");
         for (const auto& [before, words] : Commands)
             QTest::newRow(words) << QString(before) << QString(words);
     }
-    void everyCommandMakesADifference() {
+    void everyCommandHasEffect() {
         QFETCH(QString, before);
         QFETCH(QString, words);
         SimulatorConfig config;
@@ -141,7 +141,7 @@ private slots:
     }
 
     /// What cannot make a difference is refused.
-    void aCommandThatDoesNothingIsRefused_data() {
+    void rejectsCommandWithoutEffect_data() {
         QTest::addColumn<QString>("words");
         // The last ones stand for all words of other protocols (command/protocol_words.h).
         for (const char* words : {"clog 1->3 0ms",
@@ -170,7 +170,7 @@ private slots:
                                   "propose 1 tea"})
             QTest::newRow(words) << QString(words);
     }
-    void aCommandThatDoesNothingIsRefused() {
+    void rejectsCommandWithoutEffect() {
         QFETCH(QString, words);
         Simulator simulator{SimulatorConfig{}};
         simulator.runUntil(VirtualTime::ofMs(2000));
@@ -188,7 +188,7 @@ private slots:
     }
 
     /// A disk keeps its faults when it gets another one.
-    void aSlowDiskCanBeFull() {
+    void diskFaultsAccumulate() {
         for (const char* second : {"disk 1 slow 5", "disk 1 short", "disk 1 lying"}) {
             Simulator simulator{SimulatorConfig{}};
             simulator.runUntil(VirtualTime::ofMs(2000));
@@ -199,7 +199,7 @@ private slots:
         }
     }
 
-    void aProposalMakesADifferenceToPaxos() {
+    void proposeHasEffectInPaxos() {
         SimulatorConfig config;
         config.protocol = Protocol::Paxos;
         Simulator simulator(config);
@@ -210,7 +210,7 @@ private slots:
     }
 
     /// A name has no effect of its own: it stands in the command. Paxos has a test of its own.
-    void noCommandIsForgotten() {
+    void coversEveryCommand() {
         std::set<std::size_t> kinds{command::Command(command::NameClient{}).index(),
                                     command::Command(command::Propose{}).index()};
         for (const auto& [before, words] : Commands)

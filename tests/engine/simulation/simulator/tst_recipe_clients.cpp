@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "tests/support/recipe_bench.h"
+#include "tests/support/recipe_fixture.h"
 
 namespace tst_recipe_clients {
 
@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Bench : test::RecipeBench {
+struct Fixture : test::RecipeFixture {
     std::map<std::string, std::vector<std::string>> learned;  ///< what each client has learned, in order
 
     void listen() {
@@ -31,7 +31,7 @@ struct Bench : test::RecipeBench {
 };
 
 /// Lets faults of servers, connections and processes happen for about a minute, and then ends them.
-void harass(Bench& b, std::uint64_t seed) {
+void injectFaults(Fixture& b, std::uint64_t seed) {
     const char* faults[] = {"kill leader",
                             "restart all",
                             "freeze leader",
@@ -51,12 +51,12 @@ void harass(Bench& b, std::uint64_t seed) {
     std::uint64_t state = seed;
     for (int step = 0; step < 40; ++step) {
         state = state * 6364136223846793005ULL + 1442695040888963407ULL;
-        (void)b.tryTo(faults[(state >> 33U) % std::size(faults)]);
+        (void)b.tryCommand(faults[(state >> 33U) % std::size(faults)]);
         b.pass(static_cast<int>((state >> 40U) % 3000));
         b.listen();
     }
     for (const std::string line : {"restart all", "thaw all", "heal all", "thaw client dan"})
-        (void)b.tryTo(line);
+        (void)b.tryCommand(line);
     b.pass(30'000);
     b.listen();
 }
@@ -67,8 +67,8 @@ class TestRecipeClients : public QObject {
     Q_OBJECT
 
 private slots:
-    void a_registry_forgets_a_crashed_service_after_its_timeout() {
-        Bench b;
+    void registryDropsCrashedProviderAfterTimeout() {
+        Fixture b;
         b.executeCommand("recipe registry /services");
         QCOMPARE(b.known("web-1", 2000), u"orders-1 orders-2 orders-3"_s);
         QCOMPARE(b.known("web-2"), u"orders-1 orders-2 orders-3"_s);
@@ -81,8 +81,8 @@ private slots:
         QCOMPARE(b.known("web-2", 1000), u"orders-1 orders-3"_s);
     }
 
-    void a_deleted_entry_comes_back() {
-        Bench b;
+    void providerRecreatesDeletedEntry() {
+        Fixture b;
         b.executeCommand("recipe registry /services");
         b.pass(2000);
         b.executeCommand("client zoe at 1");
@@ -92,8 +92,8 @@ private slots:
     }
 
     /// The entry of a session that the ensemble has not ended yet, as a new leader may find one.
-    void an_entry_of_another_session_is_replaced() {
-        Bench b;
+    void providerReplacesEntryOfOtherSession() {
+        Fixture b;
         b.executeCommand("client zoe at 1");
         b.executeCommand("client zoe: create /services");
         b.executeCommand("client zoe: create -e /services/orders-1 old");
@@ -104,8 +104,8 @@ private slots:
     }
 
     /// A watch tells that something changed, not what, and only once.
-    void a_reader_that_stands_still_misses_values() {
-        Bench b;
+    void frozenReaderMissesIntermediateValues() {
+        Fixture b;
         b.executeCommand("recipe config /config value=blue");
         QCOMPARE(b.known("bob", 2000), u"blue"_s);
         b.executeCommand("freeze client bob");
@@ -117,12 +117,12 @@ private slots:
         for (const char* reader : {"bob", "cem", "dan"})
             QCOMPARE(b.known(reader, 500), u"white"_s);
         QVERIFY(std::ranges::find(b.learned["bob"], "green") == b.learned["bob"].end());
-        QVERIFY(!b.tryTo("recipe config /config value=white").ok());
+        QVERIFY(!b.tryCommand("recipe config /config value=white").ok());
     }
 
     /// Somebody else sets the value. The publisher has not seen that, so its next value is refused at first.
-    void a_publisher_replaces_what_it_has_seen() {
-        Bench b;
+    void publisherRetriesAfterVersionConflict() {
+        Fixture b;
         b.executeCommand("recipe config /config value=blue");
         b.executeCommand("client zoe at 1");
         b.pass(2000);
@@ -133,8 +133,8 @@ private slots:
         QCOMPARE(b.znode("/config").version, 3);
     }
 
-    void an_election_is_won_by_the_next_in_line() {
-        Bench b;
+    void nextCandidateWinsElection() {
+        Fixture b;
         b.executeCommand("recipe election /election clients=3");
         b.executeCommand("recipe lock /lock clients=2");
         const auto leaders = [&] {
@@ -147,7 +147,7 @@ private slots:
         b.pass(2000);
         QCOMPARE(leaders(), QStringList("ada"));
         QCOMPARE(b.simulator.lockHolder(), std::string("dan"));
-        QVERIFY(!b.tryTo("release client bob").ok());
+        QVERIFY(!b.tryCommand("release client bob").ok());
         b.executeCommand("release client ada");
         b.pass(1000);
         QCOMPARE(leaders(), QStringList("bob"));
@@ -171,7 +171,7 @@ private slots:
         QFETCH(QString, recipe);
         QFETCH(QString, client);
         for (int bytes = 1; bytes < 900; bytes += 9) {
-            Bench b;
+            Fixture b;
             b.executeCommand("recipe " + recipe.toStdString());
             b.executeCommand("reset client " + client.toStdString() + " after " + std::to_string(bytes));
             b.pass(8000);
@@ -190,11 +190,11 @@ private slots:
         }
     }
 
-    void no_name_is_given_twice_whatever_happens() {
+    void namesStayUniqueUnderFaults() {
         for (std::uint64_t seed = 1; seed <= 8; ++seed) {
-            Bench b;
+            Fixture b;
             b.executeCommand("recipe names /names each=20");
-            harass(b, seed);
+            injectFaults(b, seed);
             std::set<std::string> numbers;
             for (const auto& [client, names] : b.learned) {
                 QCOMPARE(names.size(), std::size_t{20});
@@ -205,14 +205,14 @@ private slots:
         }
     }
 
-    void all_agree_after_the_faults() {
+    void clientsConvergeAfterFaults() {
         for (std::uint64_t seed = 1; seed <= 8; ++seed) {
-            Bench b;
+            Fixture b;
             b.executeCommand("recipe config /config value=blue");  // ada to dan
             b.executeCommand("recipe registry /services");         // eve to ida, jan
             b.pass(static_cast<int>(seed) * 30);
             b.executeCommand("recipe config /config value=red");
-            harass(b, seed);
+            injectFaults(b, seed);
             for (const char* reader : {"bob", "cem", "dan"})
                 QCOMPARE(b.known(reader), u"red"_s);
             for (const char* consumer : {"web-1", "web-2"})

@@ -17,24 +17,24 @@ void run(Simulator& simulator, const std::string& text) {
         qFatal("refused: %s", text.c_str());
 }
 
-void pass(Simulator& simulator, std::int64_t millis) {
+void advance(Simulator& simulator, std::int64_t millis) {
     simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
 }
 
 /// The state of the node at which the client writes.
-enum class At { FollowerOfTheMinority, LeaderOfTheMinority, DeadNode, FrozenNode };
+enum class Target { MinorityFollower, MinorityLeader, CrashedNode, FrozenNode };
 
-struct Split {
+struct PartitionFixture {
     Simulator simulator;
     NodeId node;  ///< the node at which the client is
 
-    Split(std::uint64_t seed, At at) : simulator(configOf(seed)) {
-        pass(simulator, 3000);
+    PartitionFixture(std::uint64_t seed, Target at) : simulator(makeConfig(seed)) {
+        advance(simulator, 3000);
         const std::vector<NodeId> minority = simulator.nodes(command::parseSelection("minority").value());
         const bool leads = minority.front() == simulator.leader();
-        node = at == At::LeaderOfTheMinority ? simulator.leader() : minority.at(leads ? 1 : 0);
+        node = at == Target::MinorityLeader ? simulator.leader() : minority.at(leads ? 1 : 0);
     }
-    static SimulatorConfig configOf(std::uint64_t seed) {
+    static SimulatorConfig makeConfig(std::uint64_t seed) {
         SimulatorConfig out;
         out.voters = 5;
         out.seed = seed;
@@ -57,11 +57,11 @@ struct Split {
         return out;
     }
     /// Ends all faults, and lets everything settle.
-    void heal(At at) {
+    void heal(Target at) {
         run(simulator, "heal all");
-        if (at == At::DeadNode) run(simulator, "restart " + toString(node));
-        if (at == At::FrozenNode) run(simulator, "thaw " + toString(node));
-        pass(simulator, 15000);
+        if (at == Target::CrashedNode) run(simulator, "restart " + toString(node));
+        if (at == Target::FrozenNode) run(simulator, "thaw " + toString(node));
+        advance(simulator, 15000);
     }
 };
 
@@ -74,38 +74,38 @@ private slots:
     void healingCommitsNoRefusedWrite_data() {
         QTest::addColumn<int>("at");
         QTest::addColumn<int>("refusal");
-        const auto row = [](const char* name, At at, trace::AbandonReason refusal) {
+        const auto row = [](const char* name, Target at, trace::AbandonReason refusal) {
             QTest::newRow(name) << static_cast<int>(at) << static_cast<int>(refusal);
         };
-        row("minority follower", At::FollowerOfTheMinority, trace::AbandonReason::NoQuorum);
-        row("minority leader", At::LeaderOfTheMinority, trace::AbandonReason::NoQuorum);
-        row("crashed node", At::DeadNode, trace::AbandonReason::NoServer);
-        row("frozen node", At::FrozenNode, trace::AbandonReason::NoServer);
+        row("minority follower", Target::MinorityFollower, trace::AbandonReason::NoQuorum);
+        row("minority leader", Target::MinorityLeader, trace::AbandonReason::NoQuorum);
+        row("crashed node", Target::CrashedNode, trace::AbandonReason::NoServer);
+        row("frozen node", Target::FrozenNode, trace::AbandonReason::NoServer);
     }
     /// The write comes 0 to 4 s after the cut: while the old leader still proposes, while it gives up, and while the
     /// minority looks for a leader. The client has a session before the cut in every second run.
     void healingCommitsNoRefusedWrite() {
         QFETCH(int, at);
         QFETCH(int, refusal);
-        const auto where = static_cast<At>(at);
+        const auto where = static_cast<Target>(at);
         int refused = 0;
         int unknown = 0;
         int done = 0;
         for (std::uint64_t seed = 1; seed <= 120; ++seed) {
-            Split s(seed, where);
+            PartitionFixture s(seed, where);
             const std::string start = "client ada at " + toString(s.node) + " send-timeout 1s";
             const bool early = seed % 2 == 0;
             if (early) run(s.simulator, start);
-            pass(s.simulator, 500);
+            advance(s.simulator, 500);
             run(s.simulator, "cut minority<->majority");
-            if (where == At::DeadNode) run(s.simulator, "kill " + toString(s.node));
-            if (where == At::FrozenNode) run(s.simulator, "freeze " + toString(s.node));
-            pass(s.simulator, static_cast<std::int64_t>(seed * 33));
+            if (where == Target::CrashedNode) run(s.simulator, "kill " + toString(s.node));
+            if (where == Target::FrozenNode) run(s.simulator, "freeze " + toString(s.node));
+            advance(s.simulator, static_cast<std::int64_t>(seed * 33));
             if (!early) run(s.simulator, start);
             run(s.simulator, "client ada: create /refused x");
             s.outcome();
             // Healing comes at any moment, also before the answer.
-            pass(s.simulator, seed % 3 == 0 ? static_cast<std::int64_t>(900 + seed) : 6000);
+            advance(s.simulator, seed % 3 == 0 ? static_cast<std::int64_t>(900 + seed) : 6000);
             std::optional<trace::AbandonReason> outcome = s.outcome();
             s.heal(where);
             if (!outcome) outcome = s.outcome();
@@ -122,12 +122,12 @@ private slots:
             }
             // The client is still at its node, and served again.
             run(s.simulator, "client ada: create /later x");
-            pass(s.simulator, 2000);
+            advance(s.simulator, 2000);
             QCOMPARE(s.holders("/later"), 5);
         }
         qInfo("%d refused, %d unknown, %d done", refused, unknown, done);
         QVERIFY(refused >= 30);
-        QVERIFY(where == At::DeadNode || unknown >= 10);
+        QVERIFY(where == Target::CrashedNode || unknown >= 10);
     }
 };
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "engine/base/phrases.h"
-#include "tests/support/recipe_bench.h"
+#include "tests/support/recipe_fixture.h"
 
 namespace tst_shared_lock {
 
@@ -13,9 +13,9 @@ using namespace qs::sim;
 
 namespace {
 
-struct Bench : test::RecipeBench {
+struct Fixture : test::RecipeFixture {
     /// The client that took the lock last in the events.
-    std::string taker(const std::vector<trace::ClientLockChanged>& events) const {
+    std::string lastHolder(const std::vector<trace::ClientLockChanged>& events) const {
         const auto last = std::find_if(events.rbegin(), events.rend(), [](const auto& e) { return e.token != Zxid{}; });
         return last == events.rend() ? std::string() : simulator.tables().text(last->client);
     }
@@ -33,20 +33,20 @@ class TestSharedLock : public QObject {
     Q_OBJECT
 
 private slots:
-    void a_release_wakes_one_or_the_herd_data() {
+    void releaseWakesNextWaiterOrHerd_data() {
         QTest::addColumn<QString>("wake");
         QTest::addColumn<int>("woken");
         QTest::newRow("next") << "next" << 1;
         QTest::newRow("all") << "all" << 49;
     }
-    void a_release_wakes_one_or_the_herd() {
+    void releaseWakesNextWaiterOrHerd() {
         QFETCH(QString, wake);
         QFETCH(int, woken);
-        Bench b;
+        Fixture b;
         b.executeCommand("recipe lock /lock clients=50 wake=" + wake.toStdString());
         b.pass(5000);
         QCOMPARE(b.queue().size(), 50);
-        QCOMPARE(b.taker(b.events<trace::ClientLockChanged>()), std::string("ada"));
+        QCOMPARE(b.lastHolder(b.events<trace::ClientLockChanged>()), std::string("ada"));
         for (int release = 0; release < 3; ++release) {
             b.executeCommand("release lock");
             b.pass(2000);
@@ -56,8 +56,8 @@ private slots:
     }
 
     /// Clients that wait already watch another znode from then on, and no watch of theirs stays behind.
-    void the_herd_can_be_switched_on_and_off() {
-        Bench b;
+    void herdEffectCanBeToggled() {
+        Fixture b;
         b.executeCommand("recipe lock /lock clients=10");
         b.pass(2000);
         for (const auto& [wake, woken] : {std::pair("all", 9), std::pair("next", 1)}) {
@@ -70,20 +70,20 @@ private slots:
         }
     }
 
-    void a_holder_that_was_frozen_writes_too_late_data() {
+    void thawedHolderWritesWithStaleToken_data() {
         QTest::addColumn<bool>("hasFence");
         QTest::newRow("rejected with fencing") << true;
         QTest::newRow("overwrites its successor without fencing") << false;
     }
-    void a_holder_that_was_frozen_writes_too_late() {
+    void thawedHolderWritesWithStaleToken() {
         QFETCH(bool, hasFence);
-        Bench b;
+        Fixture b;
         b.executeCommand(std::string("recipe lock /lock clients=3 fence=") + (hasFence ? "on" : "off"));
         b.pass(2000);
-        QCOMPARE(b.taker(b.events<trace::ClientLockChanged>()), std::string("ada"));
+        QCOMPARE(b.lastHolder(b.events<trace::ClientLockChanged>()), std::string("ada"));
         b.executeCommand("freeze holder");
         b.pass(10'000);
-        QCOMPARE(b.taker(b.events<trace::ClientLockChanged>()), std::string("bob"));
+        QCOMPARE(b.lastHolder(b.events<trace::ClientLockChanged>()), std::string("bob"));
         b.executeCommand("thaw client ada");
         const auto written = b.events<trace::ResourceWritten>();
         QCOMPARE(written.size(), std::size_t{1});
@@ -95,8 +95,8 @@ private slots:
         QVERIFY(b.queue().last().startsWith("ada__lock__"));
     }
 
-    void a_short_freeze_costs_nothing() {
-        Bench b;
+    void shortFreezeKeepsLock() {
+        Fixture b;
         b.executeCommand("recipe lock /lock clients=2");
         b.pass(2000);
         b.executeCommand("freeze holder");
@@ -110,8 +110,8 @@ private slots:
     }
 
     /// The session of a client that crashed holds the lock until it expires.
-    void a_crashed_holder_is_followed_by_the_next() {
-        Bench b;
+    void lockPassesOnAfterHolderCrashes() {
+        Fixture b;
         b.executeCommand("recipe lock /lock clients=3");
         b.pass(2000);
         b.executeCommand("kill holder");
@@ -120,48 +120,48 @@ private slots:
         b.events<trace::ClientLockChanged>();
         b.pass(4000);
         QCOMPARE(b.queue().size(), 2);
-        QCOMPARE(b.taker(b.events<trace::ClientLockChanged>()), std::string("bob"));
-        QVERIFY(!b.tryTo("thaw client ada").ok());
+        QCOMPARE(b.lastHolder(b.events<trace::ClientLockChanged>()), std::string("bob"));
+        QVERIFY(!b.tryCommand("thaw client ada").ok());
         b.executeCommand("recipe lock /lock clients=3");
         b.pass(1000);
         QVERIFY(b.queue().last().startsWith("dan__lock__"));
     }
 
-    void clients_that_are_not_wanted_leave() {
-        Bench b;
+    void surplusClientsLeave() {
+        Fixture b;
         b.executeCommand("recipe lock /lock clients=5");
         b.pass(2000);
         b.executeCommand("recipe lock /lock clients=2");
         b.pass(1000);
         QCOMPARE(b.queue().size(), 2);
-        QVERIFY(!b.tryTo("recipe lock /lock clients=2").ok());
-        QVERIFY(!b.tryTo("recipe lock /other").ok());
-        QVERIFY(!b.tryTo("client ada: get /lock").ok());
+        QVERIFY(!b.tryCommand("recipe lock /lock clients=2").ok());
+        QVERIFY(!b.tryCommand("recipe lock /other").ok());
+        QVERIFY(!b.tryCommand("client ada: get /lock").ok());
     }
 
     /// The connection of the first client breaks after any number of bytes, in each step of the recipe. In the end each
     /// client has one place, and the lock passes through all of them.
     void lostResponseLeavesNoOrphan() {
         for (int bytes = 1; bytes < 900; bytes += 9) {
-            Bench b;
+            Fixture b;
             b.executeCommand("recipe lock /lock clients=3");
             b.executeCommand("reset client ada after " + std::to_string(bytes));
             b.pass(8000);
             QVERIFY2(b.queue().size() == 3, qPrintable(QString("%1: %2").arg(bytes).arg(b.queue().join(u' '))));
             b.events<trace::ClientLockChanged>();
-            std::set<std::string> takers;
+            std::set<std::string> holders;
             for (int release = 0; release < 3; ++release) {
                 b.executeCommand("release lock");
                 b.pass(1000);
-                takers.insert(b.taker(b.events<trace::ClientLockChanged>()));
+                holders.insert(b.lastHolder(b.events<trace::ClientLockChanged>()));
             }
-            QCOMPARE(takers.size(), std::size_t{3});
+            QCOMPARE(holders.size(), std::size_t{3});
         }
     }
 
     /// A client that may not read the queue leaves it, so that its place blocks nobody.
-    void a_client_without_permission_leaves() {
-        Bench b;
+    void clientWithoutPermissionLeavesQueue() {
+        Fixture b;
         b.executeCommand("recipe lock /lock clients=3");
         b.executeCommand("client zoe at 1");
         b.pass(2000);
@@ -174,9 +174,9 @@ private slots:
 
     /// Without a fence and without frozen clients, no client writes once another has held the lock, whatever happens to
     /// servers and connections. Afterwards all goes on.
-    void one_client_holds_at_a_time() {
+    void keepsMutualExclusionUnderFaults() {
         for (std::uint64_t seed = 1; seed <= 12; ++seed) {
-            Bench b;
+            Fixture b;
             b.executeCommand("recipe lock /lock clients=5 fence=off");
             const char* faults[] = {"kill leader",
                                     "release lock",
@@ -195,7 +195,7 @@ private slots:
             std::size_t held = 0;
             for (int step = 0; step < 40; ++step) {
                 state = state * 6364136223846793005ULL + 1442695040888963407ULL;
-                (void)b.tryTo(faults[(state >> 33U) % std::size(faults)]);
+                (void)b.tryCommand(faults[(state >> 33U) % std::size(faults)]);
                 b.pass(static_cast<int>((state >> 40U) % 3000));
                 for (const trace::Record& r : b.simulator.takeBatch().records) {
                     const auto* written = trace::as<trace::ResourceWritten>(r);
@@ -206,7 +206,7 @@ private slots:
             }
             QVERIFY(held > 1);
             for (const std::string line : {"restart all", "thaw all", "heal all", "recipe lock /lock clients=5"})
-                (void)b.tryTo(line);
+                (void)b.tryCommand(line);
             b.pass(30'000);
             QCOMPARE(b.queue().size(), 5);
             b.events<trace::ResourceWritten>();
@@ -216,8 +216,8 @@ private slots:
     }
 
     /// An ephemeral znode has no children, so no client can queue there, and each gives up.
-    void a_lock_that_all_have_left_is_free_for_others() {
-        Bench b;
+    void abandonedRecipeCanRestartOnAnotherPath() {
+        Fixture b;
         b.executeCommand("client x at 1");
         b.executeCommand("client x: create -e /l 1");
         b.pass(500);

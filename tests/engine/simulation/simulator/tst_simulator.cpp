@@ -25,7 +25,7 @@ void run(Simulator& simulator, const std::string& text) {
     if (!attempt(simulator, text)) qFatal("refused: %s", text.c_str());
 }
 
-void pass(Simulator& simulator, std::int64_t millis) {
+void advance(Simulator& simulator, std::int64_t millis) {
     simulator.runUntil(simulator.now() + ms(millis));
 }
 
@@ -40,7 +40,7 @@ Simulator settled(int voters = 3, int observers = 0) {
     c.voters = voters;
     c.observers = observers;
     Simulator simulator(c);
-    pass(simulator, 3000);
+    advance(simulator, 3000);
     return simulator;
 }
 
@@ -59,7 +59,7 @@ private slots:
                                       trace::CommandSource::ExternalClient));
             const command::ConnectionSend hello{connection, codec::encodeConnectRequest(request)};
             QVERIFY(simulator.execute(hello, trace::CommandSource::ExternalClient));
-            pass(simulator, 500);
+            advance(simulator, 500);
         };
         connect(ConnectionId{51});
         const auto response = codec::decodeConnectResponse(simulator.takeClientOutput().at(0).bytes.substr(4));
@@ -85,7 +85,7 @@ private slots:
             QVERIFY(simulator.execute(command::ConnectionOpen{connection, node}, trace::CommandSource::ExternalClient));
             const command::ConnectionSend hello{connection, codec::encodeConnectRequest(request)};
             QVERIFY(simulator.execute(hello, trace::CommandSource::ExternalClient));
-            pass(simulator, 500);
+            advance(simulator, 500);
         };
         connect(ConnectionId{51}, NodeId{1});
         const auto response = codec::decodeConnectResponse(simulator.takeClientOutput().at(0).bytes.substr(4));
@@ -96,28 +96,28 @@ private slots:
         QVERIFY(simulator.isCutOff(ConnectionId{51}));
         connect(ConnectionId{53}, NodeId{2});
         QVERIFY(simulator.isCutOff(ConnectionId{53}));
-        pass(simulator, 8000);
+        advance(simulator, 8000);
         connect(ConnectionId{55}, NodeId{3});
         QVERIFY(simulator.takeClientOutput().empty());
         run(simulator, "heal client billing");
-        pass(simulator, 500);
-        const auto heard = simulator.takeClientOutput();
-        const auto last = std::ranges::find(heard, ConnectionId{55}, &ClientOutput::connection);
-        QVERIFY(last != heard.end());
+        advance(simulator, 500);
+        const auto output = simulator.takeClientOutput();
+        const auto last = std::ranges::find(output, ConnectionId{55}, &ClientOutput::connection);
+        QVERIFY(last != output.end());
         QCOMPARE(codec::decodeConnectResponse(last->bytes.substr(4))->timeoutMs, 0);  // the session has expired
     }
 
     /// What is no path without a chroot is none with it, and a sequential child of "/" is one of the chroot.
-    void aChrootIsNotLeft() {
+    void clientCannotEscapeChroot() {
         Simulator simulator = settled();
         run(simulator, "client b at 1");
         run(simulator, "client b: create /app");
-        pass(simulator, 500);
+        advance(simulator, 500);
         run(simulator, "client a at 1 chroot /app");
         for (const char* request : {"create x evil", "create x/y", "create \"\" evil", "create -s / child",
                                     "multi create -s / other; create x"})
             run(simulator, std::string("client a: ") + request);
-        pass(simulator, 500);
+        advance(simulator, 500);
         QStringList created;
         int refused = 0;
         for (const client::NamedResponse& each : simulator.takeClientResponses()) {
@@ -133,7 +133,7 @@ private slots:
     void clientDelayAppliesInBothDirections() {
         Simulator simulator = settled();
         run(simulator, "client x at 1");
-        pass(simulator, 500);
+        advance(simulator, 500);
         const auto latency = [&simulator] {
             run(simulator, "client x: exists /");
             const VirtualTime begin = simulator.now();
@@ -148,12 +148,12 @@ private slots:
         QCOMPARE(latency().us, usual.us);
     }
 
-    void anySizeElects_data() {
+    void electsLeaderAtEverySize_data() {
         QTest::addColumn<int>("voters");
         for (int n = 1; n <= 9; ++n)
             QTest::addRow("%d", n) << n;
     }
-    void anySizeElects() {
+    void electsLeaderAtEverySize() {
         QFETCH(int, voters);
         Simulator simulator = settled(voters, voters == 3 ? 2 : 0);
         QVERIFY(simulator.leader());
@@ -161,75 +161,75 @@ private slots:
             QVERIFY(simulator.serving(n));
     }
 
-    void sameCommandsSameBytes() {
-        const auto life = [] {
+    void isDeterministic() {
+        const auto runOnce = [] {
             Simulator simulator = settled();
             run(simulator, "client x at all");
             run(simulator, "client x: create /a hello");
-            pass(simulator, 300);
+            advance(simulator, 300);
             run(simulator, "kill leader");
-            pass(simulator, 2000);
+            advance(simulator, 2000);
             run(simulator, "restart all");
-            pass(simulator, 2000);
+            advance(simulator, 2000);
             return bytes(simulator);
         };
-        const std::string first = life();
+        const std::string first = runOnce();
         QVERIFY(first.starts_with(trace::StreamMagic));
         QVERIFY(first.size() > 10000);
-        QVERIFY(first == life());
+        QVERIFY(first == runOnce());
     }
 
-    void aCopyIsACheckpoint() {
+    void copyIsIndependentCheckpoint() {
         Simulator simulator = settled();
         run(simulator, "client x at all");
         run(simulator, "client x: create /a 1");
-        pass(simulator, 5);
+        advance(simulator, 5);
         bytes(simulator);
         Simulator copy = simulator;
         run(copy, "kill leader");
-        pass(copy, 2000);
+        advance(copy, 2000);
         Simulator other = simulator;
-        pass(simulator, 2000);
-        pass(other, 2000);
+        advance(simulator, 2000);
+        advance(other, 2000);
         QVERIFY(bytes(simulator) == bytes(other));
         QVERIFY(simulator.treeOf(simulator.leader())->find("/a"));
         QVERIFY(copy.leader() != simulator.leader());
     }
 
-    void crashKeepsWhatWasSyncedOnly() {
+    void crashKeepsOnlyLoggedWrites() {
         Simulator simulator = settled();
         run(simulator, "client x at all");
-        pass(simulator, 300);
+        advance(simulator, 300);
         run(simulator, "client x: create /kept 1");
-        pass(simulator, 300);
+        advance(simulator, 300);
         run(simulator, "client x: create /lost 1");
-        pass(simulator, 2);  // the proposal is under way, and on no disk
+        advance(simulator, 2);  // the proposal is under way, and on no disk
         run(simulator, "kill all");
-        pass(simulator, 100);
+        advance(simulator, 100);
         run(simulator, "restart all");
-        pass(simulator, 4000);
+        advance(simulator, 4000);
         const tree::Tree* tree = simulator.treeOf(simulator.leader());
         QVERIFY(tree->find("/kept"));
         QVERIFY(!tree->find("/lost"));
     }
 
     /// After a crash of the process, its writes survive in the page cache. A power failure may take them.
-    void powerLossTakesOnlyWhatWasNotSynced() {
+    void powerLossDropsOnlyUnsyncedWrites() {
         int forgotten = 0;
         for (std::uint64_t seed = 1; seed <= 20; ++seed) {
             SimulatorConfig c;
             c.seed = seed;
             Simulator simulator(c);
-            pass(simulator, 3000);
+            advance(simulator, 3000);
             run(simulator, "client x at all");
             run(simulator, "client x: create /kept 1");
-            pass(simulator, 500);
+            advance(simulator, 500);
             run(simulator, "disk all poweroff 1");
             run(simulator, "client x: create /torn 1");
-            pass(simulator, 500);
+            advance(simulator, 500);
             QVERIFY(!simulator.alive(NodeId{1}) && !simulator.alive(NodeId{2}) && !simulator.alive(NodeId{3}));
             run(simulator, "restart all");
-            pass(simulator, 8000);
+            advance(simulator, 8000);
             QVERIFY(simulator.leader());
             const tree::Tree* tree = simulator.treeOf(simulator.leader());
             QVERIFY(tree->find("/kept"));
@@ -238,17 +238,17 @@ private slots:
         QVERIFY(forgotten > 0 && forgotten < 20);
     }
 
-    void rotIsRefusedAndNamed() {
+    void bitRotPreventsStartAndNamesFile() {
         int refused = 0;
         for (std::uint64_t seed = 1; seed <= 20; ++seed) {
             SimulatorConfig c;
             c.seed = seed;
             Simulator simulator(c);
-            pass(simulator, 3000);
+            advance(simulator, 3000);
             run(simulator, "client x at all");
             for (int i = 0; i < 10; ++i)
                 run(simulator, "client x: create -s /n- 0123456789");
-            pass(simulator, 500);
+            advance(simulator, 500);
             run(simulator, "kill 2");
             run(simulator, "disk 2 rot");
             const auto response = simulator.execute(*command::parse("restart 2"), trace::CommandSource::Campaign);
@@ -261,31 +261,31 @@ private slots:
             QVERIFY(simulator.alive(NodeId{1}) && !simulator.alive(NodeId{2}));
             run(simulator, "disk 2 wipe");
             run(simulator, "restart 2");
-            pass(simulator, 5000);
+            advance(simulator, 5000);
             QVERIFY(simulator.serving(NodeId{2}));
             QVERIFY(simulator.treeOf(NodeId{2})->find("/n-0000000009"));
         }
         QVERIFY(refused > 10);
     }
 
-    void aFullDiskEndsTheProcessAndItsRestarts() {
+    void fullDiskCrashesNodeUntilCleared() {
         Simulator simulator = settled();
         run(simulator, "disk leader full");
         const NodeId old = simulator.leader();
         run(simulator, "client x at all");
-        pass(simulator, 3000);
+        advance(simulator, 3000);
         QVERIFY(!simulator.alive(old));
         QVERIFY(simulator.leader() && simulator.leader() != old);
         run(simulator, "restart " + toString(old));
-        pass(simulator, 3000);
+        advance(simulator, 3000);
         QVERIFY(!simulator.alive(old));
         run(simulator, "disk all ok");
         run(simulator, "restart " + toString(old));
-        pass(simulator, 3000);
+        advance(simulator, 3000);
         QVERIFY(simulator.serving(old));
     }
 
-    void impossibleCommandsChangeNothing() {
+    void invalidCommandsChangeNothing() {
         Simulator simulator = settled();
         bytes(simulator);
         for (const char* text :
@@ -302,16 +302,16 @@ private slots:
         const NodeId leader = simulator.leader();
         const std::string l = toString(leader);
         run(simulator, "cut " + l + "->all");
-        pass(simulator, 300);
+        advance(simulator, 300);
         run(simulator, "heal all");
-        pass(simulator, 1000);
+        advance(simulator, 1000);
         QVERIFY(simulator.leader() == leader);  // the cut was shorter than syncLimit
         run(simulator, "cut " + l + "<->all");
-        pass(simulator, 6000);
+        advance(simulator, 6000);
         QVERIFY(simulator.leader() && simulator.leader() != leader);
         QVERIFY(!simulator.serving(leader));
         run(simulator, "heal all");
-        pass(simulator, 3000);
+        advance(simulator, 3000);
         QVERIFY(simulator.serving(leader));
     }
 
@@ -319,22 +319,22 @@ private slots:
         Simulator simulator = settled();
         const NodeId leader = simulator.leader();
         run(simulator, "freeze leader");
-        pass(simulator, 6000);
+        advance(simulator, 6000);
         QVERIFY(simulator.leader() && simulator.leader() != leader);
         run(simulator, "thaw all");
-        pass(simulator, 3000);
+        advance(simulator, 3000);
         QVERIFY(simulator.role(leader) == trace::Role::Following);
     }
 
     void sessionsExpireInVirtualTime() {
         Simulator simulator = settled();
         run(simulator, "client x at 1");
-        pass(simulator, 300);
+        advance(simulator, 300);
         run(simulator, "client x: create -e /e 1");
-        pass(simulator, 300);
+        advance(simulator, 300);
         QVERIFY(simulator.treeOf(NodeId{2})->find("/e"));
         run(simulator, "kill 1");
-        pass(simulator, 8000);
+        advance(simulator, 8000);
         QVERIFY(!simulator.treeOf(NodeId{2})->find("/e"));
         QCOMPARE(simulator.treeOf(NodeId{2})->sessions().size(), std::size_t{0});
     }
@@ -342,16 +342,16 @@ private slots:
     // --- Messages, links, machines -------------------------------------------------------------------------------
 
     /// Messages behind a held one on the same connection wait, too. They arrive in the order of sending.
-    void aHoldKeepsTheOrder() {
+    void holdPreservesOrder() {
         Simulator simulator = settled();
         const NodeId follower{simulator.leader() == NodeId{1} ? std::uint8_t{2} : std::uint8_t{1}};
         const std::string link = toString(simulator.leader()) + "->" + toString(follower);
         run(simulator, "client x at leader");
-        pass(simulator, 100);
+        advance(simulator, 100);
         simulator.takeBatch();
         run(simulator, "hold PROPOSAL " + link);
         run(simulator, "client x: create /a");
-        pass(simulator, 1500);
+        advance(simulator, 1500);
         const auto kinds = [&] {
             std::vector<trace::MessageKind> out;
             for (const trace::Record& r : simulator.takeBatch().records) {
@@ -363,9 +363,9 @@ private slots:
         QVERIFY(kinds().empty());  // not even a ping
         QVERIFY(!attempt(simulator, "deliver COMMIT " + link));
         run(simulator, "deliver " + link);
-        pass(simulator, 1);
+        advance(simulator, 1);
         QVERIFY(kinds() == std::vector{trace::MessageKind::Proposal});
-        pass(simulator, 100);
+        advance(simulator, 100);
         auto rest = kinds();
         QVERIFY(rest.size() > 1);
         std::erase(rest, trace::MessageKind::Ping);
@@ -374,25 +374,25 @@ private slots:
     }
 
     /// Time stands: a message that nothing holds is delivered, then disks and clients finish what they are at.
-    void aWriteIsDeliveredByHand() {
+    void writeCompletesWithManualDelivery() {
         Simulator simulator = settled();
         const VirtualTime then = simulator.now();
         (void)simulator.takeBatch();
         run(simulator, "client x at leader");
         run(simulator, "client x: create /a");
-        std::map<std::uint64_t, std::string> underWay;
+        std::map<std::uint64_t, std::string> inFlight;
         const auto settle = [&] {
             simulator.runUntil(then);
             simulator.settle();
             for (const trace::Record& r : simulator.takeBatch().records) {
                 if (const auto* sent = trace::as<trace::MessageSent>(r); sent && !trace::isHeartbeat(sent->kind))
-                    underWay[r.seq] = "deliver " + toString(r.node) + "->" + toString(sent->to);
-                if (const auto* received = trace::as<trace::MessageReceived>(r)) underWay.erase(received->sent);
+                    inFlight[r.seq] = "deliver " + toString(r.node) + "->" + toString(sent->to);
+                if (const auto* received = trace::as<trace::MessageReceived>(r)) inFlight.erase(received->sent);
             }
         };
         int delivered = 0;
-        for (settle(); !underWay.empty() && delivered < 100; ++delivered) {
-            const auto [seq, command] = *underWay.begin();
+        for (settle(); !inFlight.empty() && delivered < 100; ++delivered) {
+            const auto [seq, command] = *inFlight.begin();
             QVERIFY(!attempt(simulator, command));  // without its number only a held message is meant
             run(simulator, command + " sent=" + std::to_string(seq));
             settle();
@@ -401,34 +401,34 @@ private slots:
         QCOMPARE(simulator.pendingClientRequests(), 0);
         QCOMPARE(simulator.now().us, then.us);
         QVERIFY(!simulator.settle());
-        pass(simulator, 20'000);
+        advance(simulator, 20'000);
         QVERIFY(simulator.leader());
     }
 
-    void aHeldDiskSyncsWhenToldTo() {
+    void heldDiskSyncsOnCommand() {
         Simulator simulator = settled();
         run(simulator, "client x at leader");
-        pass(simulator, 100);
+        advance(simulator, 100);
         QVERIFY(!attempt(simulator, "disk leader sync"));
         run(simulator, "disk all hold");
         run(simulator, "client x: create /a");
-        pass(simulator, 300);
+        advance(simulator, 300);
         QCOMPARE(simulator.pendingClientRequests(), 1);
         run(simulator, "disk leader sync");  // only the leader's log is durable
-        pass(simulator, 300);
+        advance(simulator, 300);
         QVERIFY(!attempt(simulator, "disk leader sync"));
         QCOMPARE(simulator.pendingClientRequests(), 1);
         run(simulator, "disk any followers sync");
-        pass(simulator, 100);
+        advance(simulator, 100);
         QCOMPARE(simulator.pendingClientRequests(), 0);
         run(simulator, "disk all ok");  // syncs that still wait end by themselves
-        pass(simulator, 100);
+        advance(simulator, 100);
         QVERIFY(!attempt(simulator, "disk any all sync"));
         for (const NodeId n : simulator.membership().voters.nodes())
             QVERIFY(simulator.treeOf(n)->find("/a"));
     }
 
-    void aTimerFiresWhenToldTo() {
+    void timerFiresOnCommand() {
         Simulator simulator = settled();
         const NodeId follower =
             simulator.nodes({command::NodeSelector{command::NodeSelector::Kind::Follower, {}}}).front();
@@ -438,24 +438,24 @@ private slots:
         run(simulator, "fire syncLimit " + node);
         QVERIFY(simulator.role(follower) == trace::Role::Looking);
         QVERIFY(!attempt(simulator, "fire syncLimit " + node));
-        pass(simulator, 2000);
+        advance(simulator, 2000);
         QVERIFY(simulator.serving(follower));
         run(simulator, "freeze " + node);
         QVERIFY(!attempt(simulator, "fire syncLimit " + node));
     }
 
-    void theEndOfAConnectionCanBeHeld() {
+    void connectionCloseCanBeHeld() {
         Simulator simulator = settled();
         const NodeId leader = simulator.leader();
         const std::string link = toString(leader) + "->followers";
         run(simulator, "hold END " + link);
         run(simulator, "kill leader");
-        pass(simulator, 500);
+        advance(simulator, 500);
         for (const NodeId n : simulator.nodes({command::NodeSelector{command::NodeSelector::Kind::Followers, {}}}))
             QVERIFY(simulator.role(n) == trace::Role::Following);
         QVERIFY(!attempt(simulator, "deliver PROPOSAL " + toString(leader) + "->all"));
         run(simulator, "deliver END " + toString(leader) + "->all");
-        pass(simulator, 1);
+        advance(simulator, 1);
         QVERIFY(simulator.nodes({command::NodeSelector{command::NodeSelector::Kind::Followers, {}}}).empty());
     }
 
@@ -464,9 +464,9 @@ private slots:
         run(simulator, "hold timers all");
         QVERIFY(!attempt(simulator, "hold timers 1"));
         run(simulator, "hold all<->all");
-        pass(simulator, 60000);
+        advance(simulator, 60000);
         (void)simulator.takeBatch();
-        pass(simulator, 60000);
+        advance(simulator, 60000);
         QVERIFY(simulator.takeBatch().records.empty());
         QVERIFY(simulator.leader());  // no timeout has ended the epoch
         run(simulator, "fire leaderTick leader");
@@ -475,16 +475,16 @@ private slots:
                             [](const trace::Record& r) { return trace::as<trace::TimerFired>(r) != nullptr; }));
         run(simulator, "release all");
         QVERIFY(!attempt(simulator, "release timers 1"));
-        pass(simulator, 0);
+        advance(simulator, 0);
         QVERIFY(!simulator.takeBatch().records.empty());  // timers that ran out meanwhile fire at once
-        pass(simulator, 20000);
+        advance(simulator, 20000);
         QVERIFY(simulator.leader());
     }
 
-    void aDuplicateArrivesBehindTheOriginal() {
+    void duplicateArrivesAfterOriginal() {
         Simulator simulator = settled();
         run(simulator, "hold PING all->all");
-        pass(simulator, 1000);
+        advance(simulator, 1000);
         const NodeId leader = simulator.leader();
         const NodeId other{static_cast<std::uint8_t>(leader.value == 1 ? 2 : 1)};
         const std::string link = toString(leader) + "->" + toString(other);
@@ -498,7 +498,7 @@ private slots:
         }
         QVERIFY(!copies.empty());
         run(simulator, "release all");
-        pass(simulator, 1000);
+        advance(simulator, 1000);
         std::vector<std::uint64_t> received;
         for (const trace::Record& r : simulator.takeBatch().records) {
             const auto* e = trace::as<trace::MessageReceived>(r);
@@ -509,14 +509,14 @@ private slots:
             QCOMPARE(std::count(received.begin(), received.end(), copy), std::ptrdiff_t{1});
     }
 
-    void oneOfMessagesThatAreAlike() {
+    void selectsMessageByRecordNumber() {
         Simulator simulator = settled();
         const NodeId leader = simulator.leader();
         const NodeId other{static_cast<std::uint8_t>(leader.value == 1 ? 2 : 1)};
         const std::string link = "PING " + toString(leader) + "->" + toString(other);
         run(simulator, "hold PING all->all");
         (void)simulator.takeBatch();
-        pass(simulator, 1200);  // shorter than syncLimit
+        advance(simulator, 1200);  // shorter than syncLimit
         std::vector<std::uint64_t> sent;
         for (const trace::Record& r : simulator.takeBatch().records) {
             const auto* e = trace::as<trace::MessageSent>(r);
@@ -528,9 +528,9 @@ private slots:
         QVERIFY(!attempt(simulator, "deliver " + link + named(sent[1])));
         run(simulator, "drop " + link + named(sent[1]));
         run(simulator, "deliver " + link + named(sent[0]));
-        pass(simulator, 0);
+        advance(simulator, 0);
         run(simulator, "deliver " + link + named(sent[2]));
-        pass(simulator, 0);
+        advance(simulator, 0);
         std::vector<std::uint64_t> received;
         for (const trace::Record& r : simulator.takeBatch().records) {
             const auto* e = trace::as<trace::MessageReceived>(r);
@@ -539,7 +539,7 @@ private slots:
         QCOMPARE(received, (std::vector{sent[0], sent[2]}));
     }
 
-    void eventsAreCounted() {
+    void eventCountIdentifiesPositionInRun() {
         Simulator a = settled();
         Simulator b(SimulatorConfig{});
         while (b.eventsHandled() < a.eventsHandled())
@@ -549,25 +549,25 @@ private slots:
         QVERIFY(bytes(a) == bytes(b));
     }
 
-    void healAllEndsHoldsDelaysAndClogs() {
+    void healAllClearsHoldsDelaysAndClogs() {
         Simulator simulator = settled();
         run(simulator, "hold all->all");
         run(simulator, "delay all->all 300ms pareto");
         run(simulator, "clog all->all 60s");
-        pass(simulator, 5000);
+        advance(simulator, 5000);
         QVERIFY(!simulator.leader());
         run(simulator, "heal all");
-        pass(simulator, 5000);
+        advance(simulator, 5000);
         QVERIFY(simulator.leader());
         QVERIFY(!attempt(simulator, "release all"));
     }
 
-    void aDelayIsAddedAndSpread() {
+    void delayAddsLatencyWithDistribution() {
         const auto slowest = [](const std::string& spread) {
             Simulator simulator = settled();
             simulator.takeBatch();
             run(simulator, "delay all->all 50ms" + spread);
-            pass(simulator, 3000);
+            advance(simulator, 3000);
             std::set<std::int64_t> took;
             for (const trace::Record& r : simulator.takeBatch().records) {
                 if (const auto* e = trace::as<trace::MessageSent>(r)) took.insert((e->expectedAt - r.at).ms());
@@ -582,23 +582,23 @@ private slots:
         QVERIFY(*spread.rbegin() > 100);
     }
 
-    void aClogEndsByItself() {
+    void clogExpires() {
         Simulator simulator = settled();
         run(simulator, "clog leader->all 1s");
-        pass(simulator, 990);
+        advance(simulator, 990);
         QVERIFY(simulator.leader());
         simulator.takeBatch();
-        pass(simulator, 9);
+        advance(simulator, 9);
         for (const trace::Record& r : simulator.takeBatch().records) {
             const auto* e = trace::as<trace::MessageReceived>(r);
             QVERIFY(!e || e->from != simulator.leader());
         }
-        pass(simulator, 1000);
+        advance(simulator, 1000);
         QVERIFY(simulator.leader());
     }
 
     /// What was sent before waits no longer than what is sent afterwards.
-    void aClogOrDelayThatGetsShorterFreesWhatWaits_data() {
+    void shorteningClogOrDelayReleasesMessages_data() {
         QTest::addColumn<QString>("longer");
         QTest::addColumn<QString>("shorter");
         QTest::newRow("clog") << "clog all->all 1000s"
@@ -608,22 +608,22 @@ private slots:
         QTest::newRow("healed") << "delay all->all 1000s"
                                 << "heal all";
     }
-    void aClogOrDelayThatGetsShorterFreesWhatWaits() {
+    void shorteningClogOrDelayReleasesMessages() {
         QFETCH(QString, longer);
         QFETCH(QString, shorter);
         Simulator simulator = settled();
         run(simulator, "client x at leader");
-        pass(simulator, 100);
+        advance(simulator, 100);
         run(simulator, longer.toStdString());
         run(simulator, "client x: create /a");
-        pass(simulator, 10);
+        advance(simulator, 10);
         run(simulator, shorter.toStdString());
         simulator.takeClientResponses();
-        pass(simulator, 200);
+        advance(simulator, 200);
         QCOMPARE(simulator.takeClientResponses().size(), std::size_t{1});
     }
 
-    void theSlowestSyncTakesItsTime() {
+    void slowestSyncDoesNotOverflow() {
         SimulatorConfig config;
         config.voters = 1;
         config.fsync = ms(86'400'000'000);
@@ -632,61 +632,61 @@ private slots:
         for (int i = 0; i < 12; ++i) {
             run(simulator, "kill 1");
             run(simulator, "restart 1");
-            pass(simulator, 1000);
+            advance(simulator, 1000);
         }
         for (const trace::Record& r : simulator.takeBatch().records)
             QVERIFY(!trace::as<trace::Persisted>(r));
     }
 
-    void aDeadClientDoesNotRun() {
+    void killedClientCannotRestart() {
         Simulator simulator = settled();
         run(simulator, "client x at 1");
         run(simulator, "kill client x");
         QVERIFY(!attempt(simulator, "client x at 1"));
     }
 
-    void aDroppedProposalIsLost() {
+    void droppedProposalIsLost() {
         Simulator simulator = settled();
         run(simulator, "client x at leader");
-        pass(simulator, 100);
+        advance(simulator, 100);
         run(simulator, "hold PROPOSAL leader->followers");
         run(simulator, "client x: create /a");
-        pass(simulator, 100);
+        advance(simulator, 100);
         run(simulator, "drop PROPOSAL leader->followers");
         QVERIFY(!attempt(simulator, "drop PROPOSAL leader->followers"));
         run(simulator, "release all");
-        pass(simulator, 500);
+        advance(simulator, 500);
         for (const client::NamedResponse& a : simulator.takeClientResponses())
             QVERIFY(a.path != "/a");
     }
 
-    void aResetBreaksOnlyThatConnection() {
+    void resetAffectsOnlyOneConnection() {
         Simulator simulator = settled();
         const NodeId leader = simulator.leader();
         const NodeId follower{leader == NodeId{1} ? std::uint8_t{2} : std::uint8_t{1}};
         run(simulator, "reset " + toString(leader) + "<->" + toString(follower));
         QVERIFY(simulator.role(follower) == trace::Role::Looking);
         QVERIFY(simulator.serving(leader));
-        pass(simulator, 3000);
+        advance(simulator, 3000);
         QVERIFY(simulator.serving(follower));
         QVERIFY(simulator.leader() == leader);
     }
 
-    void aMachineWithoutPowerIsSilent() {
+    void powerOffDoesNotCloseConnections() {
         Simulator simulator = settled();
         const NodeId leader = simulator.leader();
         run(simulator, "poweroff leader");
-        pass(simulator, 1000);
+        advance(simulator, 1000);
         for (const NodeId n : simulator.membership().voters.nodes())
             QVERIFY(n == leader || simulator.role(n) == trace::Role::Following);
         run(simulator, "restart all");
-        pass(simulator, 12000);  // the restarted node may believe for initLimit that it leads
+        advance(simulator, 12000);  // the restarted node may believe for initLimit that it leads
         QVERIFY(simulator.leader());
         for (const NodeId n : simulator.membership().voters.nodes())
             QVERIFY(simulator.serving(n));
     }
 
-    void aSlowNodeHandlesOneEventAtATime() {
+    void slowNodeHandlesOneEventAtATime() {
         Simulator simulator = settled();
         const NodeId leader = simulator.leader();
         simulator.takeBatch();
@@ -694,7 +694,7 @@ private slots:
         run(simulator, "client x at leader");
         for (int i = 0; i < 5; ++i)
             run(simulator, "client x: create -s /n-");
-        pass(simulator, 3000);
+        advance(simulator, 3000);
         VirtualTime last = ms(-1000);
         for (const trace::Record& r : simulator.takeBatch().records) {
             if (r.node != leader || !trace::as<trace::MessageReceived>(r)) continue;
@@ -703,28 +703,28 @@ private slots:
         }
         QVERIFY(last.us > 0);
         run(simulator, "slow all ok");
-        pass(simulator, 1000);
+        advance(simulator, 1000);
         QVERIFY(simulator.treeOf(leader)->find("/n-0000000004"));
     }
 
-    void aWrongClockShowsInMtimeOnly() {
+    void clockSkewAffectsOnlyMtime() {
         Simulator simulator = settled();
         run(simulator, "skew leader 3600s");
         run(simulator, "client x at leader");
         run(simulator, "client x: create /a");
-        pass(simulator, 500);
+        advance(simulator, 500);
         const tree::Znode* znode = simulator.treeOf(simulator.leader())->find("/a");
         QVERIFY(znode);
         const std::int64_t expected = simulator.config().clockOriginMs + 3600 * 1000 + simulator.now().ms();
         QVERIFY(std::abs(znode->mtimeMs - expected) < 600);
     }
 
-    void aFastClockFiresItsTimersEarly() {
+    void clockDriftScalesTimers() {
         const auto pings = [](const std::string& drift) {
             Simulator simulator = settled();
             run(simulator, "drift leader " + drift);
             simulator.takeBatch();
-            pass(simulator, 10000);
+            advance(simulator, 10000);
             int n = 0;
             for (const trace::Record& r : simulator.takeBatch().records) {
                 const auto* e = trace::as<trace::TimerFired>(r);
@@ -738,44 +738,44 @@ private slots:
     }
 
     /// After a break at any byte, an unanswered request ends with connection loss, and the session goes on.
-    void aConnectionBreaksAtAnyByte() {
+    void sessionSurvivesResetAtAnyByte() {
         for (int after = 0; after < 90; after += 3) {
             Simulator simulator = settled();
             run(simulator, "client x at leader");
-            pass(simulator, 100);
+            advance(simulator, 100);
             run(simulator, "reset client x after " + std::to_string(after));
             run(simulator, "client x: create /a");
             run(simulator, "client x: create /b");
-            pass(simulator, 8000);
+            advance(simulator, 8000);
             const auto responses = simulator.takeClientResponses();
             QCOMPARE(responses.size(), std::size_t{2});
             QVERIFY(responses[0].connectionLoss || simulator.treeOf(simulator.leader())->find("/a"));
             run(simulator, "client x: create /last");
-            pass(simulator, 1000);
+            advance(simulator, 1000);
             QVERIFY(simulator.treeOf(simulator.leader())->find("/last"));
         }
     }
 
     void resolvesNodeSelectors() {
         Simulator simulator = settled(5, 1);
-        const auto meant = [&](const std::string& selector) {
+        const auto resolve = [&](const std::string& selector) {
             std::string out;
             for (const NodeId n : simulator.nodes(*command::parseSelection(selector)))
                 out += toString(n);
             return out;
         };
         const std::string leader = toString(simulator.leader());
-        QCOMPARE(meant("all"), std::string("123456"));
-        QCOMPARE(meant("observers"), std::string("6"));
-        QCOMPARE(meant("minority").size(), std::size_t{2});
-        QVERIFY(meant("minority").find(leader) != std::string::npos);
-        QCOMPARE(meant("majority").size(), std::size_t{3});
-        QCOMPARE(meant("followers").size(), std::size_t{4});
-        QCOMPARE(meant("follower").size(), std::size_t{1});
-        QCOMPARE(meant("all not 1,3"), std::string("2456"));
-        QCOMPARE(meant("leader not leader"), std::string());
+        QCOMPARE(resolve("all"), std::string("123456"));
+        QCOMPARE(resolve("observers"), std::string("6"));
+        QCOMPARE(resolve("minority").size(), std::size_t{2});
+        QVERIFY(resolve("minority").find(leader) != std::string::npos);
+        QCOMPARE(resolve("majority").size(), std::size_t{3});
+        QCOMPARE(resolve("followers").size(), std::size_t{4});
+        QCOMPARE(resolve("follower").size(), std::size_t{1});
+        QCOMPARE(resolve("all not 1,3"), std::string("2456"));
+        QCOMPARE(resolve("leader not leader"), std::string());
         run(simulator, "kill any not leader");
-        QCOMPARE(meant("followers").size(), std::size_t{3});
+        QCOMPARE(resolve("followers").size(), std::size_t{3});
         run(simulator, "kill any");
     }
 };

@@ -13,7 +13,7 @@ using namespace qs::sim;
 
 namespace {
 
-void pass(Simulator& simulator, std::int64_t millis) {
+void advance(Simulator& simulator, std::int64_t millis) {
     simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
 }
 
@@ -24,7 +24,7 @@ void run(Simulator& simulator, const std::string& text) {
 }
 
 /// Sends a four-letter word to replica 1, and returns the answer.
-std::string word(Simulator& simulator, const std::string& text) {
+std::string sendWord(Simulator& simulator, const std::string& text) {
     static const std::string Hex = "0123456789abcdef";
     std::string bytes;
     for (const char c : text) {
@@ -33,7 +33,7 @@ std::string word(Simulator& simulator, const std::string& text) {
     }
     run(simulator, "conn 900 open 1");
     run(simulator, "conn 900 send " + bytes);
-    pass(simulator, 100);
+    advance(simulator, 100);
     run(simulator, "conn 900 close");
     std::string out;
     bool closed = false;
@@ -46,10 +46,10 @@ std::string word(Simulator& simulator, const std::string& text) {
 
 Simulator withAnEphemeral() {
     Simulator simulator(SimulatorConfig{});
-    pass(simulator, 3000);
+    advance(simulator, 3000);
     run(simulator, "client x at 1");
     run(simulator, "client x: create -e /e 1");
-    pass(simulator, 500);
+    advance(simulator, 500);
     return simulator;
 }
 
@@ -59,55 +59,55 @@ class TestSimulatorFourLetterWords : public QObject {
     Q_OBJECT
 
 private slots:
-    void aboutTheProcess() {
+    void confAndEnviDescribeProcess() {
         Simulator simulator = withAnEphemeral();
-        const std::string conf = word(simulator, "conf");
+        const std::string conf = sendWord(simulator, "conf");
         const std::regex shape(
             "secureClientPort=-1\ndataDirSize=\\d+\ndataLogSize=\\d+\ntickTime=500\nminSessionTimeout=1000\n"
             "maxSessionTimeout=10000\nclientPortListenBacklog=-1\nserverId=1\ninitLimit=10\nsyncLimit=4\nelectionAlg="
             "3\n"
             "peerType=0\nmembership: \nserver.1=participant\nserver.2=participant\nserver.3=participant\nversion=0");
         QVERIFY2(std::regex_match(conf, shape), conf.c_str());
-        const std::string envi = word(simulator, "envi");
+        const std::string envi = sendWord(simulator, "envi");
         QVERIFY2(std::regex_match(envi, std::regex("Environment:\nzookeeper\\.version=3\\.8\\.6-quorumscope-.*\n")),
                  envi.c_str());
     }
 
-    void theDiskIsTheSimulatedOne() {
+    void dirsReportsSimulatedDisk() {
         Simulator simulator = withAnEphemeral();
         const std::regex shape("datadir_size: (\\d+)\nlogdir_size: (\\d+)\n");
         const auto size = [&] {
-            const std::string dirs = word(simulator, "dirs");
+            const std::string dirs = sendWord(simulator, "dirs");
             std::smatch found;
             return std::regex_match(dirs, found, shape) && found[1] == found[2] ? std::stoi(found[1].str()) : -1;
         };
         const int before = size();
         QVERIFY(before > 0);
         run(simulator, "client x: create /more 0123456789");
-        pass(simulator, 500);
+        advance(simulator, 500);
         QVERIFY(size() > before + 10);
     }
 
-    void ofMonitoringOnlyWhatThereIs() {
+    void mntrOmitsUnavailableMetrics() {
         Simulator simulator = withAnEphemeral();
-        const std::string mntr = word(simulator, "mntr");
+        const std::string mntr = sendWord(simulator, "mntr");
         QVERIFY(mntr.find("zk_ephemerals_count\t1\n") != std::string::npos);
         QVERIFY(mntr.find("descriptor") == std::string::npos);
     }
 
-    void theSameInEachRun() {
+    void outputIsDeterministic() {
         Simulator one = withAnEphemeral();
         Simulator other = withAnEphemeral();
         for (const char* each : {"conf", "dirs", "envi", "dump", "cons", "mntr", "crst", "cons", "srst", "mntr"})
-            QCOMPARE(word(one, each), word(other, each));
+            QCOMPARE(sendWord(one, each), sendWord(other, each));
     }
 
-    void aResetIsInTheCheckpoint() {
+    void statsResetDoesNotAffectCheckpoint() {
         Simulator simulator = withAnEphemeral();
         Simulator copy = simulator;
-        QCOMPARE(word(simulator, "crst"), std::string("Connection stats reset.\n"));
-        QVERIFY(word(simulator, "cons").find("lop=NA") != std::string::npos);
-        QVERIFY(word(copy, "cons").find("lop=NA") == std::string::npos);
+        QCOMPARE(sendWord(simulator, "crst"), std::string("Connection stats reset.\n"));
+        QVERIFY(sendWord(simulator, "cons").find("lop=NA") != std::string::npos);
+        QVERIFY(sendWord(copy, "cons").find("lop=NA") == std::string::npos);
     }
 };
 

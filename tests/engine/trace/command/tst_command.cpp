@@ -11,7 +11,7 @@ using namespace qs::command;
 class TestCommand : public QObject {
     Q_OBJECT
 private slots:
-    void noDelayHasNoLaw() {
+    void zeroDelayHasNoDistribution() {
         const auto parsed = parse("delay 1->2 0ms pareto");
         QVERIFY(parsed.ok());
         QCOMPARE(format(*parsed), std::string("delay 1->2 ok"));
@@ -165,20 +165,20 @@ private slots:
         QCOMPARE(QString::fromStdString(format(*parsed)), text);
     }
 
-    void dropOfAClientIsItsReset() { QVERIFY(*parse("drop client x") == *parse("reset client x")); }
+    void dropClientIsAliasForReset() { QVERIFY(*parse("drop client x") == *parse("reset client x")); }
 
-    void lettersStayReadable() {
+    void keepsPrintableUnicodeUnescaped() {
         const std::string text = R"(client x: set "/配置/für" "\xe9\x85 \xe2\x80\x8b")";
         QCOMPARE(format(*parse(text)), text);
     }
 
-    void anyAloneIsAnyOfAll() {
+    void bareAnyMeansAnyAll() {
         QVERIFY(*parse("kill any") == *parse("kill any all"));
         QVERIFY(*parse("kill any not 2") == *parse("kill any all not 2"));
     }
 
     /// Such an identity would get into an ACL through `auth`, and no server takes it there.
-    void aHashedIdentityHasAUserAndAHash() {
+    void hashedIdentityRequiresUserAndHash() {
         for (const char* bad : {"foo", "foo:", "a:b:c"}) {
             const auto parsed = parse(std::string("client x: auth hashed ") + bad);
             QVERIFY2(!parsed.ok(), bad);
@@ -186,13 +186,13 @@ private slots:
         }
     }
 
-    void aPartOfAMultiTakesTwoFlags() {
+    void multiCreateAcceptsOnlyTwoFlags() {
         const auto parsed = parse("client x: multi create -c /a");
         QVERIFY(!parsed.ok());
         QCOMPARE(parsed.error().message(), std::string("column 24: expected -e or -s, found \"-c\""));
     }
 
-    void flagsThatClashAreRefused_data() {
+    void rejectsConflictingFlags_data() {
         QTest::addColumn<QString>("flags");
         QTest::addColumn<bool>("fit");
         for (const char* bad : {"-e -c", "-c -e", "-e -t 500", "-t 500 -e", "-c -t 500", "-t 500 -c", "-c -s", "-s -c"})
@@ -200,7 +200,7 @@ private slots:
         for (const char* good : {"-e -s", "-s -t 500", "-t 500 -s"})
             QTest::newRow(good) << QString(good) << true;
     }
-    void flagsThatClashAreRefused() {
+    void rejectsConflictingFlags() {
         QFETCH(QString, flags);
         QFETCH(bool, fit);
         QCOMPARE(parse("client x: create " + flags.toStdString() + " /a").ok(), fit);
@@ -272,7 +272,7 @@ private slots:
         QCOMPARE(QString::fromStdString(parsed.error().location.english), place);
     }
 
-    void anyDataSurvives() {
+    void arbitraryDataRoundTrips() {
         Rng rng(11);
         for (int i = 0; i < 3000; ++i) {
             ClientRequest r;
@@ -288,7 +288,7 @@ private slots:
         }
     }
 
-    void anyMultiSurvives() {
+    void arbitraryMultiRoundTrips() {
         static constexpr ClientVerb Verbs[] = {ClientVerb::Create, ClientVerb::Set, ClientVerb::Delete,
                                                ClientVerb::Check};
         Rng rng(13);
@@ -316,7 +316,7 @@ private slots:
         }
     }
 
-    void partsNeedNoBlankBeforeTheSemicolon() {
+    void spaceBeforeSemicolonIsOptional() {
         for (const char* text : {"client x: multi delete /a; check /b", "client x: multi delete /a ; check /b",
                                  "client x: multi delete /a ;check /b"}) {
             const bool apart = std::string_view(text).find(";c") == std::string_view::npos;
@@ -324,7 +324,7 @@ private slots:
         }
     }
 
-    void garbageIsRefusedNotFatal() {
+    void rejectsGarbageWithoutCrashing() {
         Rng rng(12);
         for (int i = 0; i < 20000; ++i) {
             std::string text = i % 2 ? "client " : "cut ";
@@ -335,7 +335,7 @@ private slots:
         }
     }
 
-    void boundNamesStandForNodes() {
+    void resolvesBoundNamesToNodes() {
         const auto parsed = parse("kill A", {{"A", NodeId{3}}});
         QVERIFY(parsed.ok());
         QCOMPARE(format(*parsed), std::string("kill 3"));

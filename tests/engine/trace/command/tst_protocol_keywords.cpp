@@ -12,7 +12,7 @@ class TestProtocolKeywords : public QObject {
     Q_OBJECT
 
     /// Whether some protocol claims the word for itself.
-    static bool isClaimed(KeywordKind kind, std::string_view word) {
+    static bool isProtocolSpecific(KeywordKind kind, std::string_view word) {
         return !supportsKeyword(Protocol::Zab, kind, word) || !supportsKeyword(Protocol::Paxos, kind, word) ||
                !supportsKeyword(Protocol::Eventual, kind, word);
     }
@@ -29,7 +29,7 @@ private slots:
         }
         for (int i = 0; i <= static_cast<int>(LastTimerKind); ++i) {
             const std::string_view word = toString(static_cast<TimerKind>(i));
-            QVERIFY2(isClaimed(KeywordKind::Timer, word), word.data());
+            QVERIFY2(isProtocolSpecific(KeywordKind::Timer, word), word.data());
         }
     }
 
@@ -70,7 +70,7 @@ private slots:
         QCOMPARE(found ? QString::fromStdString(found->keyword) : QString(), word);
     }
 
-    void theReasonNamesBothProtocols() {
+    void errorNamesBothProtocols() {
         QCOMPARE(findUnsupportedKeyword(Protocol::Paxos, KeywordKind::Timer, "compare")->error.english,
                  std::string("compare applies only to the AP store, but this ensemble runs Paxos"));
         QCOMPARE(findUnsupportedKeyword(Protocol::Zab, KeywordKind::Timer, "repeat")->error.english,

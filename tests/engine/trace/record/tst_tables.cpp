@@ -62,7 +62,7 @@ private slots:
     }
 
     /// What a reader was handed last stays, even if nobody else holds it any more.
-    void aTransactionThatIsNamedAgainStaysForItsReader() {
+    void reinternedTransactionIsRetainedForReader() {
         Interner tables;
         for (std::uint32_t i = 1; i < 2 * Interner::MinRetainedTxns; ++i)
             tables.intern(txnOf(1, i), TxnRef{i - 1});
@@ -77,7 +77,7 @@ private slots:
         QVERIFY(tables.zxid({5}) == Zxid::of(Epoch{1}, 5));
     }
 
-    void oldTextsAreForgottenAfterTheirLastReader() {
+    void evictsOldTextsAfterLastReader() {
         Interner tables;
         const TextRef first = tables.intern(Text("first"));
         TextRef newest;
@@ -95,7 +95,7 @@ private slots:
         QCOMPARE(tables.textCount(), Interner::MaxTexts + 3);
     }
 
-    void valuesOfPaxosAreNeverForgotten() {
+    void neverEvictsPaxosValues() {
         Interner tables;
         tables.setRoles(PaxosRules::withSeparateRoles(1, 3, 1));
         const TextRef value = tables.intern(Text("tea"));

@@ -107,7 +107,7 @@ Batch everything() {
 
 /// A trace that began later than its ensemble: the first transaction has no predecessor, and comes with the tree after
 /// it.
-Batch younger() {
+Batch lateTrace() {
     tree::Tree state;
     Batch batch;
     batch.txns = {txn(0, tree::CreateTxn{"/a", tree::Data("x"), tree::openAcl(), tree::ZnodeKind::Persistent, 4})};
@@ -154,13 +154,13 @@ QString problem(std::string_view stream) {
 
 /// Replaces bytes at the offset `at`, and the checksum of their section by the right one. The error is then in the
 /// content alone.
-std::string resealed(std::string stream, std::size_t sectionBegin, std::size_t sectionEnd, std::size_t at,
-                     std::string_view bytes) {
+std::string patched(std::string stream, std::size_t sectionBegin, std::size_t sectionEnd, std::size_t at,
+                    std::string_view bytes) {
     stream.replace(at, bytes.size(), bytes);
-    const std::uint32_t seal =
+    const std::uint32_t checksum =
         sectionChecksum(std::string_view(stream).substr(sectionBegin, sectionEnd - sectionBegin));
     for (std::size_t i = 0; i < 4; ++i)
-        stream[sectionEnd + i] = static_cast<char>(seal >> (8 * i));
+        stream[sectionEnd + i] = static_cast<char>(checksum >> (8 * i));
     return stream;
 }
 
@@ -181,7 +181,7 @@ class TestStreamReader : public QObject {
     Q_OBJECT
 
 private slots:
-    void everyEventComesBack() {
+    void everyEventRoundTrips() {
         const std::string stream = written(everything());
         for (const std::size_t atOnce : {1, 7, 1000}) {
             const Read read = readAll(stream, atOnce);
@@ -191,15 +191,15 @@ private slots:
         }
     }
 
-    void theStateOfAnOlderEnsembleComesBack() {
-        const std::string stream = written(younger());
+    void initialStateRoundTrips() {
+        const std::string stream = written(lateTrace());
         const Read read = readAll(stream);
         QVERIFY2(!read.error, read.error ? read.error->message().c_str() : "");
         QCOMPARE(written(read.batch), stream);
         const auto& state = read.batch.txns.at(0).state;
         QVERIFY(state);
-        QCOMPARE(state->digest(), younger().txns[0].state->digest());
-        QVERIFY(state->lastZxid() == younger().txns[0].txn->zxid);
+        QCOMPARE(state->digest(), lateTrace().txns[0].state->digest());
+        QVERIFY(state->lastZxid() == lateTrace().txns[0].txn->zxid);
         // A state may follow only a transaction without a predecessor, and only once.
         const std::size_t at = stream.find('S', HeaderBytes);
         const std::size_t end = stream.size() - (1 + 8 + 8 + 8 + 1 + 1 + 4 + 8 + 4);
@@ -211,7 +211,7 @@ private slots:
     }
 
     /// A process sends its stream in pieces, each of them whole sections.
-    void aStreamGoesOn() {
+    void continuesAcrossChunks() {
         Batch second;
         second.texts = {"third"};
         second.records = {{everything().records.size() + 1, everything().endTime, 1, NodeId{1}, Notice{{3}}}};
@@ -233,7 +233,7 @@ private slots:
         QCOMPARE(next->records[0].seq, second.records[0].seq);
     }
 
-    void transactionsComeBackWhole() {
+    void transactionsRoundTrip() {
         const Batch before = everything();
         const Batch after = readAll(written(before)).batch;
         QCOMPARE(after.txns.size(), before.txns.size());
@@ -243,9 +243,9 @@ private slots:
         }
     }
 
-    void textsComeBackWhole() { QVERIFY(readAll(written(everything())).batch.texts == everything().texts); }
+    void textsRoundTrip() { QVERIFY(readAll(written(everything())).batch.texts == everything().texts); }
 
-    void onlyKnownPhrasesAreRead_data() {
+    void rejectsInvalidPhrase_data() {
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QString>("error");
         const auto phrase = [](const char* name) {
@@ -261,13 +261,13 @@ private slots:
             deep += phrase("MalformedRequest");
         QTest::newRow("too deep") << deep << "byte 203: phrases are nested too deeply";
     }
-    void onlyKnownPhrasesAreRead() {
+    void rejectsInvalidPhrase() {
         QFETCH(QByteArray, text);
         QFETCH(QString, error);
         QCOMPARE(problem(written({}) + text.toStdString()), error);
     }
 
-    void theEnsembleComesBack() {
+    void ensembleSettingsRoundTrip() {
         const auto reader = StreamReader::open(written({}));
         QVERIFY(reader.ok());
         const EnsembleSettings& read = reader->settings();
@@ -283,7 +283,7 @@ private slots:
         QVERIFY(read.variant == ProtocolVariant::EarlyAck);
     }
 
-    void damageAtEveryByteIsNoticed() {
+    void detectsCorruptionAtEveryByte() {
         const std::string whole = written(everything());
         for (std::size_t at = 0; at < whole.size(); ++at) {
             for (const char change : {'\x01', '\x80', '\xff'}) {
@@ -297,20 +297,20 @@ private slots:
         }
     }
 
-    void truncationAtEveryByteIsNoticedOrIsABeginning() {
+    void truncationYieldsErrorOrPrefix() {
         const std::string whole = written(everything());
-        std::size_t beginnings = 0;
+        std::size_t prefixes = 0;
         for (std::size_t n = 0; n < whole.size(); ++n) {
             const Read read = readAll(std::string_view(whole).substr(0, n));
             QVERIFY(read.error || whole.starts_with(written(read.batch)));
-            beginnings += read.error ? 0 : 1;
+            prefixes += read.error ? 0 : 1;
         }
         const Batch batch = everything();
         // A cut right before a section cannot be noticed.
-        QCOMPARE(beginnings, batch.texts.size() + batch.txns.size() + batch.records.size());
+        QCOMPARE(prefixes, batch.texts.size() + batch.txns.size() + batch.records.size());
     }
 
-    void whatIsWrongIsNamedWithItsByte_data() {
+    void errorsIncludeByteOffset_data() {
         QTest::addColumn<int>("section");
         QTest::addColumn<int>("at");
         QTest::addColumn<QByteArray>("bytes");
@@ -345,21 +345,21 @@ private slots:
         QTest::newRow("node 0") << 0 << 8 << QByteArray("\x03") << "byte 8: node 0 cannot be a member";
         QTest::newRow("no voters") << 0 << 8 << QByteArray(1, '\0') << "byte 16: the ensemble has no voters";
     }
-    void whatIsWrongIsNamedWithItsByte() {
+    void errorsIncludeByteOffset() {
         QFETCH(int, section);
         QFETCH(int, at);
         QFETCH(QByteArray, bytes);
         QFETCH(QString, error);
         const auto begin = static_cast<std::size_t>(section);
-        const std::size_t seal = begin == 0 ? HeaderBytes - 4 : begin == OneText ? OneRecord - 4 : OneEnd;
+        const std::size_t checksum = begin == 0 ? HeaderBytes - 4 : begin == OneText ? OneRecord - 4 : OneEnd;
         std::string stream = oneRecord();
         QCOMPARE(stream.size(), OneEnd + 4);
-        stream = resealed(stream, begin, seal, static_cast<std::size_t>(at), bytes.toStdString());
+        stream = patched(stream, begin, checksum, static_cast<std::size_t>(at), bytes.toStdString());
         if (bytes.isEmpty()) stream[static_cast<std::size_t>(at)] ^= 1;
         QCOMPARE(problem(stream), error);
     }
 
-    void beforeTheDamageEverythingIsGiven() {
+    void returnsRecordsBeforeCorruption() {
         std::string stream = written(everything());
         stream.back() = static_cast<char>(stream.back() ^ 1);
         const Read read = readAll(stream);

@@ -47,7 +47,7 @@ class TestClientProtocol : public QObject {
 private slots:
     // --- Handshake
 
-    void connectRequestOfANewSession() {
+    void connectRequestForNewSession() {
         const auto r = decodeConnectRequest(bytes(captured::ConnectRequest)).value();
         QVERIFY(r.lastZxidSeen == Zxid{});
         QCOMPARE(r.timeoutMs, 10000);
@@ -61,7 +61,7 @@ private slots:
         QCOMPARE(hex(encodeConnectRequest(plain)), hex(captured::frame(bytes(captured::ConnectRequest))));
     }
 
-    void connectRequestOfAKnownSession() {
+    void connectRequestForExistingSession() {
         const auto r = decodeConnectRequest(bytes(captured::ReconnectRequest)).value();
         QVERIFY(r.lastZxidSeen == Zxid{6});
         QVERIFY(r.session == SessionId{0x01000080bebd0000});
@@ -69,7 +69,7 @@ private slots:
         QCOMPARE(hex(encodeConnectRequest(r)), hex(captured::frame(bytes(captured::ReconnectRequest))));
     }
 
-    void connectRequestWithoutTheFlagIsAnOldClient() {
+    void oldClientOmitsReadOnlyFlag() {
         const std::string payload = bytes(captured::ConnectRequest).substr(0, 44);
         const auto r = decodeConnectRequest(payload).value();
         QVERIFY(!r.hasReadOnlyByte);
@@ -179,24 +179,24 @@ private slots:
         QVERIFY(std::get<tree::SetDataRequest>(back.request).data == nullptr);
     }
 
-    void whatFollowsARecordIsIgnored() {
+    void ignoresTrailingBytes() {
         const auto frame = decodeRequest(bytes("00000007 00000004 000000022f6e 00 abcdef")).value();
         QCOMPARE(std::get<GetDataRequest>(frame.request).path, std::string("/n"));
     }
 
-    void nullsThatZooKeeperRefuses_data() {
+    void rejectsNullsLikeZooKeeper_data() {
         QTest::addColumn<QString>("request");
         QTest::newRow("path of getData") << "00000004 00000004 ffffffff 00";
         QTest::newRow("path of create") << "00000005 00000001 ffffffff ffffffff ffffffff 00000000";
         QTest::newRow("lists of setWatches") << "fffffff8 00000065 0000000000000006 ffffffff ffffffff ffffffff";
     }
-    void nullsThatZooKeeperRefuses() {
+    void rejectsNullsLikeZooKeeper() {
         QFETCH(QString, request);
         const auto frame = decodeRequest(bytes(request.toStdString())).value();
         QVERIFY(std::holds_alternative<MalformedRequest>(frame.request));
     }
 
-    void nullAclIsAnEmptyOne() {
+    void nullAclDecodesAsEmpty() {
         const auto frame = decodeRequest(bytes("00000006 00000001 000000022f6f ffffffff ffffffff 00000000")).value();
         // The server refuses an empty ACL with InvalidACL (-114). MarshallingError (-5) is for malformed requests.
         QVERIFY(std::get<tree::CreateRequest>(frame.request).acl.empty());
@@ -208,7 +208,7 @@ private slots:
         QCOMPARE(pathOf(SetWatchesRequest{}), std::string_view());
     }
 
-    void unservedOpcodes() {
+    void decodesUnsupportedOpcodes() {
         for (const std::int32_t opcode : {13, 999, 0, -1, -10, 0x7fffffff}) {
             std::string payload = bytes("00000009") + std::string(4, '\0') + "whatever";
             for (int i = 0; i < 4; ++i)
@@ -261,7 +261,7 @@ private slots:
         QVERIFY(decodedReply("getChildren2").stat.pzxid == Zxid{4});
     }
 
-    void headerAloneWhenThereIsAnError() {
+    void errorReplyHasOnlyHeader() {
         ReplyBody body;
         body.path = "/t";
         QCOMPARE(hex(encodeReply({5, Zxid{4}, tree::ErrorCode::NoNode}, 1, body)),

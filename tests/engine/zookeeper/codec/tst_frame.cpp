@@ -14,7 +14,7 @@ class TestFrame : public QObject {
     Q_OBJECT
 
 private slots:
-    void anyCutOfTheStreamGivesTheSameFrames() {
+    void parsesStreamSplitAtAnyByte() {
         const std::string stream = captured::frame("first") + captured::frame("") + captured::frame("third");
         for (std::size_t cut = 0; cut <= stream.size(); ++cut) {
             FrameReader r;
@@ -30,7 +30,7 @@ private slots:
         }
     }
 
-    void bufferedIsWhatWasNotHandedOut() {
+    void bufferedReturnsUnconsumedBytes() {
         FrameReader r;
         r.feed(captured::frame("one") + captured::frame("two") + "th");
         QCOMPARE(r.buffered().size(), std::size_t{16});
@@ -50,7 +50,7 @@ private slots:
         QVERIFY(r.broken());
     }
 
-    void ownLimit() {
+    void enforcesCustomLimit() {
         FrameReader r(3);
         r.feed(captured::frame("abc") + captured::frame("abcd"));
         QVERIFY(r.next().has_value());
@@ -58,7 +58,7 @@ private slots:
         QVERIFY(r.broken());
     }
 
-    void negativeLengthBreaksForGood() {
+    void negativeLengthIsPermanentError() {
         for (const char* length : {"ffffffff", "fffffffe", "80000000"}) {
             FrameReader r;
             r.feed(captured::bytes(length));
@@ -71,7 +71,7 @@ private slots:
         }
     }
 
-    void framesBeforeABadLengthAreStillGood() {
+    void returnsFramesBeforeInvalidLength() {
         FrameReader r;
         r.feed(captured::frame("good") + captured::bytes("fffffffe"));
         QCOMPARE(r.next().value(), std::string("good"));
@@ -95,7 +95,7 @@ private slots:
         QVERIFY2(qs::test::cpuMs() - begun < 10'000, "2.4 MB of pings took more than ten seconds of CPU");
     }
 
-    void words() {
+    void recognizesFourLetterWords() {
         for (const char* word : {"ruok", "srvr", "mntr", "stat", "isro", "stmk"})
             QVERIFY(isFourLetterWord(word));
         for (const auto other : {std::string_view("RUOK"), std::string_view("ruo"), std::string_view("ruok\n"),

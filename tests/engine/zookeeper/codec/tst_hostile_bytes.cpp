@@ -46,7 +46,7 @@ class TestHostileBytes : public QObject {
     Q_OBJECT
 
 private slots:
-    void requestCutShort() {
+    void rejectsTruncatedRequest() {
         for (const auto& e : captured::exchanges()) {
             const std::string whole = bytes(e.request);
             for (std::size_t n = 0; n < whole.size(); ++n) {
@@ -64,7 +64,7 @@ private slots:
         }
     }
 
-    void replyCutShort() {
+    void rejectsTruncatedReply() {
         for (const auto& e : captured::exchanges()) {
             const std::string whole = bytes(e.reply);
             for (std::size_t n = 0; n < whole.size(); ++n) {
@@ -75,7 +75,7 @@ private slots:
         }
     }
 
-    void handshakeAndEventCutShort() {
+    void rejectsTruncatedHandshakeAndEvent() {
         const std::string request = bytes(captured::ConnectRequest);
         for (std::size_t n = 0; n < 44; ++n)
             QVERIFY(!decodeConnectRequest(request.substr(0, n)).ok());
@@ -87,7 +87,7 @@ private slots:
             QVERIFY(!decodeWatcherEvent(event.substr(0, n)).ok());
     }
 
-    void lyingLengthInARequest_data() {
+    void rejectsInvalidLengthInRequest_data() {
         QTest::addColumn<QString>("before");
         QTest::addColumn<QString>("after");
         QTest::newRow("path") << "00000001 00000003"
@@ -107,7 +107,7 @@ private slots:
         QTest::newRow("child watches") << "fffffff8 00000065 0000000000000006 00000000 00000000"
                                        << "000000022f74";
     }
-    void lyingLengthInARequest() {
+    void rejectsInvalidLengthInRequest() {
         QFETCH(QString, before);
         QFETCH(QString, after);
         for (const char* length : {"fffffffe", "7fffffff", "80000000", "00100000"}) {
@@ -115,7 +115,7 @@ private slots:
         }
     }
 
-    void lyingLengthInAReply() {
+    void rejectsInvalidLengthInReply() {
         for (const char* length : {"fffffffe", "7fffffff", "80000000"}) {
             const std::string payload =
                 bytes("00000001 0000000000000001 00000000") + bytes(length) + std::string(80, 'x');
@@ -126,7 +126,7 @@ private slots:
         }
     }
 
-    void everyFieldOverwritten() {
+    void survivesOverwritingEveryField() {
         for (const std::string& whole : allPayloads()) {
             for (const char* value : {"ffffffff", "fffffffe", "7fffffff", "80000000", "00000000"}) {
                 for (std::size_t at = 0; at + 4 <= whole.size(); ++at) {
@@ -150,7 +150,7 @@ private slots:
         }
     }
 
-    void whatIsReadAfterARandomChangeIsWrittenBack() {
+    void mutatedRequestsRoundTrip() {
         Rng rng(7);
         int read = 0;
         for (int round = 0; round < 20'000; ++round) {

@@ -21,7 +21,7 @@ class TestJute : public QObject {
     Q_OBJECT
 
 private slots:
-    void everyTypeAsBytes() {
+    void encodesEveryType() {
         Writer w;
         w.boolean(true);
         w.boolean(false);
@@ -41,7 +41,7 @@ private slots:
         QCOMPARE(captured::hex(w.frame()), captured::hex(captured::frame(want)));
     }
 
-    void everyTypeBack() {
+    void decodesEveryType() {
         const std::string in = captured::bytes(
             "02 00 fffffffe 0102030405060708 0000000100000007 000000022f61 ffffffff 00000000 0000000164 "
             "00000002 0000000178 00000000 00000001 0000001f 00000005776f726c64 00000006616e796f6e65");
@@ -86,7 +86,7 @@ private slots:
         QCOMPARE(captured::hex(again.bytes()), captured::hex(w.bytes()));
     }
 
-    void firstErrorStays() {
+    void keepsFirstError() {
         const std::string in = captured::bytes("00000005 00000003 616263");
         Reader r(in);
         r.i32();
@@ -101,7 +101,7 @@ private slots:
         QCOMPARE(r.error("thing").text.english, std::string("thing: unexpected end of record"));
     }
 
-    void errorAfterGoodBytesDoesNotRevive() {
+    void staysFailedAfterError() {
         const std::string in = captured::bytes("7fffffff 00000001");  // a bad length, then a good int
         Reader r(in);
         r.string();
@@ -109,14 +109,14 @@ private slots:
         QCOMPARE(r.i32(), 0);
     }
 
-    void lyingLengths_data() {
+    void rejectsInvalidLengths_data() {
         QTest::addColumn<QByteArray>("head");
         QTest::newRow("-2") << QByteArray::fromStdString(Hostile);
         QTest::newRow("0x7fffffff") << QByteArray::fromStdString(Huge);
         QTest::newRow("0x80000000") << QByteArray::fromHex("80000000");
         QTest::newRow("one past the end") << QByteArray::fromHex("00000005");
     }
-    void lyingLengths() {
+    void rejectsInvalidLengths() {
         QFETCH(QByteArray, head);
         const std::string in = head.toStdString() + "abcd";
         const auto fails = [&](auto read) {
@@ -156,7 +156,7 @@ private slots:
         QVERIFY(!reader.ok());
     }
 
-    void countIsHeldAgainstTheSmallestElement() {
+    void checksCountAgainstMinElementSize() {
         // 8 bytes can hold two empty strings, but not three, and not one ACL.
         const std::string three = captured::bytes("00000003 00000000 00000000");
         Reader strings(three);

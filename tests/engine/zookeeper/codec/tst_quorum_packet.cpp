@@ -24,7 +24,7 @@ std::optional<RawPacket> readOne(const std::string& all) {
     return reader.next();
 }
 
-tree::Tree furnished() {
+tree::Tree populated() {
     tree::Tree out;
     for (int i = 1; i <= 40; ++i) {
         tree::Txn txn;
@@ -79,7 +79,7 @@ private slots:
             QVERIFY(!readOne(wire.substr(0, n)));
     }
 
-    void originTravels() {
+    void originRoundTrips() {
         const RawPacket packet{PacketType::ForwardedRequest,
                                Zxid{~std::uint64_t{0}},
                                tree::Data("body"),
@@ -90,8 +90,8 @@ private slots:
         QCOMPARE(*read->data, std::string("body"));
     }
 
-    void aTreeComesInPiecesOfAnySize() {
-        const tree::Tree tree = furnished();
+    void readsSnapshotInChunksOfAnySize() {
+        const tree::Tree tree = populated();
         const std::string ping = bytes("00000005 0000000100000000 00000000 ffffffff");
         const std::string all = encodeSnapshotStream(tree) + ping;
         for (const std::size_t piece : {std::size_t{1}, std::size_t{7}, std::size_t{1000}, all.size()}) {
@@ -121,7 +121,7 @@ private slots:
         QVERIFY(!length.next());
         QCOMPARE(length.error()->message(), std::string("byte 12: invalid data length 2147483647"));
         PacketReader signature(MaxPacketBytes);
-        std::string stream = encodeSnapshotStream(furnished());
+        std::string stream = encodeSnapshotStream(populated());
         stream.back() = 'x';
         signature.expectSnapshot({});
         signature.feed(stream);
@@ -131,7 +131,7 @@ private slots:
 
     void randomChangesNeverCrash() {
         Rng rng(1);
-        const std::string stream = encodeSnapshotStream(furnished());
+        const std::string stream = encodeSnapshotStream(populated());
         for (int round = 0; round < 2000; ++round) {
             std::string changed = stream;
             for (int i = 0; i < 3; ++i)
@@ -148,7 +148,7 @@ private slots:
         }
     }
 
-    void greeting() {
+    void handshakeRoundTrips() {
         const std::string wire = bytes("ffffffffffff0000 0000000000000003 0000000f 3132372e302e302e313a3233323033");
         std::size_t used = 0;
         const auto read = readElectionHandshake(wire, used);
@@ -168,7 +168,7 @@ private slots:
         QVERIFY(!readElectionHandshake(bytes("ffffffffffff0000 0000000000000003 00000801"), used).ok());
     }
 
-    void notification() {
+    void notificationRoundTrips() {
         const std::string head = bytes(
             "00000000 0000000000000003 0000000000000000 0000000000000001 0000000000000000 00000002 00000003 612e62");
         const auto read = decodeNotification(head);

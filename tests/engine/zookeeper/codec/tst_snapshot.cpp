@@ -42,7 +42,7 @@ public:
     tree::Tree tree;
 };
 
-History furnished() {
+History populated() {
     History h;
     h.apply(tree::CreateSessionTxn{4000});
     h.create("/a");
@@ -64,8 +64,8 @@ class TestSnapshot : public QObject {
     Q_OBJECT
 
 private slots:
-    void everythingThatIsLookedAtLaterComesBack() {
-        const History before = furnished();
+    void restoresAllDerivedState() {
+        const History before = populated();
         const auto read = codec::decodeSnapshot(codec::encodeSnapshot(before.tree), before.tree.lastZxid());
         QVERIFY(read.ok());
         QCOMPARE(read->digest(), before.tree.digest());
@@ -84,8 +84,8 @@ private slots:
     }
 
     /// Apache's servers write the znodes in another order.
-    void znodesMayComeInAnyOrder() {
-        const History before = furnished();
+    void acceptsZnodesInAnyOrder() {
+        const History before = populated();
         std::vector<std::pair<std::string, tree::Znode>> znodes;
         before.tree.forEach([&](std::string_view path, const tree::Znode& node) { znodes.emplace_back(path, node); });
         std::ranges::reverse(znodes);
@@ -101,7 +101,7 @@ private slots:
     }
 
     /// ZooKeeper writes the table of ACLs before the znodes, and a znode may get a new ACL in between.
-    void theLogSuppliesAnAclThatIsMissing() {
+    void logSuppliesMissingAcl() {
         History h;
         const tree::CreateTxn creation{
             "/secret", tree::Data("x"), tree::makeAcl({{tree::AllPerms, "digest", "u:h"}}), {}, 1, 0};
@@ -129,7 +129,7 @@ private slots:
         QCOMPARE(read.tree.digest(), h.tree.digest());
     }
 
-    void whatIsNoTreeIsRefusedByName_data() {
+    void rejectsInvalidTree_data() {
         QTest::addColumn<QStringList>("paths");
         QTest::addColumn<QString>("error");
         QTest::newRow("no root") << QStringList{"/a"} << "the root znode is missing";
@@ -138,7 +138,7 @@ private slots:
         QTest::newRow("orphan") << QStringList{"/", "/a", "/b/c"} << "missing parent znode: /b";
         QTest::newRow("orphan between") << QStringList{"/", "/a", "/b/c", "/a/d"} << "missing parent znode: /b";
     }
-    void whatIsNoTreeIsRefusedByName() {
+    void rejectsInvalidTree() {
         QFETCH(QStringList, paths);
         QFETCH(QString, error);
         tree::Tree::Builder parts;
@@ -147,8 +147,8 @@ private slots:
         QCOMPARE(QString::fromStdString(std::move(parts).build(Zxid{1}).error().message()), error);
     }
 
-    void piecesOfAnySizeGiveTheSameTree() {
-        History before = furnished();
+    void readsChunksOfAnySize() {
+        History before = populated();
         before.create("/large", tree::ZnodeKind::Persistent, std::string(300'000, 'x'));
         before.create("/small");
         std::string file;
@@ -177,10 +177,10 @@ private slots:
         QVERIFY(!codec::writeSnapshot(before.tree, [](std::string_view) { return false; }));
     }
 
-    void longAclsAreWrittenInSteps() {
+    void writesLongAclsIncrementally() {
         constexpr std::size_t Long = 60'000;
         constexpr std::size_t Znodes = 100;
-        History before = furnished();
+        History before = populated();
         for (std::size_t i = 0; i < Znodes; ++i) {
             const std::string path = "/" + std::to_string(i);
             before.create(path);
@@ -198,9 +198,9 @@ private slots:
             [&](std::string_view path, const tree::Znode& node) { QVERIFY(*after->find(path)->acl == *node.acl); });
     }
 
-    void aLargeTreeIsWrittenInSteps() {
+    void writesLargeTreeIncrementally() {
         constexpr int Znodes = 3 * codec::TreeWriter::MaxZnodesPerStep;
-        History before = furnished();
+        History before = populated();
         for (int i = 0; i < Znodes; ++i)
             before.create("/" + std::to_string(i), tree::ZnodeKind::Persistent, std::string(100, 'x'));
         codec::TreeWriter pieces(before.tree);
@@ -230,23 +230,23 @@ private slots:
     }
 
     /// ZooKeeper 3.9 adds the last zxid and a third seal, and leaves out the digest where that is switched off.
-    void aLastZxidBehindItIsRead_data() {
+    void acceptsTrailingLastZxid_data() {
         QTest::addColumn<int>("digestBytes");
         QTest::newRow("after the digest") << 0;
         QTest::newRow("without a digest") << 33;
     }
-    void aLastZxidBehindItIsRead() {
+    void acceptsTrailingLastZxid() {
         QFETCH(int, digestBytes);
-        const History before = furnished();
+        const History before = populated();
         std::string file = codec::encodeSnapshot(before.tree);
         file.resize(file.size() - static_cast<std::size_t>(digestBytes));
         codec::Writer zxid;
         zxid.zxid(before.tree.lastZxid());
         file += zxid.bytes();
-        codec::Writer seal;
-        seal.i64(libdeflate_adler32(1, file.data(), file.size()));
-        seal.string("/");
-        file += seal.bytes();
+        codec::Writer checksum;
+        checksum.i64(libdeflate_adler32(1, file.data(), file.size()));
+        checksum.string("/");
+        file += checksum.bytes();
         const auto read = codec::decodeSnapshot(file, before.tree.lastZxid());
         QVERIFY2(read.ok(), read ? "" : read.error().message().c_str());
         QCOMPARE(read->digest(), before.tree.digest());
@@ -255,8 +255,8 @@ private slots:
         QVERIFY(!codec::decodeSnapshot(file, before.tree.lastZxid()).ok());
     }
 
-    void itGoesOnAsTheOriginalWould() {
-        History before = furnished();
+    void restoredTreeEvolvesLikeOriginal() {
+        History before = populated();
         History after;
         after.tree = codec::decodeSnapshot(codec::encodeSnapshot(before.tree), before.tree.lastZxid()).value();
         for (History* h : {&before, &after}) {

@@ -36,7 +36,7 @@ std::string threeRecords(std::vector<std::size_t>& ends) {
     return file;
 }
 
-Result<codec::LogContent> readInPieces(std::string_view file, bool last, std::size_t maxChunk) {
+Result<codec::LogContent> readInChunks(std::string_view file, bool last, std::size_t maxChunk) {
     return codec::readLog([all = codec::memorySource(file),
                            maxChunk](std::span<char> into) { return all(into.first(std::min(maxChunk, into.size()))); },
                           last);
@@ -48,7 +48,7 @@ class TestTxnLog : public QObject {
     Q_OBJECT
 
 private slots:
-    void capturedHeadAndRecord() {
+    void capturedHeaderAndRecord() {
         QCOMPARE(captured::hex(codec::logHeader()), std::string("5a4b4c47000000020000000000000000"));
         const std::string file = codec::logHeader() + captured::bytes(Record);
         const auto log = codec::readLog(file, false);
@@ -66,7 +66,7 @@ private slots:
         QCOMPARE(log->validBytes, ends[2]);
     }
 
-    void aCutOfTheLastFileIsATornTailAndOfAnOlderOneDamage() {
+    void truncationIsTornTailOnlyInLastFile() {
         std::vector<std::size_t> ends;
         const std::string file = threeRecords(ends);
         for (std::size_t n = 0; n <= file.size(); ++n) {
@@ -84,7 +84,7 @@ private slots:
         }
     }
 
-    void anyFlippedByteInTheMiddleIsDamageWithItsOffset() {
+    void reportsOffsetOfCorruptRecord() {
         std::vector<std::size_t> ends;
         const std::string file = threeRecords(ends);
         for (std::size_t at = ends[0]; at < ends[1]; ++at) {
@@ -98,7 +98,7 @@ private slots:
         }
     }
 
-    void zeroLengthAndMissingEndOfRecordInTheMiddleAreDamage() {
+    void rejectsZeroLengthAndMissingEndMarker() {
         std::vector<std::size_t> ends;
         const std::string file = threeRecords(ends);
         std::string zeroLength = file;
@@ -118,21 +118,21 @@ private slots:
         QVERIFY(!codec::readLog(lastNoB, false).ok());
     }
 
-    void aFileReadInPiecesIsTheSameFile() {
+    void chunkSizeDoesNotAffectResult() {
         std::vector<std::size_t> ends;
         const std::string whole = threeRecords(ends);
-        std::string rotten = whole;
-        rotten[ends[0] + 20] = 'x';
+        std::string corrupt = whole;
+        corrupt[ends[0] + 20] = 'x';
         std::string wide = codec::logHeader();  // a record that is larger than one read
         tree::Txn large = numbered(1);
         large.body = tree::SetDataTxn{"/a", tree::Data(std::string(300'000, 'x')), 1};
         wide += codec::logRecord(large) + codec::logRecord(numbered(2));
-        for (const std::string& file : {whole, whole.substr(0, ends[1] + 9), whole.substr(0, 11), rotten, wide,
+        for (const std::string& file : {whole, whole.substr(0, ends[1] + 9), whole.substr(0, 11), corrupt, wide,
                                         whole + std::string(100, '\0'), whole + std::string(100, '\0') + "x"}) {
             for (const bool last : {true, false}) {
                 const auto expected = codec::readLog(file, last);
                 for (const std::size_t maxChunk : {1U, 7U, 64U, 100'000U}) {
-                    const auto found = readInPieces(file, last, maxChunk);
+                    const auto found = readInChunks(file, last, maxChunk);
                     QCOMPARE(found.ok(), expected.ok());
                     if (!found) {
                         QCOMPARE(found.error().message(), expected.error().message());
@@ -146,7 +146,7 @@ private slots:
         }
     }
 
-    void aFileThatCannotBeReadToItsEndIsAnError() {
+    void reportsReadError() {
         std::vector<std::size_t> ends;
         const std::string file = threeRecords(ends);
         codec::ByteSource some = codec::memorySource(std::string_view(file).substr(0, ends[1] + 3));
@@ -161,7 +161,7 @@ private slots:
         QVERIFY(!log.torn());
     }
 
-    void snapshotHeadNodeAndEndAreTheCapturedOnes() {
+    void snapshotMatchesCapturedBytes() {
         tree::Tree tree;
         tree::Znode node = *tree.find("/zookeeper");
         node.data = tree::Data("S");
@@ -179,7 +179,7 @@ private slots:
         QVERIFY(codec::decodeSnapshot(file, Zxid{5}).ok());
     }
 
-    void snapshotGivesTheSameTree() {
+    void snapshotRoundTrips() {
         tree::Tree tree;
         const auto acl = tree::makeAcl({{1, "ip", "1.2.3.4"}});
         tree.apply({SessionId{7}, 1, Zxid{0x100000001}, 3, tree::CreateSessionTxn{4000}, 0});
@@ -206,7 +206,7 @@ private slots:
     }
 
     /// Its last field came with release 3.4.
-    void aCreateOfRelease33() {
+    void readsCreateFromZooKeeper33() {
         const std::string record = captured::bytes(
             "00000000d3100ca3 00000049 0132f0c5e4c60000 00000001 0000000000000002 0000013313e756c0 00000001 "
             "000000042f6f6c64 0000000178 00000001 0000001f 00000005776f726c64 00000006616e796f6e65 00 42");

@@ -33,14 +33,14 @@ class TestTxnRecord : public QObject {
     Q_OBJECT
 
 private slots:
-    void capturedBytesSurviveBothWays_data() {
+    void capturedBytesRoundTrip_data() {
         QTest::addColumn<QByteArray>("hex");
         QTest::newRow("create") << QByteArray(CreateT.data());
         QTest::newRow("createSession") << QByteArray(CreateSession.data());
         QTest::newRow("closeSession without ephemerals") << QByteArray(CloseSession.data());
         QTest::newRow("error, no digest") << QByteArray(ErrorNoChildren.data());
     }
-    void capturedBytesSurviveBothWays() {
+    void capturedBytesRoundTrip() {
         QFETCH(QByteArray, hex);
         const std::string bytes = captured::bytes(hex.toStdString());
         const auto txn = codec::decodeTxn(bytes);
@@ -70,7 +70,7 @@ private slots:
         QCOMPARE(tree.digest(), txn.treeDigest);
     }
 
-    void otherKindsSurvive() {
+    void otherTypesRoundTrip() {
         tree::Txn txn = decoded(CreateT);
         const auto acl = tree::makeAcl({{1, "digest", "a:b"}, {31, "world", "anyone"}});
         tree::CreateTxn create{"/a", tree::Data("d"), acl, tree::ZnodeKind::Ephemeral, 3, 0};
@@ -97,14 +97,14 @@ private slots:
         }
     }
 
-    void absentRecordOfCloseSessionIsEmpty() {
+    void closeSessionWithoutRecordIsEmpty() {
         const tree::Txn txn = decoded("0100001c61ed0000 00000000 000000010000000a 000001a2065fece9 fffffff5");
         QVERIFY(std::holds_alternative<tree::CloseSessionTxn>(txn.body));
         QCOMPARE(txn.treeDigest, std::uint64_t{0});
     }
 
     /// ZooKeeper 3.6 and later write such an entry with closeSessionTxn.enabled=false, which a rolling upgrade needs.
-    void absentRecordOfCloseSessionMayHaveADigestBehindIt() {
+    void closeSessionWithoutRecordMayHaveDigest() {
         const tree::Txn txn =
             decoded("0100001c61ed0000 00000000 000000010000000a 000001a2065fece9 fffffff5 00000002 0000000051c6d660");
         const auto* close = std::get_if<tree::CloseSessionTxn>(&txn.body);
@@ -130,7 +130,7 @@ private slots:
         QCOMPARE(txn.error().message(), std::string("byte 28: unknown transaction type 13"));
     }
 
-    void everyCutIsAnErrorOrLosesTheDigestOnly() {
+    void truncationFailsOrLosesOnlyDigest() {
         const std::string whole = captured::bytes(CreateT);
         for (std::size_t n = 0; n < whole.size(); ++n) {
             const bool accepted = codec::decodeTxn(std::string_view(whole).substr(0, n)).ok();

@@ -12,7 +12,7 @@ class TestServerList : public QObject {
     Q_OBJECT
 
 private slots:
-    void thereAndBack() {
+    void roundTrips() {
         for (const char* text :
              {"server.1=a:1:2:participant\nversion=0", "server.0=a:1:2:participant\nweight.0=2\nversion=0",
               "server.1=a:1:2:participant;0.0.0.0:3\nserver.200=[::1]:4:5:observer;[::1]:6\nversion=10000000a",
@@ -23,20 +23,20 @@ private slots:
         }
     }
 
-    void asPeopleWriteIt() {
+    void normalizesHandwrittenList() {
         const auto list = parseServerList("server.2 = b:1:2;3\nserver.1=a:1:2:OBSERVER");
         QVERIFY(list.ok());
         QCOMPARE(list->text(), std::string("server.1=a:1:2:observer\nserver.2=b:1:2:participant;0.0.0.0:3\nversion=0"));
         QCOMPARE(list->membership().voters.size(), 1);
     }
 
-    void theLastOfTwoEqualKeysCounts() {
+    void lastDuplicateKeyWins() {
         const auto list = parseServerList("server.1=a:1:2\nserver.2=b:1:2\nserver.1=c:1:2");
         QVERIFY(list.ok());
         QCOMPARE(list->text(), std::string("server.1=c:1:2:participant\nserver.2=b:1:2:participant\nversion=0"));
     }
 
-    void whatCannotBe_data() {
+    void rejectsInvalidList_data() {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("error");
         const auto row = [](const char* text, const char* error) { QTest::newRow(error) << text << error; };
@@ -53,7 +53,7 @@ private slots:
         row("server.1=a:1:2\nweight.1=x", "line 2: weight.1: expected a number from 0 to 1000000, found \"x\"");
         row("server.1=a:1:2\nserver.2=a:3:4\ngroup.1=1", "a voter is not in any group");
     }
-    void whatCannotBe() {
+    void rejectsInvalidList() {
         QFETCH(QString, text);
         QFETCH(QString, error);
         const auto list = parseServerList(text.toStdString());

@@ -63,7 +63,7 @@ class TestZooConfig : public QObject {
     Q_OBJECT
 
 private slots:
-    void theHashOfPasswords() {
+    void parsesDigestAlgorithm() {
         const auto with = [](const std::string& name) {
             return parseZooConfig("dataDir=/d\nclientPort=1\nDigestAuthenticationProvider.digestAlg=" + name,
                                   "zoo.cfg");
@@ -74,7 +74,7 @@ private slots:
         QVERIFY(!with("MD5"));
     }
 
-    void propertiesAsJavaReadsThem() {
+    void parsesPropertiesLikeJava() {
         const auto read = readProperties("# no\n ! no\n a = b \nc:d\ne f\r\ng=h\\\n   i\nj\n\n k\\=l = m\\tn\no==p");
         const std::vector<std::pair<std::string, std::string>> expected{
             {"a", "b"}, {"c", "d"}, {"e", "f"}, {"g", "hi"}, {"j", ""}, {"k=l", "m\tn"}, {"o", "=p"}};
@@ -87,7 +87,7 @@ private slots:
         QCOMPARE(read[4].line, 8);
     }
 
-    void anEnsemble() {
+    void parsesEnsembleConfig() {
         const auto config = parseZooConfig(Three, "zoo.cfg");
         QVERIFY2(config.ok(), errorOf(Three).c_str());
         QVERIFY(config->isEnsemble());
@@ -107,7 +107,7 @@ private slots:
         QVERIFY(config->warnings.empty());
     }
 
-    void aServerOfItsOwn() {
+    void parsesStandaloneConfig() {
         const auto config = parseZooConfig("dataDir=/d\nclientPort=2181\nclientPortAddress=127.0.0.1\n", "zoo.cfg");
         QVERIFY(config.ok());
         QVERIFY(!config->isEnsemble());
@@ -139,7 +139,7 @@ private slots:
         }
     }
 
-    void everyKeyAsApacheReadsIt_data() {
+    void parsesEveryKeyLikeApache_data() {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QString>("value");
         QFile rows(QStringLiteral(QS_SOURCE_DIR "/tests/engine/zookeeper/config/settings.txt"));
@@ -151,7 +151,7 @@ private slots:
             QTest::newRow(qPrintable(row)) << parts.at(0) << parts.at(1);
         }
     }
-    void everyKeyAsApacheReadsIt() {
+    void parsesEveryKeyLikeApache() {
         QFETCH(QString, line);
         QFETCH(QString, value);
         const std::string text = "dataDir=/d\nautopurge.purgeInterval=1\nclientPort=2181\n" + line.toStdString();
@@ -161,7 +161,7 @@ private slots:
         if (!config) QCOMPARE(QString::fromStdString(config.error().location.english), QStringLiteral("zoo.cfg:4"));
     }
 
-    void whatIsNotKnownIsWarnedAboutByNameAndLine() {
+    void warnsAboutUnknownKeys() {
         const auto config = parseZooConfig("dataDir=/d\nfoo=1\nadmin.enableServer=false\nelectionAlg=3\n", "zoo.cfg");
         QVERIFY(config.ok());
         QCOMPARE(config->warnings.size(), std::size_t{3});
@@ -171,7 +171,7 @@ private slots:
         QCOMPARE(config->warnings[2].text, std::string("electionAlg is not supported and is ignored"));
     }
 
-    void aProtectionThatIsNotDemandedIsNoError() {
+    void acceptsDisabledSecuritySetting() {
         const auto config = parseZooConfig("dataDir=/d\nclientPort=1\nsslQuorum=false\n", "zoo.cfg");
         QVERIFY(config.ok());
         QCOMPARE(config->warnings.size(), std::size_t{1});
@@ -192,7 +192,7 @@ private slots:
                  std::string("enforceQuota: \"yes\" leaves it disabled; only \"true\" enables it"));
     }
 
-    void aValueThatCannotBeTakenIsWarnedOf() {
+    void warnsAboutInvalidValue() {
         const std::string text = "dataDir=/d\nsnapCount=100,000\npreAllocSize=64M\njute.maxbuffer=-1\nsnapCount=1\n";
         const auto config = parseZooConfig(text + "preAllocSize=10\npreAllocSize=64M\nsnapCount=1,000", "zoo.cfg");
         QVERIFY(config.ok());
@@ -205,7 +205,7 @@ private slots:
                  std::string("zoo.cfg:8: snapCount: invalid value \"1,000\"; using 100000"));
     }
 
-    void theLastLineOfAServerCounts() {
+    void lastServerLineWins() {
         const auto config = parseZooConfig(std::string(Three) + "server.1=other:2888:3888\nclientPort=2182", "zoo.cfg");
         QVERIFY(config.ok());
         QCOMPARE(config->ensemble.servers.at(NodeId{1}).quorum.host, std::string("other"));
@@ -221,7 +221,7 @@ private slots:
             QCOMPARE(parseZooConfig(none, "zoo.cfg")->preAllocBytes, std::uint64_t{0});
     }
 
-    void whatIsPurged() {
+    void parsesAutopurgeSettings() {
         QCOMPARE(parseZooConfig("dataDir=/d\n", "zoo.cfg")->snapshotsToKeep, std::size_t{0});
         QCOMPARE(parseZooConfig("dataDir=/d\nautopurge.snapRetainCount=5\n", "zoo.cfg")->snapshotsToKeep,
                  std::size_t{0});
@@ -234,7 +234,7 @@ private slots:
                  std::string("autopurge.snapRetainCount: value is too small; retaining 3 snapshots"));
     }
 
-    void membersInAFileOfTheirOwn() {
+    void readsDynamicConfigFile() {
         const std::string text =
             "dataDir=/d\ninitLimit=5\nsyncLimit=2\ndynamicConfigFile=/c/zoo.cfg.dynamic.10000000a\n";
         std::string asked;
@@ -304,7 +304,7 @@ private slots:
         QCOMPARE(QString::fromStdString(errorOf(text.toStdString())), error);
     }
 
-    void myId() {
+    void parsesMyId() {
         QCOMPARE(parseMyId(" 3\n\n", "myid")->id.value, 3);
         QCOMPARE(parseMyId("0", "myid")->id.value, 0);
         QVERIFY(!parseMyId(" 3\r\n", "myid")->warning);

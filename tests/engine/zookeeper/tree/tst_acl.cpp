@@ -20,8 +20,8 @@ const Identities Local{{"ip", "127.0.0.1"}};
 const Identities Alice{{"ip", "127.0.0.1"}, {"digest", "alice:hash"}};
 
 std::optional<std::vector<Acl>> resolved(const std::vector<Acl>& acl, const Identities& who) {
-    std::size_t room = MaxAuthExpansionBytes;
-    return resolveAcl(acl, who, room);
+    std::size_t budget = MaxAuthExpansionBytes;
+    return resolveAcl(acl, who, budget);
 }
 
 }  // namespace
@@ -82,7 +82,7 @@ private slots:
         QVERIFY(!qs::tree::permits(acl, Perm::Read, {}) || scheme == "world");
     }
 
-    void theSuperuserMayDoEverything() {
+    void superuserBypassesAcl() {
         const auto closed = list({{AllPerms, "digest", "alice:hash"}});
         QVERIFY(!qs::tree::permits(closed, Perm::Admin, {{"digest", "super:hash"}}));
         QVERIFY(qs::tree::permits(closed, Perm::Admin, {{std::string(SuperScheme), ""}}));
@@ -90,14 +90,14 @@ private slots:
 
     void emptyListIsOpen() { QVERIFY(qs::tree::permits(list({}), Perm::Admin, {})); }
 
-    void authStandsForTheCaller() {
+    void authExpandsToCallerIdentities() {
         const auto found = resolved({{1, "world", "anyone"}, {31, "auth", ""}, {31, "auth", "x"}}, Alice);
         QVERIFY(found.has_value());
         QVERIFY((*found == std::vector<Acl>{{1, "world", "anyone"}, {31, "digest", "alice:hash"}}));
         QVERIFY(!resolved({{31, "auth", ""}}, Local));  // an address is no identity for auth
     }
 
-    void aLongListTakesTimeInProportion() {
+    void resolvesLongListInLinearTime() {
         const auto fastest = [](int entries) {
             std::vector<Acl> acl;
             for (int i = 0; i < entries; ++i)
@@ -113,7 +113,7 @@ private slots:
         QVERIFY(fastest(20'000) < 150 * fastest(1000));  // 400 times as long if each entry is compared with all
     }
 
-    void entriesCountOnce() {
+    void removesDuplicateEntries() {
         std::vector<Acl> acl;
         for (int i = 0; i < 100; ++i)
             acl.push_back({i % 25, "world", "anyone"});
@@ -122,7 +122,7 @@ private slots:
     }
 
     /// Each `auth` with other permissions stands for all identities once more.
-    void authDoesNotMultiplyWithoutEnd() {
+    void limitsAuthExpansion() {
         Identities who;
         for (int i = 0; i < 100; ++i)
             who.push_back({"digest", std::to_string(i) + ":hash"});
@@ -132,11 +132,11 @@ private slots:
         QVERIFY(!resolved(acl, who));
         acl.resize(500);
         QCOMPARE(resolved(acl, who)->size(), std::size_t{50'000});
-        std::size_t room = acl.size() * authExpansionSize(who) - 1;
-        QVERIFY(!resolveAcl(acl, who, room));
+        std::size_t budget = acl.size() * authExpansionSize(who) - 1;
+        QVERIFY(!resolveAcl(acl, who, budget));
     }
 
-    void anAddressHasALimit() {
+    void limitsAddressLength() {
         QVERIFY(resolved({{31, "ip", "010.000.000.001/008"}}, Local));
         QVERIFY(!resolved({{31, "ip", std::string(100, '0') + "10.0.0.1"}}, Local));
     }
@@ -146,14 +146,14 @@ private slots:
         for (int i = 0; i < 100; ++i)
             who.push_back({"digest", std::to_string(i) + ":hash"});
         const AclList one = list({{31, "digest", "a:hash"}, {31, "digest", "b:hash"}});
-        PermissionCache known;
+        PermissionCache cache;
         for (int i = 0; i < 100; ++i)
-            QVERIFY(!known.permits(one, Perm::Read, who));
-        QCOMPARE(known.entriesExamined(), one->size());
+            QVERIFY(!cache.permits(one, Perm::Read, who));
+        QCOMPARE(cache.entriesExamined(), one->size());
     }
 
     /// Against permits(), which compares each entry with each identity.
-    void aLongListPermitsTheSame() {
+    void longListCheckMatchesNaiveCheck() {
         Identities who{{"ip", "::1"}, {"ip", "10.0.0.7"}, {"sasl", "bob:hash"}};
         for (int i = 0; i < 50; ++i)
             who.push_back({"digest", std::to_string(i) + ":hash"});
@@ -162,16 +162,16 @@ private slots:
                                  {1, "digest", "bob:hash"}};
         for (int i = 0; i < 100; ++i)
             entries.push_back({1 + i % 2, "digest", std::to_string(i) + ":hash"});
-        PermissionCache known;
+        PermissionCache cache;
         for (const Acl& entry : entries) {
             const AclList one = list({entry});
             QVERIFY(PermissionCache::isWorthCaching(one, who));
-            QCOMPARE(known.permits(one, Perm::Read, who), qs::tree::permits(one, Perm::Read, who));
+            QCOMPARE(cache.permits(one, Perm::Read, who), qs::tree::permits(one, Perm::Read, who));
         }
     }
 
     /// Against the same entry in a list of its own.
-    void anIndexPermitsTheSame() {
+    void indexedCheckMatchesNaiveCheck() {
         const Identities who{{"ip", "::1"}, {"ip", "10.0.0.7"}, {"digest", "bob:hash"}, {"sasl", "eve:hash"}};
         std::vector<Acl> others{{2, "world", "anyone"}, {2, "digest", "bob:hash"}, {2, "ip", "10.0.0.7"}};
         for (int i = 0; i < 100; ++i)
@@ -211,20 +211,20 @@ private slots:
             QCOMPARE(qs::tree::permits(one, perm, Local), perm != Perm::Delete);
     }
 
-    void aLongListIsNotLookedThrough() {
+    void doesNotScanLongList() {
         std::vector<Acl> acl;
         for (int i = 0; i < 1000; ++i)
             acl.push_back({31, "digest", std::to_string(i) + ":hash"});
         const AclList one = list(acl);
-        PermissionCache known;
+        PermissionCache cache;
         for (int i = 0; i < 100; ++i) {
-            QVERIFY(!known.permits(one, Perm::Read, Local));
-            QVERIFY(!known.permits(one, Perm::Write, Local));
+            QVERIFY(!cache.permits(one, Perm::Read, Local));
+            QVERIFY(!cache.permits(one, Perm::Write, Local));
         }
-        QVERIFY(known.entriesExamined() < acl.size() / 5);
+        QVERIFY(cache.entriesExamined() < acl.size() / 5);
     }
 
-    void invalidLists() {
+    void rejectsInvalidLists() {
         for (const Acl& bad : std::vector<Acl>{{31, "world", "bob"},
                                                {31, "digest", "bob"},
                                                {31, "digest", "a:b:c"},

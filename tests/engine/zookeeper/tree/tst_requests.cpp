@@ -71,7 +71,7 @@ private slots:
         QVERIFY(s.tree.lastZxid() == Zxid::of(Epoch{1}, s.counter));  // the failed multi has used a zxid, too
     }
 
-    void failedMultiKeepsThePartsBeforeTheCulprit() {
+    void failedMultiKeepsOperationsBeforeFailure() {
         Server s;
         const TxnBody body = prepare(s.tree, {Me, {}}, MultiRequest{{s.part("/a"), DeleteRequest{"/no", -1}}});
         const auto& parts = std::get<MultiTxn>(body).parts;
@@ -79,7 +79,7 @@ private slots:
         QVERIFY(std::holds_alternative<ErrorTxn>(parts[1]));
     }
 
-    void containerGoesOnlyAfterItsLastChild() {
+    void containerExpiresOnlyAfterLastChildIsDeleted() {
         Server s;
         s.create("/k", CreateMode::Container);
         QVERIFY(s.tree.find("/k")->kind == ZnodeKind::Container);
@@ -121,14 +121,14 @@ private slots:
         QVERIFY(s.create("/y", CreateMode::PersistentTtl, 5).code == ErrorCode::Unimplemented);
     }
 
-    void plainZnodeIsNoContainer() {
+    void deleteContainerRejectsPlainZnode() {
         Server s;
         s.create("/plain");
         QVERIFY(s.run(DeleteContainerRequest{"/plain"}).code == ErrorCode::BadArguments);
         QVERIFY(s.tree.find("/plain"));
     }
 
-    void quotaOfAMultiCountsAllOfIt() {
+    void quotaCountsWholeMulti() {
         Server s;
         s.create("/q", CreateMode::Persistent, -1, "four");
         s.create("/zookeeper/quota/q");
@@ -141,7 +141,7 @@ private slots:
         QCOMPARE(*s.tree.find(stats)->data, std::string("count=3,bytes=7"));
     }
 
-    void quotaCountsAndRefuses() {
+    void tracksAndEnforcesQuota() {
         Server s;
         s.create("/q", CreateMode::Persistent, -1, "four");
         s.create("/q/a", CreateMode::Persistent, -1, "xy");
@@ -167,7 +167,7 @@ private slots:
         QVERIFY(s.create("/q/c", CreateMode::Persistent, -1, "as much as one likes").code == ErrorCode::Ok);
     }
 
-    void quotaNumbersFromAnybodyDoNoHarm() {
+    void toleratesHostileQuotaValues() {
         Server s;
         s.rules.enforceQuota = true;
         s.create("/q");
@@ -182,7 +182,7 @@ private slots:
         QVERIFY(s.tree.findQuotaRoot("/elsewhere").empty());
     }
 
-    void aQuotaHasALimitInLevels() {
+    void limitsQuotaDepth() {
         Server s;
         std::string path;
         for (std::size_t level = 0; level <= MaxQuotaDepth; ++level) {
@@ -199,7 +199,7 @@ private slots:
     }
 
     /// Against a count of all znodes one by one. Some names sort before the slash.
-    void theUsageOfNewQuotasIsCountedInShares() {
+    void countsNewQuotaUsageIncrementally() {
         Server s;
         Rng rng(1);
         std::vector<std::string> paths{""};
@@ -235,7 +235,7 @@ private slots:
         }
     }
 
-    void aMultiCreatesFewQuotas() {
+    void limitsNewQuotasPerMulti() {
         Server s;
         MultiRequest many;
         for (std::size_t i = 0; i <= MaxNewQuotas; ++i) {
@@ -247,7 +247,7 @@ private slots:
         QCOMPARE(codes(s.run(many)), std::vector<int>(MaxNewQuotas, 0));
     }
 
-    void aNewPathHasALimit() {
+    void limitsPathLength() {
         Server s;
         const std::string longest = "/" + std::string(MaxPathBytes - 1, 'x');
         QVERIFY(s.create(longest + "x").code == ErrorCode::BadArguments);
@@ -271,7 +271,7 @@ private slots:
                 QVERIFY2(PathLess()(a, b) == (split(a) < split(b)), (a + " " + b).c_str());
     }
 
-    void deepTreesAreCountedWithoutAStack() {
+    void countsDeepTreeWithoutRecursion() {
         Server s;
         std::string path;
         for (int depth = 0; depth < 3000; ++depth) {
@@ -284,7 +284,7 @@ private slots:
     }
 
     /// Against a count of all znodes one by one, at once and in shares. Some names sort before the slash.
-    void znodesBelowAreCounted() {
+    void countsDescendants() {
         Server s;
         Rng rng(1);
         std::vector<std::string> paths{""};
@@ -298,16 +298,16 @@ private slots:
             std::int32_t below = 0;
             s.tree.forEach([&](std::string_view path, const Znode&) { below += path.starts_with(top + "/"); });
             QVERIFY2(s.tree.descendantCount(top) == below, top.c_str());
-            Tree::PartialCount share;
+            Tree::PartialCount batch;
             do {
-                share = s.tree.countDescendants(top, share.next, [&](std::string_view) { return rng.chance(2, 3); });
-                below -= share.znodes;
-            } while (!share.next.empty());
+                batch = s.tree.countDescendants(top, batch.next, [&](std::string_view) { return rng.chance(2, 3); });
+                below -= batch.znodes;
+            } while (!batch.next.empty());
             QVERIFY2(below == 0, top.c_str());
         }
     }
 
-    void everyFieldIsPartOfTheContent() {
+    void contentHashCoversEveryField() {
         Txn a;
         a.body = MultiTxn{{CreateTxn{"/x", Data(""), openAcl(), ZnodeKind::Persistent, 1}}};
         Txn b = a;

@@ -61,7 +61,7 @@ private slots:
         QVERIFY(!tree.find("/t"));
     }
 
-    void theChecksumOfDataIsThatOfItsBytes() {
+    void dataChecksumMatchesCrc32() {
         for (const std::size_t size : {0U, 1U, 16'383U, 16'384U, 16'385U, 1'000'003U}) {
             std::string bytes(size, '\0');
             for (std::size_t i = 0; i < size; ++i)
@@ -73,7 +73,7 @@ private slots:
     }
 
     /// Each child changes the znode above it, and with it the digest of the tree.
-    void childrenCostTheSameBelowLargeData() {
+    void createCostIsIndependentOfParentDataSize() {
         const auto fastest = [](const std::string& data) {
             double out = std::numeric_limits<double>::max();
             for (int times = 0; times < 3; ++times) {
@@ -125,7 +125,7 @@ private slots:
         QCOMPARE(s.create("/p/", 2).path, std::string("/p/0000000003"));
     }
 
-    void ephemeralsGoWithTheSessionInOneZxid() {
+    void closeSessionDeletesEphemeralsInOneZxid() {
         Server s;
         s.create("/e1", 1);
         s.create("/e2", 1);
@@ -136,7 +136,7 @@ private slots:
         QVERIFY(s.create("/late", 1).code == ErrorCode::SessionExpired);
     }
 
-    void refusalsInZooKeepersOrder_data() {
+    void validatesCreateInSameOrderAsZooKeeper_data() {
         QTest::addColumn<QString>("path");
         QTest::addColumn<int>("flags");
         QTest::addColumn<int>("code");
@@ -150,7 +150,7 @@ private slots:
         QTest::newRow("exists") << "/t" << 0 << -110;
         QTest::newRow("fine") << "/t/ok" << 0 << 0;
     }
-    void refusalsInZooKeepersOrder() {
+    void validatesCreateInSameOrderAsZooKeeper() {
         QFETCH(QString, path);
         QFETCH(int, flags);
         QFETCH(int, code);
@@ -171,7 +171,7 @@ private slots:
         }
     }
 
-    void deleteRefusals() {
+    void rejectsInvalidDeletes() {
         Server s;
         s.create("/t");
         s.create("/t/c");
@@ -196,7 +196,7 @@ private slots:
         QCOMPARE(w.size(), std::size_t{0});
     }
 
-    void setWatchesKnowsWhatWasMissed() {
+    void setWatchesDetectsMissedEvents() {
         Server s;
         s.create("/x");
         const Zxid seen = s.tree.lastZxid();

@@ -20,7 +20,7 @@ CreateTxn create(const char* path) {
 class TestTxnPaths : public QObject {
     Q_OBJECT
 private slots:
-    void aMultiIsAboutWhatItsPartsChange() {
+    void multiAffectsPathsThatItModifies() {
         MultiTxn multi{{create("/a"), CheckTxn{"/seen", 1}, DeleteTxn{"/b/c", false}}};
         QCOMPARE(pathsOf(multi), (std::vector<std::string_view>{"/a", "/b/c"}));
         QVERIFY(affectsPath(multi, "/a") && affectsPath(multi, "/b/*"));
@@ -28,11 +28,11 @@ private slots:
         multi.parts.emplace_back(ErrorTxn{ErrorCode::NoNode});
         QVERIFY(pathsOf(multi).empty());
     }
-    void aSessionEndsWithItsEphemerals() {
+    void closeSessionAffectsItsEphemerals() {
         const CloseSessionTxn closed{{"/e", "/f"}};
         QVERIFY(affectsPath(closed, "/e") && affectsPath(closed, "/f") && !affectsPath(closed, "/g"));
     }
-    void othersAreAboutOneOrNone() {
+    void otherTypesAffectAtMostOnePath() {
         QVERIFY(affectsPath(create("/a"), "/a") && affectsPath(ReconfigTxn{}, ConfigPath));
         QVERIFY(affectsPath(create("/a"), "/*") && !affectsPath(create("/"), "/*"));
         QVERIFY(pathsOf(CreateSessionTxn{}).empty() && pathsOf(ErrorTxn{}).empty());

@@ -32,7 +32,7 @@ std::string fired(WatchTable& w, ChangeKind kind, const std::string& path) {
 class TestWatches : public QObject {
     Q_OBJECT
 private slots:
-    void persistentStays() {
+    void persistentWatchFiresRepeatedly() {
         WatchTable w;
         w.add(A, WatchKind::Persistent, "/p");
         for (int i = 0; i < 2; ++i) {
@@ -44,7 +44,7 @@ private slots:
         }
     }
 
-    void recursiveHearsOfDescendantsButNeverOfChildrenChanged() {
+    void recursiveWatchReportsDescendantsButNotChildrenChanged() {
         WatchTable w;
         w.add(A, WatchKind::PersistentRecursive, "/p");
         QCOMPARE(fired(w, ChangeKind::Created, "/p/a/b"), std::string("1:NodeCreated /p/a/b"));
@@ -84,7 +84,7 @@ private slots:
         QCOMPARE(w.size(), std::size_t{0});
     }
 
-    void aClosedConnectionLeavesNothing() {
+    void closedConnectionLeavesNoWatches() {
         Rng random(7);
         const auto path = [&random] { return "/" + std::to_string(random.below(4)); };
         WatchTable w;
@@ -108,7 +108,7 @@ private slots:
     }
 
     /// All connections close at once when the leader changes. Nobody is served meanwhile.
-    void theEndOfAConnectionDoesNotDependOnTheWatchesOfOthers() {
+    void disconnectCostIsIndependentOfOtherWatches() {
         constexpr std::uint32_t Leavers = 2000;
         WatchTable w;
         const double atFirst = test::cpuMs();
@@ -125,7 +125,7 @@ private slots:
         QCOMPARE(w.size(), std::size_t{100'000});
     }
 
-    void endedWatchesDoNotFireWhileTheyWait() {
+    void removedWatchesDoNotFireBeforeSweep() {
         WatchTable w;
         for (int i = 0; i < 10; ++i)
             w.add(A, WatchKind::PersistentRecursive, "/" + std::to_string(i));
@@ -141,7 +141,7 @@ private slots:
     }
 
     /// Against the same lookups among watches whose paths differ in their first bytes.
-    void theAncestorsOfADeepZnodeAreNotReadAgainAndAgain() {
+    void ancestorLookupDoesNotRescanCommonPrefix() {
         const auto timeWith = [](const std::string& root) {
             WatchTable w;
             std::string deep;
@@ -174,7 +174,7 @@ private slots:
         QCOMPARE(w.fire(change, {A}).size(), std::size_t{1});
     }
 
-    void persistentOnesAreNeverReplayed() {
+    void persistentWatchesAreNeverReplayed() {
         Tree tree;
         QVERIFY(!missedEvent(tree, WatchKind::Persistent, "/gone", Zxid{}));
         QVERIFY(!missedEvent(tree, WatchKind::PersistentRecursive, "/", Zxid{}));

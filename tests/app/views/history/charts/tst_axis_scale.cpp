@@ -20,7 +20,7 @@ class TstAxisScale : public QObject {
     Q_OBJECT
 
 private slots:
-    void ceilings_are_round_data() {
+    void ceilingsAreRound_data() {
         QTest::addColumn<double>("value");
         QTest::addColumn<double>("ceiling");
         QTest::newRow("zero") << 0.0 << 1.0;
@@ -29,12 +29,12 @@ private slots:
         QTest::newRow("above eight") << 8.1 << 10.0;
         QTest::newRow("hundreds") << 120.0 << 200.0;
     }
-    void ceilings_are_round() {
+    void ceilingsAreRound() {
         QFETCH(double, value);
         QTEST(niceCeiling(value), "ceiling");
     }
 
-    void steps_are_round_and_few_data() {
+    void stepsAreRoundAndLimited_data() {
         QTest::addColumn<double>("seconds");
         QTest::addColumn<int>("maxSteps");
         QTest::addColumn<double>("step");
@@ -46,14 +46,14 @@ private slots:
         QTest::newRow("ten minutes") << 600.0 << 6 << 120.0 << 0;
         QTest::newRow("a day") << 86400.0 << 5 << 18000.0 << 0;
     }
-    void steps_are_round_and_few() {
+    void stepsAreRoundAndLimited() {
         QFETCH(double, seconds);
         QFETCH(int, maxSteps);
         QTEST(niceStep(seconds, maxSteps), "step");
         QTEST(decimalsOf(niceStep(seconds, maxSteps)), "decimals");
     }
 
-    void the_last_minute_moves_and_the_whole_run_grows() {
+    void lastMinuteScrollsAndWholeRunGrows() {
         TimeWindow window;
         QCOMPARE(window.span(s(2)), (TimeSpan{s(0), s(10)}));
         QCOMPARE(window.span(s(30)), (TimeSpan{s(0), s(30)}));
@@ -73,7 +73,7 @@ private slots:
         QCOMPARE(window.mode(), TimeWindow::Mode::WholeRun);
     }
 
-    void a_zoom_ends_at_the_shortest_span_and_at_the_whole_run() {
+    void clampsZoomToMinSpanAndWholeRun() {
         TimeWindow window;
         window.showWholeRun();
         for (int i = 0; i < 50; ++i)
@@ -84,7 +84,7 @@ private slots:
         QCOMPARE(window.mode(), TimeWindow::Mode::WholeRun);
     }
 
-    void nothing_moves_out_of_the_run() {
+    void clampsPanToRun() {
         TimeWindow window;
         window.select(s(30), s(20), s(100));
         QCOMPARE(window.span(s(100)), (TimeSpan{s(20), s(30)}));
@@ -94,7 +94,7 @@ private slots:
         QCOMPARE(window.span(s(100)), (TimeSpan{s(90), s(100)}));
     }
 
-    void what_is_followed_is_not_panned() {
+    void ignoresPanWhileFollowing() {
         TimeWindow window;
         window.pan(-1, s(100));
         QCOMPARE(window.span(s(100)), (TimeSpan{s(40), s(100)}));

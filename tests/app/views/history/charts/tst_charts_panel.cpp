@@ -14,7 +14,7 @@
 #include "app/views/history/charts/plot_view.h"
 #include "app/views/history/charts/time_chart.h"
 #include "tests/support/batches.h"
-#include "tests/support/own_settings.h"
+#include "tests/support/temporary_settings.h"
 
 namespace tst_charts_panel {
 
@@ -91,7 +91,7 @@ class TstChartsPanel : public QObject {
 private slots:
     void init() { QSettings().clear(); }
 
-    void three_charts_at_most_and_remembered() {
+    void showsAtMostThreeChartsAndRemembersThem() {
         {
             Fixture f;
             QCOMPARE(f.panel->selectedCharts().size(), 3);
@@ -106,7 +106,7 @@ private slots:
         QCOMPARE(again.panel->selectedCharts(), QList({ChartKind::Lag, ChartKind::Elections, ChartKind::Availability}));
     }
 
-    void the_last_chart_stays() {
+    void cannotHideLastChart() {
         Fixture f;
         for (const QString& id : {u"throughput"_s, u"latency"_s, u"availability"_s})
             f.click(id);
@@ -114,7 +114,7 @@ private slots:
         QVERIFY(f.chip(u"availability"_s)->isChecked());
     }
 
-    void wheel_and_keys_zoom_pan_and_reset() {
+    void wheelAndKeysZoomPanAndReset() {
         Fixture f;
         QCOMPARE(f.length(), 60.0);
         f.wheel(120, {}, f.at(70));
@@ -131,7 +131,7 @@ private slots:
         QCOMPARE(f.length(), 60.0);
     }
 
-    void a_drag_selects_a_span_and_moves_no_cursor() {
+    void dragSelectsRangeWithoutMovingCursor() {
         Fixture f;
         QTest::mousePress(f.plot().viewport(), Qt::LeftButton, {}, f.at(60));
         QTest::mouseMove(f.plot().viewport(), f.at(70));
@@ -149,7 +149,7 @@ private slots:
         QVERIFY(!f.state.cursor());
     }
 
-    void what_is_frozen_stays_while_the_run_goes_on() {
+    void pausedChartsIgnoreNewRecords() {
         Fixture f;
         QTest::mouseClick(f.panel->findChild<QToolButton*>(u"chartsPause"_s), Qt::LeftButton);
         const TimeSpan before = f.panel->span();
@@ -163,7 +163,7 @@ private slots:
         QVERIFY(f.panel->span().to > s(400));
     }
 
-    void curves_say_what_happened() {
+    void curvesMatchRecordedActivity() {
         Fixture f;
         const Activity& activity = f.index.activity();
         const TimeSpan span{s(0), s(100)};
@@ -182,7 +182,7 @@ private slots:
         }
     }
 
-    void lanes_have_no_gap_and_know_who_was_down() {
+    void availabilityLanesAreContiguousAndShowDowntime() {
         Fixture f;
         const auto content = contentOf(ChartKind::Availability, f.index.activity(), {s(0), s(100)}, s(100));
         QCOMPARE(content.lanes.size(), 3);
@@ -199,7 +199,7 @@ private slots:
         QCOMPARE(content.lanes[2].intervals.last().from, 45.0);
     }
 
-    void faults_that_overlap_are_one_stretch() {
+    void mergesOverlappingFaults() {
         Fixture f;
         const auto faults = faultsIn(f.index.activity(), {s(0), s(100)}, s(100));
         QCOMPARE(faults.size(), 2);
@@ -210,7 +210,7 @@ private slots:
         QCOMPARE(stretches.first().faults.size(), 2);
     }
 
-    void a_split_is_one_fault() {
+    void partitionIsOneFault() {
         const auto cut = [](int from, int to, double begin) {
             return FaultBand{FaultKind::Cut, NodeId(std::uint8_t(from)), NodeId(std::uint8_t(to)), begin, 9};
         };
@@ -223,7 +223,7 @@ private slots:
     }
 
     /// A number that gets wider moves the plot at no width of the chart.
-    void a_wider_number_moves_no_plot() {
+    void widerNumberDoesNotShiftPlot() {
         TimeChart chart(ChartKind::Latency);
         const auto put = [&chart](double value) {
             ChartContent content;
@@ -243,7 +243,7 @@ private slots:
         }
     }
 
-    void csv_has_one_line_a_bucket_and_all_of_the_run() {
+    void csvCoversWholeRunWithOneLinePerBucket() {
         Fixture f;
         const QByteArrayList lines = csvOf(f.index.activity(), s(100)).split('\n');
         QCOMPARE(lines.size(), 400 + 2);
@@ -262,10 +262,10 @@ private slots:
                                    "cut 1->2; dead 3\r"));
     }
 
-    void what_is_saved_can_be_read_and_a_failure_is_said() {
+    void exportsReadableFilesAndReportsFailure() {
         Fixture f;
         const QTemporaryDir folder;
-        QSignalSpy said(f.panel.get(), &ChartsPanel::statusMessage);
+        QSignalSpy notices(f.panel.get(), &ChartsPanel::statusMessage);
         f.panel->savePng(folder.filePath(u"charts.png"_s));
         QVERIFY(QImage(folder.filePath(u"charts.png"_s)).width() > 800);
         f.panel->saveCsv(folder.filePath(u"run.csv"_s));
@@ -273,11 +273,11 @@ private slots:
         QVERIFY(csv.open(QIODevice::ReadOnly));
         QCOMPARE(csv.readAll(), csvOf(f.index.activity(), f.index.live().now()));
         f.panel->saveCsv(folder.filePath(u"missing/run.csv"_s));
-        QCOMPARE(said.size(), 3);
-        QVERIFY(said.last().first().toString().contains(u"Could not save"_s));
+        QCOMPARE(notices.size(), 3);
+        QVERIFY(notices.last().first().toString().contains(u"Could not save"_s));
     }
 
-    void every_chart_draws_in_both_themes() {
+    void everyChartPaintsInBothThemes() {
         Fixture f;
         for (const ChartKind kind : ChartKinds) {
             if (!f.panel->selectedCharts().contains(kind)) f.click(idOf(kind));
@@ -290,7 +290,7 @@ private slots:
     }
 
 private:
-    test::OwnSettings m_settings;
+    test::TemporarySettings m_settings;
 };
 
 QTEST_MAIN(TstChartsPanel)

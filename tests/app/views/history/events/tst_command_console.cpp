@@ -13,8 +13,8 @@
 #include <QToolButton>
 
 #include "app/views/history/events/command_console.h"
-#include "tests/support/own_settings.h"
 #include "tests/support/recording_sink.h"
+#include "tests/support/temporary_settings.h"
 
 namespace tst_command_console {
 
@@ -24,7 +24,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Bench {
+struct Fixture {
     RecordingSink sink;
     TraceIndex index{{Membership::ofSize(3, 0)}};
     LiveStatus live;
@@ -34,7 +34,7 @@ struct Bench {
     QLineEdit* line = console.findChild<QLineEdit*>(u"console"_s);
     QLabel* response = console.findChild<QLabel*>(u"consoleAnswer"_s);
 
-    Bench() { console.show(); }
+    Fixture() { console.show(); }
     void type(const QString& text) {
         line->clear();
         QTest::keyClicks(line, text);
@@ -50,8 +50,8 @@ class TstCommandConsole : public QObject {
 private slots:
     void init() { QSettings().clear(); }
 
-    void a_command_is_submitted_and_the_line_emptied() {
-        Bench b;
+    void submitsCommandAndClearsLine() {
+        Fixture b;
         b.type(u"  kill leader "_s);
         QCOMPARE(b.sink.lines, QStringList{u"kill leader"_s});
         QVERIFY(b.line->text().isEmpty());
@@ -59,7 +59,7 @@ private slots:
     }
 
     void keepsInvalidCommandAndReportsColumn() {
-        Bench b;
+        Fixture b;
         b.type(u"kill nobody"_s);
         QVERIFY(b.sink.lines.isEmpty());
         QCOMPARE(b.line->text(), u"kill nobody"_s);
@@ -68,17 +68,17 @@ private slots:
     }
 
     /// A sentence for the audience is no command of the ensemble, but part of the run.
-    void a_sentence_is_said() {
-        Bench b;
-        QSignalSpy said(&b.live, &LiveStatus::narrationRequested);
+    void sayAddsNarration() {
+        Fixture b;
+        QSignalSpy narrations(&b.live, &LiveStatus::narrationRequested);
         b.type(u"say \"Who leads now?\""_s);
-        QCOMPARE(said.size(), 1);
-        QCOMPARE(said.first().first().toString(), u"Who leads now?"_s);
+        QCOMPARE(narrations.size(), 1);
+        QCOMPARE(narrations.first().first().toString(), u"Who leads now?"_s);
         QVERIFY(b.sink.lines.isEmpty() && b.line->text().isEmpty());
     }
 
     void handlesHelpAndStatusLocally() {
-        Bench b;
+        Fixture b;
         b.type(u"help"_s);
         QVERIFY(b.response->isVisible() && b.line->text().isEmpty());
         QVERIFY2(b.response->text().contains(u"kill, restart"_s), qPrintable(b.response->text()));
@@ -87,15 +87,15 @@ private slots:
         QVERIFY(b.sink.lines.isEmpty());
     }
 
-    void an_empty_line_does_nothing() {
-        Bench b;
+    void ignoresEmptyLine() {
+        Fixture b;
         b.type(u"   "_s);
         QVERIFY(b.sink.lines.isEmpty());
         QVERIFY(!b.response->isVisible());
     }
 
-    void arrows_walk_the_history_and_come_back_to_the_draft() {
-        Bench b;
+    void arrowKeysBrowseHistoryAndRestoreDraft() {
+        Fixture b;
         b.type(u"kill 1"_s);
         b.type(u"restart 1"_s);
         QTest::keyClicks(b.line, u"hea"_s);
@@ -110,7 +110,7 @@ private slots:
     }
 
     void logsEveryCommandWithItsResponse() {
-        Bench b;
+        Fixture b;
         QVERIFY(!b.log->isVisible());
         b.live.reportResult(u"cut 1<->2"_s, true, u"cut"_s);
         QVERIFY(!b.response->isVisible());
@@ -141,19 +141,19 @@ private slots:
         QCOMPARE(lines.last(), QString::number(LiveStatus::MaxLines));
     }
 
-    void the_history_outlives_the_window() {
+    void historyPersistsAcrossInstances() {
         {
-            Bench b;
+            Fixture b;
             b.type(u"kill 2"_s);
         }
-        Bench b;
+        Fixture b;
         QTest::keyClick(b.line, Qt::Key_Up);
         QCOMPARE(b.line->text(), u"kill 2"_s);
     }
 
-    void the_history_keeps_no_password() {
+    void historyOmitsPasswords() {
         QSettings().setValue(u"console/history"_s, QStringList{u"client old: auth digest o:secret"_s});
-        Bench b;
+        Fixture b;
         b.type(u"client ada: auth ada:secret"_s);  // a mistake: "digest" is missing
         QCOMPARE(b.line->text(), u"client ada: auth ada:secret"_s);
         b.type(u"client ada: auth digest ada:secret"_s);
@@ -165,7 +165,7 @@ private slots:
     }
 
     void tabCompletesUniqueMatch() {
-        Bench b;
+        Fixture b;
         QTest::keyClicks(b.line, u"fre"_s);
         QTest::keyClick(b.line, Qt::Key_Tab);
         QCOMPARE(b.line->text(), u"freeze "_s);
@@ -176,7 +176,7 @@ private slots:
     }
 
     void offersMultipleMatchesInPopup() {
-        Bench b;
+        Fixture b;
         QTest::keyClicks(b.line, u"kill follower"_s);
         QTest::keyClick(b.line, Qt::Key_Backspace);
         QTest::keyClick(b.line, Qt::Key_Tab);
@@ -189,21 +189,21 @@ private slots:
 
     /// In a line with text Ctrl+Z undoes typing. On an empty line the key belongs to the window, which undoes the last
     /// fault.
-    void undo_in_an_empty_line_is_left_to_faults() {
-        Bench b;
-        const auto takes = [&b] {
+    void emptyLineDoesNotConsumeUndoShortcut() {
+        Fixture b;
+        const auto consumesUndo = [&b] {
             QKeyEvent undo(QEvent::ShortcutOverride, Qt::Key_Z, Qt::ControlModifier);
             undo.ignore();
             QApplication::sendEvent(b.line, &undo);
             return undo.isAccepted();
         };
         b.type(u"kill 1"_s);
-        QVERIFY(!takes());
+        QVERIFY(!consumesUndo());
         QTest::keyClicks(b.line, u"ki"_s);
-        QVERIFY(takes());
+        QVERIFY(consumesUndo());
     }
 
-    void escape_goes_back_to_where_the_focus_was() {
+    void escapeRestoresPreviousFocus() {
         QWidget window;
         QLineEdit before(&window);
         RecordingSink sink;
@@ -224,8 +224,8 @@ private slots:
         QCOMPARE(line->text(), u"ki"_s);
     }
 
-    void tab_at_an_empty_line_goes_on() {
-        Bench b;
+    void tabOnEmptyLineDoesNotComplete() {
+        Fixture b;
         b.line->setFocus();
         QTest::keyClick(b.line, Qt::Key_Tab);
         QVERIFY(!b.popup->isVisible());
@@ -233,7 +233,7 @@ private slots:
     }
 
 private:
-    test::OwnSettings m_settings;
+    test::TemporarySettings m_settings;
 };
 
 QTEST_MAIN(TstCommandConsole)

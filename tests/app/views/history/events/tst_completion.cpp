@@ -69,7 +69,7 @@ private slots:
         QCOMPARE(at(line), offered);
     }
 
-    void only_words_of_the_protocol_are_offered() {
+    void offersOnlyWordsOfCurrentProtocol() {
         Vocabulary paxos = vocabulary();
         paxos.protocol = qs::Protocol::Paxos;
         QCOMPARE(completionsOf(u"hold PRO"_s, 8, paxos).candidates,
@@ -80,14 +80,14 @@ private slots:
     }
 
     /// The parser knows every verb that the completion offers for an empty line.
-    void every_verb_is_known() {
+    void parserKnowsEveryOfferedVerb() {
         for (const QString& verb : at(QString())) {
             const auto parsed = qs::command::parse(verb.toStdString());
             QVERIFY2(!parsed.ok() && parsed.error().location.english != "column 1", qPrintable(verb));
         }
     }
 
-    void only_the_word_at_the_cursor_counts() {
+    void completesOnlyWordAtCursor() {
         const Completions found = completionsOf(u"kill lea 2"_s, 8, vocabulary());
         QCOMPARE(found.from, qsizetype{5});
         QCOMPARE(found.candidates, QStringList{u"leader"_s});

@@ -29,7 +29,7 @@ private slots:
         QVERIFY(QTest::qWaitForWindowExposed(m_panel.get()));
     }
 
-    void whatIsAppendedShows() {
+    void showsAppendedLines() {
         QVERIFY(view()->placeholderText().contains(QDir::toNativeSeparators(m_folder->filePath(u"1/log"_s))));
         append(1, "first\nsec");
         QCOMPARE(read(), u"first"_s);
@@ -39,7 +39,7 @@ private slots:
         QTRY_COMPARE(view()->toPlainText(), u"first\nsecond\nthird"_s);  // the panel also reads without readNow()
     }
 
-    void theFilterChoosesLines() {
+    void filtersLines() {
         append(1, "INFO leads\nWARN late\nINFO ends\n");
         read();
         auto* filter = m_panel->findChild<QLineEdit*>(u"serverLogFilter"_s);
@@ -51,7 +51,7 @@ private slots:
         QCOMPARE(view()->toPlainText().count(u'\n'), 4);
     }
 
-    void theServerIsTheSelectedOne() {
+    void followsSelectedNode() {
         append(1, "from one\n");
         append(2, "from two\n");
         QCOMPARE(read(), u"from one"_s);
@@ -63,7 +63,7 @@ private slots:
         QCOMPARE(view()->toPlainText(), u"from one"_s);
     }
 
-    void oneThatIsBegunAnew() {
+    void continuesAfterTruncation() {
         append(1, "before\nand more\n");
         read();
         QVERIFY(QFile::resize(log(1), 0));
@@ -72,11 +72,11 @@ private slots:
     }
 
     /// The panel shows only the last lines of a long log.
-    void onlyTheEndOfALongOne() {
-        QByteArray much;
+    void showsOnlyTailOfLongLog() {
+        QByteArray longLog;
         for (int i = 0; i < 100'000; ++i)
-            much += "line " + QByteArray::number(i) + '\n';
-        append(1, much);
+            longLog += "line " + QByteArray::number(i) + '\n';
+        append(1, longLog);
         const QStringList lines = read().split(u'\n');
         QCOMPARE(lines.last(), u"line 99999"_s);
         QCOMPARE(lines.size(), static_cast<qsizetype>(ServerLogPanel::MaxLines));

@@ -14,7 +14,7 @@ class TstHolderBars : public QObject {
     Q_OBJECT
 
 private slots:
-    void the_bar_of_a_holder_that_is_not_told_lies_beside_that_of_the_next() {
+    void unawareHolderOverlapsNextHolder() {
         RunFixture b;
         for (const std::string name : {"zoe", "yan"}) {
             b.executeCommand("client " + name + " at 1");
@@ -28,17 +28,17 @@ private slots:
             band.readNewRecords();
             return holderBarsOf(path, band, b.run.index, b.run.clients);
         };
-        const std::vector<HolderBar> untold = bars("/");
-        QCOMPARE(untold.size(), std::size_t{3});
-        QCOMPARE(untold[1].label, u"zoe may be unaware"_s);
-        QVERIFY(!untold[0].isStale && untold[1].isStale && !untold[2].isStale);
-        QVERIFY(untold[1].lane == untold[0].lane && untold[2].lane != untold[1].lane);
-        QCOMPARE(untold[1].right, untold[2].right);
+        const std::vector<HolderBar> whileIsolated = bars("/");
+        QCOMPARE(whileIsolated.size(), std::size_t{3});
+        QCOMPARE(whileIsolated[1].label, u"zoe may be unaware"_s);
+        QVERIFY(!whileIsolated[0].isStale && whileIsolated[1].isStale && !whileIsolated[2].isStale);
+        QVERIFY(whileIsolated[1].lane == whileIsolated[0].lane && whileIsolated[2].lane != whileIsolated[1].lane);
+        QCOMPARE(whileIsolated[1].right, whileIsolated[2].right);
         b.executeCommand("heal all");
         b.pass(30'000);
-        const std::vector<HolderBar> told = bars("/");
-        QCOMPARE(told.size(), std::size_t{3});
-        QVERIFY(told[1].isStale && told[1].right < told[2].right);
+        const std::vector<HolderBar> afterHeal = bars("/");
+        QCOMPARE(afterHeal.size(), std::size_t{3});
+        QVERIFY(afterHeal[1].isStale && afterHeal[1].right < afterHeal[2].right);
         QVERIFY(bars("/other").empty());
     }
 };

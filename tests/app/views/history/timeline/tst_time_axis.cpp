@@ -23,7 +23,7 @@ void fill(RecordStore& records, int count) {
 class TestTimeAxis : public QObject {
     Q_OBJECT
 private slots:
-    void pixelsAndMomentsAreInverse() {
+    void pixelAndTimeConversionsAreInverse() {
         RecordStore records;
         fill(records, 1000);
         TimeAxis axis(records);
@@ -41,7 +41,7 @@ private slots:
         }
     }
 
-    void zoomKeepsWhatIsUnderTheMouse() {
+    void zoomKeepsPointUnderMouse() {
         RecordStore records;
         fill(records, 1000);
         TimeAxis axis(records);
@@ -67,7 +67,7 @@ private slots:
         QVERIFY(axis.left() <= 0.5);
     }
 
-    void anEmptyRunHasAnAxis() {
+    void handlesEmptyRun() {
         RecordStore records;
         TimeAxis axis(records);
         axis.setWidth(300);

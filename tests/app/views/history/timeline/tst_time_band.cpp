@@ -36,31 +36,31 @@ protected:
     }
 };
 
-struct Bench {
+struct Fixture {
     sim::Simulator simulator;
     TraceIndex index{simulator.setting()};
     ViewState state;
     CountedBand band{index, state};
 
-    explicit Bench(const sim::SimulatorConfig& config = five()) : simulator(config) {
+    explicit Fixture(const sim::SimulatorConfig& config = five()) : simulator(config) {
         band.resize(1100, 83);
         band.show();
         if (!QTest::qWaitForWindowExposed(&band)) qFatal("no window");
-        pass(3000);
+        runFor(3000);
         QObject::connect(&state, &ViewState::cursorChanged, &band, [this] {
             if (!state.cursor()) return index.goLive();
             if (state.cursor()->record != 0) return index.seekToRecord(state.cursor()->record);
             index.seekToTime(state.cursor()->time);
         });
     }
-    void pass(int millis) {
+    void runFor(int millis) {
         simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
         index.append(simulator.takeBatch());
     }
     void execute(const std::string& text) {
         const auto result = simulator.execute(command::parse(text).value(), trace::CommandSource::User);
         if (!result) qFatal("%s", text.c_str());
-        pass(300);
+        runFor(300);
     }
     const std::vector<BandEvent>& stops() const { return band.band().events(); }
     int count(Kind kind) const { return static_cast<int>(std::ranges::count(stops(), kind, &BandEvent::kind)); }
@@ -77,7 +77,7 @@ private slots:
         sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
         paxos.paxos.rules = PaxosRules::withSeparateRoles(2, 3, 1);
-        Bench b(paxos);
+        Fixture b(paxos);
         b.execute("propose P1 tea");
         const auto chosen = std::ranges::find(b.stops(), Kind::Committed, &BandEvent::kind);
         QVERIFY(chosen != b.stops().end());
@@ -88,10 +88,10 @@ private slots:
     }
 
     /// An AP store lacks no leader: it has none by design.
-    void anApStoreMissesNoLeader() {
+    void apStoreIsLabeledLeaderless() {
         sim::SimulatorConfig store;
         store.protocol = Protocol::Eventual;
-        Bench b(store);
+        Fixture b(store);
         const QPoint bar(static_cast<int>(b.band.pixelOf(VirtualTime::ofMs(1000))), b.band.height() * 6 / 10);
         QHelpEvent help(QEvent::ToolTip, bar, b.band.mapToGlobal(bar));
         QCoreApplication::sendEvent(&b.band, &help);
@@ -99,11 +99,11 @@ private slots:
     }
 
     /// By hand no time passes between the two choices that break the protocol.
-    void twoChosenValuesHaveAMarkEach() {
+    void twoChosenValuesGetSeparateMarks() {
         sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
         paxos.variant = paxos.paxos.rules.variant = ProtocolVariant::IgnoreAccepted;
-        Bench b(paxos);
+        Fixture b(paxos);
         const auto isWanted = [&](const InFlightMessage& flight, const std::string& move) {
             const trace::Tables& tables = b.index.tables();
             return move == std::string(toString(flight.message.kind)) + " " + tables.nameOf(flight.from) + "->" +
@@ -133,28 +133,28 @@ private slots:
 
     /// Ballots of two proposers overlap, so each has a bar in a line of its own. By hand no time passes, and the steps
     /// of the user stand apart all the same.
-    void ballotsThatOverlapStandBelowEachOther() {
+    void overlappingBallotsGetSeparateLanes() {
         sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
-        Bench b(paxos);
+        Fixture b(paxos);
         for (const char* text : {"hold all->all", "propose P1 tea", "propose P2 coffee"}) {
             QVERIFY(b.simulator.execute(command::parse(text).value(), trace::CommandSource::User).ok());
             b.simulator.settle();
             b.index.append(b.simulator.takeBatch());
         }
-        const auto& reigns = b.band.band().leaderSpans();
-        QCOMPARE(reigns.size(), std::size_t{3});
-        QVERIFY(reigns[1].lane != reigns[2].lane);
-        QVERIFY(reigns[1].until.isNever() && reigns[2].until.isNever());
-        QVERIFY(b.stops()[reigns[1].startEvent].at == b.stops()[reigns[2].startEvent].at);
-        QVERIFY(b.stops()[reigns[2].startEvent].x - b.stops()[reigns[1].startEvent].x > 20);
+        const auto& spans = b.band.band().leaderSpans();
+        QCOMPARE(spans.size(), std::size_t{3});
+        QVERIFY(spans[1].lane != spans[2].lane);
+        QVERIFY(spans[1].until.isNever() && spans[2].until.isNever());
+        QVERIFY(b.stops()[spans[1].startEvent].at == b.stops()[spans[2].startEvent].at);
+        QVERIFY(b.stops()[spans[2].startEvent].x - b.stops()[spans[1].startEvent].x > 20);
         b.execute("release all");
-        b.pass(3000);
-        QVERIFY(!reigns[1].until.isNever());
+        b.runFor(3000);
+        QVERIFY(!spans[1].until.isNever());
     }
 
-    void tellsWhoLedAndWhatWasDecided() {
-        Bench b;
+    void showsLeadersAndCommits() {
+        Fixture b;
         const NodeId first = b.simulator.leader();
         QVERIFY(b.band.band().leaderSpans().back().leader == first);
         b.execute("client x at all");
@@ -163,19 +163,19 @@ private slots:
         b.execute("client x: set /hello b");
         QCOMPARE(b.count(Kind::Committed), 2);
         b.execute("kill leader");
-        b.pass(5000);
-        const auto& reigns = b.band.band().leaderSpans();
-        QVERIFY(reigns.back().leader == b.simulator.leader());
-        QVERIFY(reigns.back().epoch > Epoch{1});
-        QVERIFY(!reigns[reigns.size() - 2].leader);
-        QVERIFY(reigns[reigns.size() - 3].leader == first);
+        b.runFor(5000);
+        const auto& spans = b.band.band().leaderSpans();
+        QVERIFY(spans.back().leader == b.simulator.leader());
+        QVERIFY(spans.back().epoch > Epoch{1});
+        QVERIFY(!spans[spans.size() - 2].leader);
+        QVERIFY(spans[spans.size() - 3].leader == first);
         const auto fault = std::ranges::find(b.stops(), Kind::Fault, &BandEvent::kind);
         QVERIFY(fault != b.stops().end() && fault->fault == FaultKind::Dead && fault->nodes.contains(first));
     }
 
     /// One cut is one mark, whatever the number of links.
-    void aSplitIsOneMarkAndKnowsItsSides() {
-        Bench b;
+    void partitionIsOneMarkWithSideSizes() {
+        Fixture b;
         b.execute("cut 1,2<->3,4,5");
         QCOMPARE(b.count(Kind::Fault), 1);
         QCOMPARE(b.stops().back().sides, (std::vector{3, 2}));
@@ -184,11 +184,11 @@ private slots:
     }
 
     /// A mark tells of one kind of fault, so two commands at one moment make two marks, each with room for its words.
-    void faultsOfDifferentKindsAreMarksOfTheirOwn() {
-        Bench b;
+    void differentFaultKindsGetSeparateMarks() {
+        Fixture b;
         for (const char* commandText : {"kill 4", "cut 1,2<->3,4,5"})
             QVERIFY(b.simulator.execute(command::parse(commandText).value(), trace::CommandSource::User).ok());
-        b.pass(10);
+        b.runFor(10);
         QCOMPARE(b.count(Kind::Fault), 2);
         const BandEvent& cut = b.stops().back();
         const BandEvent& crash = b.stops()[b.stops().size() - 2];
@@ -198,39 +198,39 @@ private slots:
     }
 
     /// A film holds messages to show one after the other. That is no part of its story.
-    void messagesThatAFilmHoldsAreNoFault() {
-        Bench b;
+    void demoHoldsAreNotFaults() {
+        Fixture b;
         for (const char* commandText : {"hold PROPOSAL leader->followers", "release all"}) {
             QVERIFY(b.simulator.execute(command::parse(commandText).value(), trace::CommandSource::Scenario).ok());
-            b.pass(300);
+            b.runFor(300);
         }
         QCOMPARE(b.count(Kind::Fault) + b.count(Kind::Recovered), 0);
         b.execute("hold ACK 1->leader");
         QCOMPARE(b.count(Kind::Fault), 1);
     }
 
-    void aProposalWithoutAQuorumIsMarked() {
-        Bench b;
+    void marksProposalWithoutQuorum() {
+        Fixture b;
         b.execute("client x at leader");
         b.execute("cut leader->all");
         b.execute("client x: create /lonely");
         QCOMPARE(b.count(Kind::NoQuorum), 1);
     }
 
-    void aRefusedWriteIsMarked() {
-        Bench b;
+    void marksRejectedWrite() {
+        Fixture b;
         b.execute("client dan at 1 send-timeout 1s");
         b.execute("cut 1<->all");
-        b.pass(5000);
+        b.runFor(5000);
         b.execute("client dan: create /hello a");
-        b.pass(3000);
+        b.runFor(3000);
         QCOMPARE(b.count(Kind::Refused), 1);
         QCOMPARE(b.count(Kind::Unknown), 0);
     }
 
     /// A lock that is gone with its session has a mark.
-    void anExpiredSessionIsMarked() {
-        Bench b;
+    void marksExpiredSession() {
+        Fixture b;
         const std::string node = toString(b.simulator.leader() == NodeId{1} ? NodeId{2} : NodeId{1});
         b.execute("client x at " + node);
         b.execute("client x: create -e /lock");
@@ -239,12 +239,12 @@ private slots:
         b.execute("client y at " + node);
         b.execute("client y: create -e /lock");
         b.execute("cut " + node + "<->all");
-        b.pass(20'000);
+        b.runFor(20'000);
         QCOMPARE(b.count(Kind::Expired), 1);
     }
 
-    void faultsOfAClientAreMarked() {
-        Bench b;
+    void marksClientFaults() {
+        Fixture b;
         b.execute("client x at 1");
         for (const char* each : {"drop client x", "delay client x 100ms", "delay client x ok", "cut client x",
                                  "heal all", "freeze client x", "thaw client x", "kill client x"})
@@ -258,11 +258,11 @@ private slots:
     }
 
     /// The run goes on while the user looks at the past. Neither the cursor nor a mark in view moves for that.
-    void thePastStandsStill() {
-        Bench b;
+    void layoutIsStableWhileViewingHistory() {
+        Fixture b;
         b.execute("client x at all");
         b.execute("client x: create /hello a");
-        b.pass(2000);
+        b.runFor(2000);
         const double present = b.band.pixelOf(b.simulator.now());
         const VirtualTime between = b.simulator.now() - VirtualTime::ofMs(900);  // after the last mark
         b.state.setCursor(Cursor{between, 0});
@@ -270,11 +270,11 @@ private slots:
         const VirtualTime written = b.stops()[b.stops().size() - 2].at;
         const double mark = b.band.pixelOf(written);
         QVERIFY(mark < place && place < present);
-        b.pass(4000);
+        b.runFor(4000);
         QCOMPARE(b.band.pixelOf(between), place);
         for (const char* commandText : {"kill 1", "client x: set /hello b", "restart 1", "freeze 2", "thaw 2"}) {
             b.execute(commandText);
-            b.pass(1500);
+            b.runFor(1500);
             QCOMPARE(b.band.pixelOf(between), place);
             QCOMPARE(b.band.pixelOf(written), mark);
         }
@@ -292,13 +292,13 @@ private slots:
     }
 
     /// Many writes in a row share a mark, so that they do not push everything else out of view.
-    void manyWritesAreCounted() {
-        Bench b;
+    void groupsConsecutiveWrites() {
+        Fixture b;
         b.execute("client x at leader");
         b.execute("client x: create /a");
         for (int i = 0; i < 50; ++i)
             QVERIFY(b.simulator.execute(command::parse("client x: set /a b").value(), trace::CommandSource::User).ok());
-        b.pass(2000);
+        b.runFor(2000);
         QVERIFY2(b.count(Kind::Committed) <= 6, qPrintable(QString::number(b.count(Kind::Committed))));
         int all = 0;
         for (const BandEvent& stop : b.stops())
@@ -307,12 +307,12 @@ private slots:
     }
 
     void positionAndTimeConversionsAreInverse() {
-        Bench b;
+        Fixture b;
         b.execute("client x at all");
         b.execute("client x: create /hello a");
-        b.pass(20'000);
+        b.runFor(20'000);
         b.execute("client x: set /hello b");
-        b.pass(2000);
+        b.runFor(2000);
         const BandIndex& band = b.band.band();
         const VirtualTime end = b.simulator.now();
         double before = -1;
@@ -327,11 +327,11 @@ private slots:
             QVERIFY(b.stops()[i].x - b.stops()[i - 1].x <= BandIndex::MaxGap);
     }
 
-    void aClickGoesThereAndADoubleClickAsksForTheLanes() {
-        Bench b;
+    void clickMovesCursorAndDoubleClickOpensSequenceDiagram() {
+        Fixture b;
         b.execute("client x at all");
         b.execute("client x: create /hello a");
-        b.pass(2000);
+        b.runFor(2000);
         const QSignalSpy lanes(&b.band, &TimeBand::diagramRequested);
         const BandEvent written = b.stops().back();
         QTest::mouseClick(&b.band, Qt::LeftButton, {}, b.pointOf(written));
@@ -348,8 +348,8 @@ private slots:
         QVERIFY(!b.state.cursor());
     }
 
-    void theKeyboardGoesFromMarkToMark() {
-        Bench b;
+    void arrowKeysMoveBetweenMarks() {
+        Fixture b;
         b.execute("client x at all");
         b.execute("client x: create /hello a");
         b.execute("client x: set /hello b");
@@ -371,13 +371,13 @@ private slots:
         QCOMPARE(lanes.size(), 1);
     }
 
-    void timeAlonePaintsNothing() {
-        Bench b;
+    void doesNotRepaintWhenOnlyTimePasses() {
+        Fixture b;
         QTest::qWait(50);
         QCoreApplication::processEvents();  // qWait() may end with a sleep during which a repaint became due.
         const int before = b.band.paints;
         for (int i = 0; i < 40; ++i) {
-            b.pass(250);
+            b.runFor(250);
             QCoreApplication::processEvents();
         }
         QCOMPARE(b.band.paints, before);

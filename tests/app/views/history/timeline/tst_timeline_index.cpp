@@ -12,7 +12,7 @@ using namespace qs::app;
 class TestTimelineIndex : public QObject {
     Q_OBJECT
 private slots:
-    void messagesEndWhereTheyAreReceivedOrLost() {
+    void messagesEndWhenReceivedOrDropped() {
         test::IndexedRecords records;
         TimelineIndex timeline(records, records.intervals, Membership::ofSize(3, 0));
         test::Batches b;
@@ -30,7 +30,7 @@ private slots:
         QVERIFY(timeline.inFlight().empty());
     }
 
-    void openMessagesAreKnownAtEachChunk() {
+    void tracksInFlightMessagesPerChunk() {
         test::IndexedRecords records;
         TimelineIndex timeline(records, records.intervals, Membership::ofSize(3, 0));
         test::Batches b;
@@ -46,7 +46,7 @@ private slots:
     }
 
     /// With server processes, a session gets its name after it has opened.
-    void theSessionsOfAProgramShareALane() {
+    void sessionsOfOneClientShareLane() {
         test::IndexedRecords records;
         TimelineIndex timeline(records, records.intervals, Membership::ofSize(3, 0));
         std::map<SessionId, std::string> names;
@@ -70,7 +70,7 @@ private slots:
                  static_cast<std::uint32_t>(Sessions / 2 * (TimelineIndex::BlockSize - 1)));
     }
 
-    void statesAndFaultsAreStretches() {
+    void recordsStatesAndFaultsAsIntervals() {
         test::IndexedRecords records;
         TimelineIndex timeline(records, records.intervals, Membership::ofSize(3, 0));
         test::Batches b;
@@ -98,7 +98,7 @@ private slots:
     }
 
     /// countBefore() adds up whole blocks, and gives the same numbers as counting the records one by one.
-    void countsAreThoseOfASlowTwin() {
+    void countsMatchReferenceImplementation() {
         test::IndexedRecords records;
         TimelineIndex timeline(records, records.intervals, Membership::ofSize(3, 0));
         test::Batches b;

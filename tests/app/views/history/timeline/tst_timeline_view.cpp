@@ -15,7 +15,7 @@ namespace {
 
 /// Eight records. 1 to 3: three nodes start. 4 to 7: node 1 sends a proposal to node 2 and gets its ack; each record is
 /// the cause of the next one. 8: node 3 is killed.
-trace::Batch dialogue(test::Batches& b) {
+trace::Batch sampleBatch(test::Batches& b) {
     for (int n = 1; n <= 3; ++n)
         b.add({}, n, trace::NodeStarted{1});
     b.add(VirtualTime::ofMs(100), 1,
@@ -44,12 +44,12 @@ private slots:
         m_panel->show();
         QVERIFY(QTest::qWaitForWindowExposed(m_panel.get()));
         test::Batches b;
-        m_index->append(dialogue(b));
+        m_index->append(sampleBatch(b));
         view().fit();
     }
     void cleanup() { m_panel.reset(); }
 
-    void clickSelectsWhatIsDrawnThere() {
+    void clickSelectsRecord() {
         for (const quint64 seq : {4, 7, 8}) {
             QTest::mouseClick(view().viewport(), Qt::LeftButton, {}, view().pointOf(seq).toPoint());
             QCOMPARE(m_state->selectedRecord(), seq);
@@ -60,7 +60,7 @@ private slots:
         QCOMPARE(m_state->selectedRecord(), quint64{4});
     }
 
-    void controlAndArrowsWalkCauseAndConsequence() {
+    void ctrlArrowsFollowCauseAndEffect() {
         m_state->selectRecord(7);
         view().setFocus();
         QTest::keyClick(&view(), Qt::Key_Left, Qt::ControlModifier);
@@ -75,7 +75,7 @@ private slots:
         QCOMPARE(m_state->selectedRecord(), quint64{6});
     }
 
-    void arrowsGoAlongTheLane() {
+    void arrowKeysMoveAlongLane() {
         m_state->selectRecord(4);
         QTest::keyClick(&view(), Qt::Key_Right);
         QCOMPARE(m_state->selectedRecord(), quint64{7});
@@ -83,7 +83,7 @@ private slots:
         QCOMPARE(m_state->selectedRecord(), quint64{4});
     }
 
-    void rulerMovesTheCursorAndItsEndIsThePresent() {
+    void rulerMovesCursorAndGoesLiveAtEnd() {
         const QPoint at(static_cast<int>(view().pointOf(5).x()), 8);
         QTest::mousePress(view().viewport(), Qt::LeftButton, {}, at);
         QVERIFY(m_state->cursor());
@@ -140,7 +140,7 @@ private slots:
         QVERIFY2(follow->isChecked(), "other selections must not scroll back to the old record");
     }
 
-    void selectionElsewhereIsRevealed() {
+    void revealsRecordSelectedElsewhere() {
         view().zoomBy(16);
         QTest::keyClick(&view(), Qt::Key_End);
         m_state->selectRecord(4);
@@ -148,7 +148,7 @@ private slots:
         QVERIFY(x > 0 && x < view().viewport()->width());
     }
 
-    void whatHappenedBehindItsBackIsThereWhenItIsShown() {
+    void catchesUpWhenShown() {
         m_panel->hide();
         trace::Batch later;
         later.records.push_back({9, VirtualTime::ofMs(600), 0, NodeId{3}, trace::NodeStarted{2}});
@@ -161,7 +161,7 @@ private slots:
 
     /// A hidden view reads no new records, but its axis by events already covers them. Painting the view in this state
     /// must work.
-    void whatHappenedBehindItsBackMayBePaintedBefore() {
+    void paintsBeforeCatchingUp() {
         view().setAxisMode(AxisMode::Events);
         m_panel->hide();
         trace::Batch later;

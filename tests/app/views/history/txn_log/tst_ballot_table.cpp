@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 class TstBallotTable : public QObject {
     Q_OBJECT
 private slots:
-    void aCellTellsOfTheVote() {
+    void cellsShowPromisesAndVotes() {
         const char* const steps =
             "scenario \"x\"\nensemble paxos backoff=none\nhold P1->A3\npropose P1 tea\nexpect chosen tea\nkill P1\n"
             "hold ACCEPT P2->all\npropose P2 coffee\nwait 100ms\n";

@@ -23,13 +23,13 @@ GridGeometry grid(int scrollX = 0) {
 class TestGridGeometry : public QObject {
     Q_OBJECT
 private slots:
-    void cellsAreFoundWhereTheyAre_data() {
+    void hitTestFindsVisibleCells_data() {
         QTest::addColumn<int>("scroll");
         QTest::newRow("start") << 0;
         QTest::newRow("between cells") << 47;
         QTest::newRow("end") << grid().maxScrollX();
     }
-    void cellsAreFoundWhereTheyAre() {
+    void hitTestFindsVisibleCells() {
         QFETCH(int, scroll);
         const GridGeometry g = grid(scroll);
         const auto [first, last] = g.visibleColumns();
@@ -46,7 +46,7 @@ private slots:
         QVERIFY(found >= 3 * 19);
     }
 
-    void nothingIsOutsideOfTheBody() {
+    void hitTestFindsNothingOutsideBody() {
         GridGeometry g = grid();
         QVERIFY(!g.cellAt({50, 60}));
         QVERIFY(!g.cellAt({300, 10}));
@@ -65,7 +65,7 @@ private slots:
         QCOMPARE(g.scrolledTo({0, 999'999}), QPoint(g.maxScrollX(), 0));
     }
 
-    void zoomKeepsWhatIsUnderTheMouse() {
+    void zoomKeepsCellUnderMouse() {
         const GridGeometry before = grid(29'000'000);
         GridGeometry after = before;
         after.metrics.cellWidth = 84;

@@ -87,7 +87,7 @@ private slots:
         QCOMPARE(f.state.cursor(), std::optional(Cursor{f.index.records().at(second).at, second}));
     }
 
-    void nothingHappensOnAnEmptyCell() {
+    void emptyCellSelectsNothing() {
         Fixture f;
         f.write();
         f.click(2, 0);
@@ -98,7 +98,7 @@ private slots:
     }
 
     /// Nobody wrote the opening of a session. Beside a refused write it would pass for it.
-    void theOpeningOfASessionIsQuieterThanAWrite() {
+    void sessionCreationIsFainterThanWrite() {
         Fixture f;
         f.write();
         trace::Batch batch;
@@ -124,7 +124,7 @@ private slots:
         QVERIFY2(darkest(1) > darkest(0) + 60, qPrintable(QString::number(darkest(1))));
     }
 
-    void followsTheNewestUnlessScrolledAway() {
+    void followsLatestUnlessScrolledAway() {
         Fixture f;
         for (int i = 0; i < 80; ++i)
             f.write();
@@ -142,7 +142,7 @@ private slots:
     }
 
     /// The number of an epoch stands over its first column, even if the epoch before it has a single column.
-    void everyEpochIsNamed() {
+    void everyEpochHasHeading() {
         Fixture f;
         for (std::uint32_t epoch = 1; epoch <= 3; ++epoch) {
             f.epoch = Epoch{epoch};
@@ -163,7 +163,7 @@ private slots:
     }
 
     /// A heading stands over its own columns only: a sliver of an old epoch does not name the columns of the next one.
-    void aSliverOfAnEpochHasNoHeading() {
+    void barelyVisibleEpochHasNoHeading() {
         Fixture f;
         for (int i = 0; i < 40; ++i)
             f.write();
@@ -186,7 +186,7 @@ private slots:
         QCOMPARE(f.grid.epochHeaders()[1].label, QStringLiteral("epoch 2"));
     }
 
-    void theFirstWriteOfAnEpochHasAWholeHeading() {
+    void epochWithOneWriteHasFullHeading() {
         Fixture f;
         for (int i = 0; i < 3; ++i)
             f.write();
@@ -196,7 +196,7 @@ private slots:
         QCOMPARE(f.grid.epochHeaders().back().label, QStringLiteral("epoch 2"));
     }
 
-    void pastIsAsItWas() {
+    void showsHistoricalState() {
         Fixture f;
         const auto first = f.write();
         f.write();
@@ -210,7 +210,7 @@ private slots:
         f.state.selectRecord(0);
     }
 
-    void recordChosenElsewhereBecomesTheCurrentCell() {
+    void recordSelectedElsewhereBecomesCurrentCell() {
         Fixture f;
         const auto first = f.write();
         for (int i = 0; i < 80; ++i)
@@ -239,7 +239,7 @@ private slots:
         QCOMPARE(f.grid.gridGeometry().metrics.cellWidth, before);
     }
 
-    void menuTellsTheStoryAndGoesThere() {
+    void contextMenuListsStepsAndJumpsToThem() {
         Fixture f;
         const auto durable = f.write();
         QContextMenuEvent event(QContextMenuEvent::Mouse, f.center(1, 0), f.grid.mapToGlobal(f.center(1, 0)));

@@ -93,7 +93,7 @@ private slots:
     }
 
     /// A leader that has crashed no longer knows what it committed, and a cut-off node cannot hear of it.
-    void commitsAreKnownOnlyWhereTheyWereMadeOrApplied() {
+    void commitIsKnownOnlyWhereCommittedOrApplied() {
         Run run;
         const TxnRef t = run.create(1, 1);
         run.propose(1, t);
@@ -111,7 +111,7 @@ private slots:
         QCOMPARE(run.step(started, 3, t), EntryStep::Durable);
     }
 
-    void truncatedAndLoggedAgainHasTwoLives() {
+    void tracksEntryLoggedAgainAfterTruncation() {
         Run run;
         const TxnRef base = run.create(1, 1);
         const TxnRef tail = run.create(1, 2);
@@ -134,7 +134,7 @@ private slots:
 
     /// A truncation removes only durable transactions. A transaction that is logged but not durable yet was written
     /// after the order to truncate, so it stays.
-    void writtenBehindATruncationStays() {
+    void keepsEntryLoggedAfterTruncationRequest() {
         Run run;
         const TxnRef old = run.create(1, 1);
         run.log(1, old);
@@ -146,7 +146,7 @@ private slots:
         QCOMPARE(run.step(cut, 1, fresh), EntryStep::Logged);
     }
 
-    void crashBeforeSyncIsKnownAtTheStart() {
+    void unsyncedEntryIsRemovedAtRestart() {
         Run run;
         const TxnRef kept = run.create(1, 1);
         const TxnRef lost = run.create(1, 2);
@@ -162,7 +162,7 @@ private slots:
         QCOMPARE(run.step(started, 1, lost), EntryStep::Removed);
     }
 
-    void treeOfADeadReplicaIsGone() {
+    void crashDiscardsAppliedState() {
         Run run;
         const TxnRef t = run.create(1, 1);
         run.log(1, t);
@@ -176,7 +176,7 @@ private slots:
         QCOMPARE(run.info(first, 1, t).applied, first);
     }
 
-    void snapshotBringsItsHistoryAndReplacesTheRest() {
+    void snapshotReplacesDivergentHistory() {
         Run run;
         const TxnRef one = run.create(1, 1);
         const TxnRef two = run.create(1, 2);
@@ -203,7 +203,7 @@ private slots:
         QCOMPARE(run.step(applied, 3, other), EntryStep::Applied);
     }
 
-    void applyingBeforeTheSyncIsToldApart() {
+    void distinguishesAppliedBeforeSync() {
         Run run;
         const TxnRef t = run.create(1, 1);
         run.log(2, t);
@@ -211,7 +211,7 @@ private slots:
         QCOMPARE(run.at(applied, 2, t), (EntryMark{EntryStep::Applied, false}));
     }
 
-    void lostDiskLosesEverything() {
+    void diskLossRemovesAllEntries() {
         Run run;
         const TxnRef t = run.create(1, 1);
         run.log(2, t);
@@ -233,7 +233,7 @@ private slots:
         QCOMPARE(run.step(established, 1, two), EntryStep::Committed);
     }
 
-    void acksGoToTheProposalOfTheirLeader() {
+    void matchesAcksToProposingLeader() {
         Run run;
         const TxnRef t = run.create(1, 1);
         run.propose(1, t);
@@ -245,7 +245,7 @@ private slots:
         QCOMPARE(run.step(own, 2, t), EntryStep::Acked);
     }
 
-    void lateTransactionsAreSortedIn() {
+    void insertsLateTransactionsInZxidOrder() {
         Run run;
         const TxnRef early = run.create(1, 1);
         const TxnRef late = run.create(2, 1);

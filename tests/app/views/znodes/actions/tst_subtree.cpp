@@ -32,7 +32,7 @@ class TstSubtree : public QObject {
     Q_OBJECT
 
 private slots:
-    void deleting_goes_children_first_in_one_multi() {
+    void deletesChildrenFirstInOneMulti() {
         test::SmallEnsemble e;
         for (const char* path : {"/a", "/a/b", "/a/b/c", "/a/d", "/e"})
             e.create(path);
@@ -45,7 +45,7 @@ private slots:
         QCOMPARE(text(deletePlan(e.tree(), {"/e"}).requests[0]), std::string("client you: delete /e 0"));
     }
 
-    void several_znodes_are_deleted_together_and_each_once() {
+    void deletesOverlappingSelectionOnce() {
         test::SmallEnsemble e;
         for (const char* path : {"/a", "/a/b", "/a-c", "/d", "/e"})
             e.create(path);
@@ -55,7 +55,7 @@ private slots:
                  std::string("client you: multi delete /d 0; delete /a-c 0; delete /a/b 0; delete /a 0"));
     }
 
-    void a_large_delete_comes_in_several_multis() {
+    void splitsLargeDeleteIntoSeveralMultis() {
         test::SmallEnsemble e;
         e.create("/a");
         for (int i = 0; i < 1200; ++i)
@@ -66,7 +66,7 @@ private slots:
         QCOMPARE(plan.requests.back().parts.back().path, std::string("/a"));
     }
 
-    void a_file_gives_back_every_byte_kind_and_acl() {
+    void fileRoundTripsDataKindAndAcl() {
         test::SmallEnsemble e;
         std::string all;
         for (int i = 0; i < 256; ++i)
@@ -95,7 +95,7 @@ private slots:
         }
     }
 
-    void an_import_keeps_what_is_there_unless_told_otherwise() {
+    void importSkipsExistingZnodesUnlessOverwriting() {
         test::SmallEnsemble e;
         e.create("/a", "old");
         const auto file =
@@ -115,7 +115,7 @@ private slots:
         QCOMPARE(all.requests[0].parts[0].version, 0);
     }
 
-    void a_move_is_one_multi_or_not_possible() {
+    void moveIsAtomicOrRejected() {
         test::SmallEnsemble e;
         e.create("/a", "x");
         e.create("/a/b");

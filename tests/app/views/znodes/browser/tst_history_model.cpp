@@ -31,7 +31,7 @@ class TstHistoryModel : public QObject {
     Q_OBJECT
 
 private slots:
-    void each_change_has_its_zxid_newest_first() {
+    void listsChangesNewestFirst() {
         test::SmallEnsemble e;
         e.create("/a", "one");
         e.create("/b");
@@ -52,7 +52,7 @@ private slots:
         QCOMPARE(model.rowOf(Zxid::of(Epoch{1}, 3)), 2);
     }
 
-    void a_longer_history_adds_rows_on_top() {
+    void prependsNewChangesWithoutReset() {
         test::SmallEnsemble e;
         e.create("/a", "one");
         e.flush();
@@ -83,7 +83,7 @@ private slots:
         QCOMPARE(zxids(model), QStringList{u"1:1"_s});
     }
 
-    void multis_and_ended_sessions_count() {
+    void includesMultisAndClosedSessions() {
         test::SmallEnsemble e;
         e.run("client ada: multi create /a x; create /b y");
         e.run("client ada: multi create /c x; create /b y");  // refused as a whole, because /b exists

@@ -28,7 +28,7 @@ class TstSubtreeSearch : public QObject {
     Q_OBJECT
 
 private slots:
-    void names_and_on_request_data() {
+    void matchesNamesAndOptionallyData_data() {
         test::SmallEnsemble e;
         e.create("/a");
         e.create("/a/Needle");
@@ -68,10 +68,10 @@ private slots:
         }
     }
 
-    void packed_data_are_searched_as_text() {
+    void searchesCompressedDataAsText() {
         test::SmallEnsemble e;
-        const QByteArray packed = QByteArray::fromHex("1f8b0800000000000203ab564a54b28a368cad05005a469cbb09000000");
-        e.create("/packed", packed.toStdString());
+        const QByteArray compressed = QByteArray::fromHex("1f8b0800000000000203ab564a54b28a368cad05005a469cbb09000000");
+        e.create("/packed", compressed.toStdString());
         TraceZnodeSource source;
         source.setTrees(e.tree());
         ZnodeSearch search(source);
@@ -80,7 +80,7 @@ private slots:
         QCOMPARE(paths(search), QStringList{u"/packed"_s});
     }
 
-    void a_search_can_be_stopped_and_keeps_what_it_found() {
+    void cancelKeepsResults() {
         test::SmallEnsemble e;
         for (int i = 0; i < 300; ++i) {
             const std::string folder = "/f" + std::to_string(1000 + i);
@@ -100,7 +100,7 @@ private slots:
         QCOMPARE(search.rowCount(), found);
     }
 
-    void too_many_matches_end_it() {
+    void stopsAtMatchLimit() {
         test::SmallEnsemble e;
         for (int i = 0; i < ZnodeSearch::MaxMatches + 5; ++i)
             e.create("/n" + std::to_string(100000 + i));

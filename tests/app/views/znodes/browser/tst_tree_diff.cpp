@@ -27,7 +27,7 @@ class TstTreeDiff : public QObject {
     Q_OBJECT
 
 private slots:
-    void equal_trees_have_no_difference() {
+    void equalTreesHaveNoDifferences() {
         tree::Tree left;
         apply(left, 1, create("/a", "x"));
         const tree::Tree right = left;
@@ -35,7 +35,7 @@ private slots:
         QCOMPARE(TreeDiff(left, right).next("/"), -1);
     }
 
-    void each_kind_is_named() {
+    void classifiesEachKindOfDifference() {
         tree::Tree left;
         for (std::uint32_t i = 1; const char* path : {"/acl", "/data", "/same", "/stat"})
             apply(left, i++, create(path, "x"));
@@ -61,7 +61,7 @@ private slots:
         QCOMPARE(diff.countBelow("/there"), 1);
     }
 
-    void the_walk_goes_round_in_row_order() {
+    void navigationWrapsInRowOrder() {
         tree::Tree left;
         apply(left, 1, create("/a", ""));
         tree::Tree right = left;
@@ -78,7 +78,7 @@ private slots:
         QCOMPARE(diff.previous("/zookeeper"), 1);
     }
 
-    void rows_are_in_tree_order() {
+    void rowsAreInTreeOrder() {
         QVERIFY(rowLess("/a", "/a/b"));
         QVERIFY(rowLess("/a/b", "/a-b"));
         QVERIFY(!rowLess("/a-b", "/a/b"));

@@ -22,9 +22,9 @@
 #include "app/views/znodes/actions/znode_actions.h"
 #include "app/views/znodes/browser/znode_panel.h"
 #include "app/views/znodes/browser/znode_tree_model.h"
-#include "tests/support/own_settings.h"
 #include "tests/support/run_fixture.h"
 #include "tests/support/small_ensemble.h"
+#include "tests/support/temporary_settings.h"
 
 namespace tst_znode_panel {
 
@@ -34,16 +34,16 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Bench {
+struct Fixture {
     test::SmallEnsemble e;
     ViewState state;
     ClientInfo clients{e.index};
     ZnodePanel panel{e.index, state, clients, e};
-    QSignalSpy said{&panel, &ZnodePanel::statusMessage};
+    QSignalSpy notices{&panel, &ZnodePanel::statusMessage};
     QTreeView* tree = find<QTreeView>("znodeTree");
     QTabWidget* details = find<QTabWidget>("znodeDetails");
 
-    Bench() {
+    Fixture() {
         e.observer = [this](const trace::Batch&) { clients.finishBatch(); };
         panel.resize(300, 760);
         panel.show();
@@ -60,7 +60,7 @@ struct Bench {
         e.settle();
         panel.refreshNow();
     }
-    void choose(const std::string& path) {
+    void select(const std::string& path) {
         panel.expandTo(path);
         QCOMPARE(state.znodePath().toStdString(), path);
     }
@@ -84,7 +84,7 @@ struct Bench {
         QVERIFY(seen);
     }
     QString last() const { return e.commands.isEmpty() ? QString() : e.commands.last(); }
-    QString lastSaid() const { return said.isEmpty() ? QString() : said.last().first().toString(); }
+    QString lastNotice() const { return notices.isEmpty() ? QString() : notices.last().first().toString(); }
 };
 
 template <class T>
@@ -101,8 +101,8 @@ class TstZnodePanel : public QObject {
 
 private slots:
     /// A panel that is made late knows what happened before.
-    void made_late_it_shows_the_past_of_the_run() {
-        Bench b;
+    void showsEarlierStateWhenCreatedLate() {
+        Fixture b;
         b.e.run("client ada: create /a x");
         b.e.run("client ada: get -w /a");
         b.settle();
@@ -117,11 +117,11 @@ private slots:
         QCOMPARE(holders(late), holders(b.panel));
     }
 
-    void a_new_child_is_written_by_the_window_and_then_chosen() {
-        Bench b;
+    void createsChildAndSelectsIt() {
+        Fixture b;
         b.e.create("/a", "x");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.inDialog("znodeCreate", [](QWidget& d) {
             QTest::keyClicks(in<QLineEdit>(d, "newZnodeName"), u"kid"_s);
             QTest::keyClicks(in<QPlainTextEdit>(d, "newZnodeData"), u"00 ff"_s);
@@ -134,11 +134,11 @@ private slots:
         QCOMPARE(b.state.znodePath(), u"/a/kid"_s);
     }
 
-    void a_refused_new_znode_comes_back_with_all_that_was_typed() {
-        Bench b;
+    void rejectedCreateReopensDialogWithInput() {
+        Fixture b;
         b.e.create("/a");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.inDialog("znodeCreate", [&b](QWidget& d) {
             QTest::keyClicks(in<QLineEdit>(d, "newZnodeName"), u"x"_s);
             QTest::keyClicks(in<QPlainTextEdit>(d, "newZnodeData"), u"long text"_s);
@@ -165,10 +165,10 @@ private slots:
     }
     void lateResponseDoesNotInterruptEditing() {
         QFETCH(bool, isRefused);
-        Bench b;
+        Fixture b;
         b.e.create("/a");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.inDialog("znodeCreate", [&](QWidget& d) {
             QTest::keyClicks(in<QLineEdit>(d, "newZnodeName"), u"x"_s);
             if (isRefused) b.e.create("/a/x");
@@ -195,11 +195,11 @@ private slots:
         QCOMPARE(next.unsavedChangesText(), u"/a"_s);
     }
 
-    void a_refused_acl_comes_back_and_names_the_one_that_it_would_replace() {
-        Bench b;
+    void rejectedAclReopensDialogAndShowsCurrentAcl() {
+        Fixture b;
         b.e.create("/a");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.inDialog("znodeAcl", [&b](QWidget& d) {
             in<QTableWidget>(d, "aclTable")->item(0, 5)->setCheckState(Qt::Unchecked);
             b.e.apply(tree::SetAclTxn{"/a", tree::makeAcl({{17, "world", "anyone"}}), 1});
@@ -217,11 +217,11 @@ private slots:
         QCOMPARE(b.panel.unsavedChangesText(), QString());
     }
 
-    void an_acl_is_not_for_a_znode_that_was_created_again() {
-        Bench b;
+    void aclIsNotAppliedToRecreatedZnode() {
+        Fixture b;
         b.e.create("/a");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.inDialog("znodeAcl", [&b](QWidget& d) {
             in<QTableWidget>(d, "aclTable")->item(0, 5)->setCheckState(Qt::Unchecked);
             b.e.remove("/a");
@@ -233,11 +233,11 @@ private slots:
         QVERIFY(b.find<QLabel>("aclRefusal")->text().contains(u"recreated"_s));
     }
 
-    void a_znode_is_created_again_with_its_last_acl() {
-        Bench b;
+    void recreatesZnodeWithLastAcl() {
+        Fixture b;
         b.e.create("/a");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"secret"_s);
         b.e.apply(tree::SetAclTxn{"/a", tree::makeAcl({{31, "ip", "127.0.0.1"}}), 1});
         b.settle();
@@ -247,11 +247,11 @@ private slots:
         QVERIFY2(b.last().contains(u"ip:127.0.0.1:cdrwa"_s), qPrintable(b.last()));
     }
 
-    void broken_json_is_not_created_again_unwarned_and_no_letter_discards_it() {
-        Bench b;
+    void recreateWarnsOfInvalidJsonAndDiscardHasNoShortcut() {
+        Fixture b;
         b.e.create("/a", "{}");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"oops"_s);
         b.e.remove("/a");
         b.settle();
@@ -263,8 +263,8 @@ private slots:
             QVERIFY(button->shortcut().isEmpty());
     }
 
-    void a_hit_in_a_large_closed_folder_stays_in_sight() {
-        Bench b;
+    void matchInLargeCollapsedParentStaysVisible() {
+        Fixture b;
         const auto path = [](int number) { return "/queue/item-" + std::to_string(100'000 + number); };
         b.e.create("/queue");
         for (int i = 0; i < 12'000; ++i)
@@ -282,12 +282,12 @@ private slots:
         QVERIFY(b.tree->viewport()->rect().intersects(b.tree->visualRect(b.tree->currentIndex())));
     }
 
-    void an_acl_is_given_to_all_below_on_request() {
-        Bench b;
+    void appliesAclRecursivelyOnRequest() {
+        Fixture b;
         for (const char* path : {"/a", "/a/b", "/a/b/c", "/a-b"})
             b.e.create(path);
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.inDialog("znodeAcl", [](QWidget& d) {
             in<QTableWidget>(d, "aclTable")->item(0, 5)->setCheckState(Qt::Unchecked);
             in<QAbstractButton>(d, "aclBelow")->click();
@@ -303,13 +303,13 @@ private slots:
         QCOMPARE(b.e.commands.filter(u"setacl"_s), (QStringList{set(u"/a"_s), set(u"/a/b/c"_s), set(u"/a/b"_s)}));
     }
 
-    void the_rows_in_sight_stay_while_the_head_of_a_queue_goes() {
-        Bench b;
+    void visibleRowsStayWhenQueueHeadIsDeleted() {
+        Fixture b;
         const auto path = [](int number) { return "/item-" + std::to_string(1000 + number); };
         for (int i = 0; i < 300; ++i)
             b.e.create(path(i));
         b.settle();
-        b.choose(path(150));
+        b.select(path(150));
         const QRect before = b.tree->visualRect(b.tree->currentIndex());
         for (int i = 0; i < 40; ++i)
             b.e.remove(path(i));
@@ -318,8 +318,8 @@ private slots:
         QCOMPARE(b.tree->visualRect(b.tree->currentIndex()), before);
     }
 
-    void all_rows_are_highlighted_unless_they_are_very_many() {
-        Bench b;
+    void selectAllIsLimited() {
+        Fixture b;
         for (const int count : {500, 1500}) {
             for (int i = count == 500 ? 0 : 500; i < count; ++i)
                 b.e.create("/" + std::to_string(i));
@@ -327,12 +327,12 @@ private slots:
             b.tree->clearSelection();
             b.tree->selectAll();
             QCOMPARE(b.tree->selectionModel()->selectedRows().size(), count == 500 ? 502 : 0);
-            QCOMPARE(b.lastSaid().startsWith(u"You can select at most"_s), count > 500);
+            QCOMPARE(b.lastNotice().startsWith(u"You can select at most"_s), count > 500);
         }
     }
 
-    void the_menu_asks_for_a_hidden_panel() {
-        Bench b;
+    void menuActionRevealsHiddenPanel() {
+        Fixture b;
         b.settle();
         b.panel.hide();
         connect(&b.panel, &ZnodePanel::showRequested, &b.panel, &QWidget::show);
@@ -340,7 +340,7 @@ private slots:
         QVERIFY(b.find<QLineEdit>("znodeFind")->isVisible());
     }
 
-    void every_mode_of_create_has_its_command_data() {
+    void everyCreateModeHasCommand_data() {
         QTest::addColumn<int>("row");
         QTest::addColumn<QString>("flags");
         QTest::newRow("persistent") << 0 << QString();
@@ -351,12 +351,12 @@ private slots:
         QTest::newRow("ttl") << 5 << u"-t 5000 "_s;
         QTest::newRow("ttl sequential") << 6 << u"-s -t 5000 "_s;
     }
-    void every_mode_of_create_has_its_command() {
+    void everyCreateModeHasCommand() {
         QFETCH(int, row);
         QFETCH(QString, flags);
-        Bench b;
+        Fixture b;
         b.settle();
-        b.choose("/");
+        b.select("/");
         b.inDialog("znodeCreate", [row](QWidget& d) {
             in<QComboBox>(d, "newZnodeMode")->setCurrentIndex(row);
             QTest::keyClicks(in<QLineEdit>(d, "newZnodeName"), u"n"_s);
@@ -366,21 +366,21 @@ private slots:
     }
 
     /// Servers that were kept running tell a new window all that has happened.
-    void what_an_earlier_window_was_told_is_no_news() {
-        Bench b;
+    void replayedResponsesProduceNoNotices() {
+        Fixture b;
         b.e.create("/a", "old");
         b.e.run("client you: get -w /a");
         b.e.run("client you: set /a mine 7");
         b.e.run("client you: set /a mine 0");
         b.settle();
-        QCOMPARE(b.lastSaid(), QString());
+        QCOMPARE(b.lastNotice(), QString());
     }
 
-    void saving_goes_through_the_ensemble_and_a_refusal_is_said() {
-        Bench b;
+    void savesThroughEnsembleAndReportsRejection() {
+        Fixture b;
         b.e.create("/a", "old");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         auto* text = b.find<QPlainTextEdit>("znodeData");
         text->setFocus();
         QTest::keyClicks(text, u"my "_s);
@@ -388,36 +388,36 @@ private slots:
         QTest::mouseClick(b.find<QPushButton>("znodeSave"), Qt::LeftButton);
         QCOMPARE(b.last(), u"client you: set /a \"my old\" 0"_s);
         b.settle();
-        QCOMPARE(b.lastSaid(), u"/a was not saved: another client has modified the znode."_s);
+        QCOMPARE(b.lastNotice(), u"/a was not saved: another client has modified the znode."_s);
         QCOMPARE(text->toPlainText(), u"my old"_s);
         QVERIFY(b.find<QPushButton>("znodeMerge")->isVisible());
     }
 
-    void a_save_refused_after_the_user_moved_on_keeps_the_text() {
-        Bench b;
+    void saveRejectedAfterNavigationKeepsText() {
+        Fixture b;
         b.e.create("/a", "old");
         b.e.create("/b", "words");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         auto* text = b.find<QPlainTextEdit>("znodeData");
         QTest::keyClicks(text, u"my "_s);
         b.e.set("/a", "theirs");  // the panel has not received this write yet
         QTest::mouseClick(b.find<QPushButton>("znodeSave"), Qt::LeftButton);
-        b.choose("/b");
+        b.select("/b");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         QCOMPARE(text->toPlainText(), u"my old"_s);
         QVERIFY(b.find<QPushButton>("znodeMerge")->isVisible());
     }
 
     /// A change of language replaces the window, and with it the panel.
-    void typed_text_outlives_the_panel() {
-        Bench b;
+    void unsavedTextSurvivesPanelReplacement() {
+        Fixture b;
         b.e.create("/a", "old");
         b.e.create("/b", "words");
         b.settle();
         for (const char* path : {"/b", "/a"}) {
-            b.choose(path);
+            b.select(path);
             QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"my "_s);
         }
         ZnodePanel next(b.e.index, b.state, b.clients, b.e);
@@ -430,7 +430,7 @@ private slots:
         QCOMPARE(text->toPlainText(), u"my words"_s);
     }
 
-    void the_first_tree_does_not_take_the_text_from_under_the_hands() {
+    void firstTreeDoesNotReplaceUnsavedText() {
         RunFixture simulator;
         simulator.submit(*command::parse("client ada at all"));
         simulator.submit(*command::parse("client ada: create /a \"old\""));
@@ -458,20 +458,20 @@ private slots:
     }
 
     /// The client of the window outlives the window, for example when a change of language builds a new one.
-    void a_client_that_runs_already_is_not_started_again() {
-        Bench b;
+    void doesNotRestartRunningGuiClient() {
+        Fixture b;
         b.e.create("/a", "x");
         b.e.run("client you at all");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.details->setCurrentIndex(3);
         QTest::mouseClick(b.find<QPushButton>("watchArm"), Qt::LeftButton);
         QCOMPARE(b.last(), u"client you: get -w /a"_s);
         QCOMPARE(b.e.commands.count(u"client you at all"_s), 1);
     }
 
-    void comparing_counts_marks_and_walks_the_differences() {
-        Bench b;
+    void comparisonCountsAndNavigatesDifferences() {
+        Fixture b;
         b.e.create("/same");
         b.e.followed = false;
         b.e.create("/deep");
@@ -495,27 +495,27 @@ private slots:
         QCOMPARE(b.state.znodePath(), u"/deep"_s);
     }
 
-    void enter_shows_the_data_of_two_nodes_side_by_side() {
-        Bench b;
+    void enterShowsDataOfTwoNodesSideBySide() {
+        Fixture b;
         b.e.create("/a", "old");
         b.e.followed = false;
         b.e.set("/a", "new");
         b.settle();
         QTest::keyClick(b.find<QComboBox>("znodeOther"), Qt::Key_Down);
         QTest::keyClick(b.find<QComboBox>("znodeOther"), Qt::Key_Down);
-        b.choose("/a");
+        b.select("/a");
         QTest::keyClick(b.tree, Qt::Key_Return);
         const auto* panes = b.panel.findChild<QDialog*>()->findChild<QSplitter*>();
         QCOMPARE(panes->widget(0)->findChild<QPlainTextEdit*>()->toPlainText(), u"old"_s);
         QCOMPARE(panes->widget(1)->findChild<QPlainTextEdit*>()->toPlainText(), u"new"_s);
     }
 
-    void filter_search_and_path_have_their_keys() {
-        Bench b;
+    void filterSearchAndPathHaveShortcuts() {
+        Fixture b;
         for (const char* path : {"/apple", "/apple/needle", "/banana"})
             b.e.create(path, "x");
         b.settle();
-        b.choose("/banana");
+        b.select("/banana");
         b.tree->setFocus();
         QTest::keyClick(b.tree, Qt::Key_F, Qt::ControlModifier);
         auto* find = b.find<QLineEdit>("znodeFind");
@@ -524,7 +524,7 @@ private slots:
         QCOMPARE(b.tree->model()->rowCount(b.tree->model()->index(0, 0)), 1);
         QTest::keyClick(find, Qt::Key_Escape);
         QCOMPARE(b.tree->model()->rowCount(b.tree->model()->index(0, 0)), 3);
-        b.choose("/");
+        b.select("/");
         QTest::keyClick(b.tree, Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
         QTest::keyClicks(find, u"needle"_s);
         auto* results = b.find<QTreeView>("znodeResults");
@@ -545,12 +545,12 @@ private slots:
         QCOMPARE(QApplication::focusWidget(), b.tree);
     }
 
-    void delete_among_the_hits_asks_about_the_highlighted_one() {
-        Bench b;
+    void deleteInResultsTargetsSelectedMatch() {
+        Fixture b;
         for (const char* path : {"/needle1", "/needle2", "/other"})
             b.e.create(path);
         b.settle();
-        b.choose("/other");
+        b.select("/other");
         b.tree->setFocus();
         QTest::keyClick(b.tree, Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
         QTest::keyClicks(b.find<QLineEdit>("znodeFind"), u"needle"_s);
@@ -567,13 +567,13 @@ private slots:
         QVERIFY(b.e.tree().find("/needle1") && !b.e.tree().find("/needle2") && b.e.tree().find("/other"));
     }
 
-    void a_recursive_delete_asks_for_the_count_and_takes_all_in_one() {
-        Bench b;
+    void recursiveDeleteConfirmsCountAndUsesOneMulti() {
+        Fixture b;
         b.e.create("/a");
         for (int i = 0; i < 25; ++i)
             b.e.create("/a/n" + std::to_string(i));
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.inDialog("znodeDelete", [](QWidget& d) {
             auto* yes = in<QPushButton>(d, "deleteConfirm");
             auto* count = in<QLineEdit>(d, "deleteCount");
@@ -588,15 +588,15 @@ private slots:
         QVERIFY(b.last().startsWith(u"client you: multi delete /a/n"_s));
         b.settle();
         QVERIFY(!b.e.tree().find("/a"));
-        QVERIFY2(b.lastSaid().contains(u"done"_s), qPrintable(b.lastSaid()));
+        QVERIFY2(b.lastNotice().contains(u"done"_s), qPrintable(b.lastNotice()));
     }
 
-    void highlighted_znodes_are_named_and_deleted_together() {
-        Bench b;
+    void copiesAndDeletesMultipleSelectedZnodes() {
+        Fixture b;
         for (const char* path : {"/a", "/b", "/b/x", "/c"})
             b.e.create(path);
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.tree->setFocus();
         QTest::keyClick(b.tree, Qt::Key_Down, Qt::ShiftModifier);
         QTest::keyClick(b.tree, Qt::Key_C, Qt::ControlModifier);
@@ -610,16 +610,16 @@ private slots:
     }
 
     /// The text that was typed stays in sight, and another znode is not chosen in its place.
-    void a_znode_that_others_delete_gives_way_to_its_parent_unless_it_has_unsaved_text() {
-        Bench b;
+    void remoteDeleteSelectsParentUnlessTextIsUnsaved() {
+        Fixture b;
         for (const char* path : {"/p", "/p/a", "/p/b", "/p/c"})
             b.e.create(path, "x");
         b.settle();
-        b.choose("/p/a");
+        b.select("/p/a");
         b.e.remove("/p/a");
         b.settle();
         QCOMPARE(b.state.znodePath(), u"/p"_s);
-        b.choose("/p/b");
+        b.select("/p/b");
         auto* text = b.find<QPlainTextEdit>("znodeData");
         QTest::keyClicks(text, u"mine "_s);
         b.e.remove("/p/b");
@@ -629,13 +629,13 @@ private slots:
         QVERIFY(b.find<QPushButton>("znodeCreateAgain")->isVisibleTo(&b.panel));
     }
 
-    void a_long_run_shows_progress_and_can_be_stopped() {
-        Bench b;
+    void longBatchShowsProgressAndCanBeStopped() {
+        Fixture b;
         b.e.create("/a");
         for (int i = 0; i < 1100; ++i)
             b.e.create("/a/n" + std::to_string(i));
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.e.responds = false;
         b.inDialog("znodeDelete", [](QWidget& d) {
             QTest::keyClicks(in<QLineEdit>(d, "deleteCount"), u"1101"_s);
@@ -648,21 +648,21 @@ private slots:
         QTest::mouseClick(stop, Qt::LeftButton);
         QVERIFY(!stop->isVisible());
         QCOMPARE(b.e.commands.size(), sent);
-        QVERIFY2(b.lastSaid().contains(u"stopped"_s), qPrintable(b.lastSaid()));
+        QVERIFY2(b.lastNotice().contains(u"stopped"_s), qPrintable(b.lastNotice()));
         QVERIFY(b.action("znodeDelete")->isEnabled());
     }
 
-    void an_export_comes_back_by_an_import() {
-        Bench b;
+    void exportAndImportRoundTrip() {
+        Fixture b;
         b.e.create("/a", std::string("\0\xff", 2));
         b.e.create("/a/b", "text");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         QTemporaryDir folder;
         const QString file = folder.filePath(u"znodes.json"_s);
         auto* actions = b.panel.findChild<ZnodeActions*>();
         actions->exportTo(file);
-        QVERIFY2(b.lastSaid().contains(u"2 znode"_s), qPrintable(b.lastSaid()));
+        QVERIFY2(b.lastNotice().contains(u"2 znode"_s), qPrintable(b.lastNotice()));
         bool asked = false;
         QTimer::singleShot(0, &b.panel, [&] {
             QWidget& d = *QApplication::activeModalWidget();
@@ -680,9 +680,9 @@ private slots:
         QCOMPARE(*b.e.tree().find("/copy/b")->data, std::string("text"));
     }
 
-    void one_value_goes_into_a_file_and_comes_out_of_it() {
-        const test::OwnSettings settings;
-        Bench b;
+    void dataRoundTripsThroughFile() {
+        const test::TemporarySettings settings;
+        Fixture b;
         const std::string bytes("\0\xff\r", 3);
         b.e.create("/a", bytes);
         b.e.create("/b", "text");
@@ -692,20 +692,20 @@ private slots:
             in<QLineEdit>(d, "fileNameEdit")->setText(folder.filePath(u"value.bin"_s));
             static_cast<QDialog&>(d).accept();
         };
-        b.choose("/a");
+        b.select("/a");
         b.inDialog("znodeToFile", name);
-        b.choose("/b");
+        b.select("/b");
         b.inDialog("znodeFromFile", name);
         b.action("znodeSaveAction")->trigger();
         QCOMPARE(*b.e.tree().find("/b")->data, bytes);
     }
 
-    void duplicate_and_move_go_to_a_typed_path() {
-        Bench b;
+    void duplicatesAndMovesToTypedPath() {
+        Fixture b;
         b.e.create("/a", "x");
         b.e.create("/a/b", "y");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.inDialog("znodeDuplicate", [](QWidget& d) {
             QCOMPARE(in<QLineEdit>(d, "targetPath")->text(), u"/a-copy"_s);
             QTest::keyClick(in<QLineEdit>(d, "targetPath"), Qt::Key_Return);
@@ -724,11 +724,11 @@ private slots:
         QVERIFY(b.e.tree().find("/moved/b"));
     }
 
-    void the_acl_is_a_table_and_saved_against_its_version() {
-        Bench b;
+    void editsAclAsTableAndSavesWithVersion() {
+        Fixture b;
         b.e.create("/a", "x");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.inDialog("znodeAcl", [&b](QWidget& d) {
             auto* save = in<QPushButton>(d, "aclSave");
             QVERIFY(!save->isEnabled());
@@ -747,11 +747,11 @@ private slots:
         QCOMPARE(b.last(), u"client you: setacl /a world:anyone:cdrw 0"_s);
     }
 
-    void a_password_in_an_acl_is_saved_as_its_hash() {
-        Bench b;
+    void savesAclPasswordAsHash() {
+        Fixture b;
         b.e.create("/a", "x");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.inDialog("znodeAcl", [&b](QWidget& d) {
             auto* table = in<QTableWidget>(d, "aclTable");
             auto* save = in<QPushButton>(d, "aclSave");
@@ -763,25 +763,25 @@ private slots:
             const QString hashed = u"bob:ikIaKsbtGweaHnb/jKn7OHqbunM="_s;
             QCOMPARE(table->item(1, 1)->text(), hashed);
             QVERIFY(save->isEnabled());
-            const auto prove = [&](const QString& password) {
+            const auto signIn = [&](const QString& password) {
                 in<QLineEdit>(d, "aclUser")->setText(u"bob"_s);
                 in<QLineEdit>(d, "aclPassword")->setText(password);
                 QTest::mouseClick(in<QPushButton>(d, "aclSignIn"), Qt::LeftButton);
             };
-            prove(u"wrong"_s);
+            signIn(u"wrong"_s);
             QVERIFY2(hint->text().contains(u"Wrong password for bob"_s), qPrintable(hint->text()));
-            prove(u"pw"_s);
+            signIn(u"pw"_s);
             QVERIFY2(hint->text().contains(u"matches the ACL"_s), qPrintable(hint->text()));
             QTest::mouseClick(save, Qt::LeftButton);
         });
         QCOMPARE(b.last(), u"client you: setacl /a world:anyone:cdrwa,digest:bob:ikIaKsbtGweaHnb/jKn7OHqbunM=:r 0"_s);
     }
 
-    void only_me_leaves_out_a_mistyped_password() {
-        Bench b;
+    void onlyMeOmitsMistypedPassword() {
+        Fixture b;
         b.e.create("/a", "x");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         for (const QString& password : {u"wrong"_s, u"pw"_s}) {
             b.inDialog("znodeAcl", [&password](QWidget& d) {
                 in<QLineEdit>(d, "aclUser")->setText(u"bob"_s);
@@ -796,11 +796,11 @@ private slots:
         QCOMPARE(b.last(), u"client you: setacl /a digest:bob:ikIaKsbtGweaHnb/jKn7OHqbunM=:cdrwa 0"_s);
     }
 
-    void an_acl_that_protects_nothing_or_locks_out_says_so() {
-        Bench b;
+    void warnsOfOpenAclAndLockout() {
+        Fixture b;
         b.e.create("/a", "x");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.inDialog("znodeAcl", [](QWidget& d) {
             in<QLineEdit>(d, "aclUser")->setText(u"bob"_s);
             in<QLineEdit>(d, "aclPassword")->setText(u"pw"_s);
@@ -820,8 +820,8 @@ private slots:
         QCOMPARE(b.tree->currentIndex().data(Qt::ToolTipRole).toString(), u"/a  (protected)"_s);
     }
 
-    void the_undo_keys_do_not_reach_the_window() {
-        Bench b;
+    void undoShortcutsDoNotReachWindow() {
+        Fixture b;
         b.settle();
         int reached = 0;
         for (const auto keys : {QKeySequence::Undo, QKeySequence::Redo})
@@ -830,14 +830,14 @@ private slots:
         QTest::keyClick(b.tree, Qt::Key_Z, Qt::ControlModifier);
         QTest::keyClick(b.tree, Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
         QCOMPARE(reached, 0);
-        QVERIFY(b.lastSaid().contains(u"History"_s));
+        QVERIFY(b.lastNotice().contains(u"History"_s));
     }
 
-    void the_keyboard_stays_in_a_znode_that_is_deleted_and_its_text_can_be_discarded() {
-        Bench b;
+    void deletedZnodeKeepsFocusAndTextCanBeDiscarded() {
+        Fixture b;
         b.e.create("/a", "x");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         auto* text = b.find<QPlainTextEdit>("znodeData");
         text->setFocus();
         b.e.remove("/a");
@@ -851,14 +851,14 @@ private slots:
         QCOMPARE(b.panel.unsavedChangesText(), QString());
     }
 
-    void a_missing_parent_is_named() {
+    void errorNamesMissingParent() {
         QCOMPARE(rejectionReason(createRequest("/a/b", "", CreateMode::Persistent), tree::ErrorCode::NoNode),
                  u"the parent /a does not exist"_s);
     }
 
     /// The first hit lies across the end of a piece of the long line.
-    void a_hit_in_a_large_value_is_shown_and_the_next_one_found() {
-        Bench b;
+    void showsMatchInLargeValueAndFindsNext() {
+        Fixture b;
         b.e.create("/a", std::string(49'997, 'x') + "needle" + std::string(5000, 'x') + "NEEDLE");
         b.settle();
         b.tree->setFocus();
@@ -882,28 +882,28 @@ private slots:
         QVERIFY(text->hasFocus());
     }
 
-    void large_unsaved_text_is_saved_while_only_its_beginning_is_shown() {
-        Bench b;
+    void savesLargeUnsavedTextFromPreview() {
+        Fixture b;
         b.e.create("/a", std::string(50'000, 'x'));
         b.settle();
         b.tree->setFocus();
-        b.choose("/a");
+        b.select("/a");
         b.find<QPlainTextEdit>("znodePrettyData")->setFocus();
         QTest::keyClicks(b.find<QPlainTextEdit>("znodeData"), u"my "_s);
         b.tree->setFocus();
-        b.choose("/");
-        b.choose("/a");
+        b.select("/");
+        b.select("/a");
         QVERIFY(b.find<QPlainTextEdit>("znodePrettyData")->toPlainText().startsWith(u"my x"_s));
         QCOMPARE(b.panel.unsavedChangesText(), u"/a"_s);
         b.action("znodeSaveAction")->trigger();
         QCOMPARE(std::string(*b.e.tree().find("/a")->data), "my " + std::string(50'000, 'x'));
     }
 
-    void a_low_panel_shows_the_buttons_of_the_history_and_a_wide_one_the_names() {
-        Bench b;
+    void shortPanelShowsHistoryButtonsAndWidePanelShowsNames() {
+        Fixture b;
         b.e.create("/a", "x");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.panel.resize(360, 420);
         b.action("znodeHistoryAction")->trigger();
         auto* restore = b.find<QPushButton>("historyTake");
@@ -913,11 +913,11 @@ private slots:
         QVERIFY(b.tree->width() >= 200);
     }
 
-    void a_double_click_adds_a_user_once_and_never_without_a_password() {
-        Bench b;
+    void addsUserOnceAndRequiresPassword() {
+        Fixture b;
         b.e.create("/a", "x");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.inDialog("znodeAcl", [](QWidget& d) {
             auto* table = in<QTableWidget>(d, "aclTable");
             auto* add = in<QPushButton>(d, "aclAddUser");
@@ -938,11 +938,11 @@ private slots:
         });
     }
 
-    void who_is_signed_in_is_known_after_a_new_panel_and_a_closed_session() {
-        Bench b;
+    void signedInUserSurvivesNewPanelButNotSessionClose() {
+        Fixture b;
         b.e.create("/a", "x");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.inDialog("znodeAcl", [](QWidget& d) {
             in<QLineEdit>(d, "aclUser")->setText(u"ada"_s);
             in<QLineEdit>(d, "aclPassword")->setText(u"pw"_s);
@@ -970,11 +970,11 @@ private slots:
         QVERIFY2(!who(next).contains(u"ada"_s), qPrintable(who(next)));
     }
 
-    void a_watch_is_armed_and_seen_firing() {
-        Bench b;
+    void setsWatchAndShowsItFiring() {
+        Fixture b;
         b.e.create("/a", "x");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.details->setCurrentIndex(3);
         QVERIFY(b.find<QLabel>("watchNobody")->isVisible());
         QTest::mouseClick(b.find<QPushButton>("watchArm"), Qt::LeftButton);
@@ -985,7 +985,7 @@ private slots:
         QVERIFY(holders->model()->index(0, 0).data().toString().contains(u"you"_s));
         b.e.run("client other: set /a y");
         b.settle();
-        QVERIFY2(b.lastSaid().contains(u"NodeDataChanged"_s), qPrintable(b.lastSaid()));
+        QVERIFY2(b.lastNotice().contains(u"NodeDataChanged"_s), qPrintable(b.lastNotice()));
         auto* fired = b.find<QTreeView>("watchFired");
         QCOMPARE(fired->model()->rowCount(), 1);
         fired->setCurrentIndex(fired->model()->index(0, 0));
@@ -994,12 +994,12 @@ private slots:
         QVERIFY(b.state.selectedRecord() != 0);
     }
 
-    void a_change_leads_to_its_proposal() {
-        Bench b;
+    void historyEntryJumpsToProposal() {
+        Fixture b;
         b.e.create("/a", "one");
         b.e.set("/a", "two");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.action("znodeHistoryAction")->trigger();
         auto* history = b.find<QTreeView>("znodeHistory");
         QTRY_COMPARE(history->model()->rowCount(), 2);
@@ -1008,12 +1008,12 @@ private slots:
         QCOMPARE(b.state.selectedRecord(), b.e.proposedAt(Zxid::of(Epoch{1}, 1)));
     }
 
-    void data_of_a_former_version_are_put_back_through_the_editor() {
-        Bench b;
+    void restoresEarlierVersionThroughEditor() {
+        Fixture b;
         b.e.create("/a", "one");
         b.e.set("/a", "two");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.action("znodeHistoryAction")->trigger();
         auto* history = b.find<QTreeView>("znodeHistory");
         QTRY_COMPARE(history->model()->rowCount(), 2);
@@ -1029,12 +1029,12 @@ private slots:
         QCOMPARE(b.last(), u"client you: set /a \"one\" 1"_s);
     }
 
-    void data_of_a_former_version_are_compared_with_the_present_ones() {
-        Bench b;
+    void comparesEarlierVersionWithCurrent() {
+        Fixture b;
         b.e.create("/a", "{\"host\":\"a\",\"port\":1}");
         b.e.set("/a", "{\"host\":\"b\",\"port\":1}");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.action("znodeHistoryAction")->trigger();
         auto* history = b.find<QTreeView>("znodeHistory");
         QTRY_COMPARE(history->model()->rowCount(), 2);
@@ -1049,11 +1049,11 @@ private slots:
         QVERIFY(b.panel.unsavedChangesText().isEmpty());
     }
 
-    void the_stat_links_to_history_and_session() {
-        Bench b;
+    void statLinksToHistoryAndSession() {
+        Fixture b;
         b.e.run("client ada: create -e /e x");
         b.settle();
-        b.choose("/e");
+        b.select("/e");
         b.details->setCurrentIndex(1);
         QVERIFY(b.find<QLabel>("stat5")->text().endsWith(u" of client ada ends (ephemeral)"_s));
         auto* created = b.find<QLabel>("stat1");
@@ -1066,47 +1066,47 @@ private slots:
         QVERIFY(asked.first().first().value<SessionId>() == b.e.tree().find("/e")->owner);
     }
 
-    void the_stat_follows_the_choice_to_a_znode_of_the_same_transaction() {
-        Bench b;
+    void statUpdatesForZnodeFromSameTransaction() {
+        Fixture b;
         b.e.run("client ada: multi create /a x; create /b longer");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.details->setCurrentIndex(1);
         QVERIFY(b.find<QLabel>("stat0")->text().startsWith(u"1 "_s));
-        b.choose("/b");
+        b.select("/b");
         QVERIFY2(b.find<QLabel>("stat0")->text().startsWith(u"6 "_s), qPrintable(b.find<QLabel>("stat0")->text()));
     }
 
     /// The history lists changes of children only on request, which the link to one of them implies.
-    void the_stat_links_to_the_last_change_of_the_children() {
-        Bench b;
+    void statLinksToLastChildChange() {
+        Fixture b;
         b.e.create("/a", "x");
         b.e.create("/a/b", "y");
         b.e.set("/a", "z");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.details->setCurrentIndex(1);
         const Zxid pzxid = b.e.tree().find("/a")->pzxid;
         emit b.find<QLabel>("stat3")->linkActivated(u"zxid:%1"_s.arg(QString::fromStdString(toString(pzxid))));
         QTRY_COMPARE(b.state.selectedRecord(), b.e.proposedAt(pzxid));
     }
 
-    void the_clipboard_gets_path_and_bytes() {
-        Bench b;
+    void copiesPathAndDataToClipboard() {
+        Fixture b;
         b.e.create("/a", "hello");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.action("znodeCopyPath")->trigger();
         QCOMPARE(QApplication::clipboard()->text(), u"/a"_s);
         b.action("znodeCopyData")->trigger();
         QCOMPARE(QApplication::clipboard()->text(), u"hello"_s);
     }
 
-    void in_the_past_every_write_is_off_and_says_why() {
-        Bench b;
+    void disablesWritesWithReasonWhenReadOnly() {
+        Fixture b;
         b.e.create("/a", "x");
         b.settle();
-        b.choose("/a");
+        b.select("/a");
         b.panel.setReadOnly(u"You are viewing history."_s);
         for (const char* name : {"znodeCreate", "znodeSaveAction", "znodeDuplicate", "znodeMove", "znodeImport",
                                  "znodeWatch", "znodeAcl", "znodeDelete"}) {
@@ -1121,8 +1121,8 @@ private slots:
         QVERIFY(b.action("znodeCreate")->isEnabled());
     }
 
-    void wide_it_stands_side_by_side_and_narrow_it_fits() {
-        Bench b;
+    void layoutAdaptsToWidth() {
+        Fixture b;
         b.settle();
         auto* splitter = b.find<QSplitter>("znodeSplitter");
         QCOMPARE(splitter->orientation(), Qt::Vertical);

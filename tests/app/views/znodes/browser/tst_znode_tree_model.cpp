@@ -20,7 +20,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Changes a tree by transactions with consecutive zxids.
-class Grower {
+class TreeBuilder {
 public:
     void create(const std::string& path, const std::string& data = {}) {
         apply(tree::CreateTxn{path, tree::Data(data), tree::openAcl(), tree::ZnodeKind::Persistent, ++m_children});
@@ -84,7 +84,7 @@ struct Tester {
 };
 
 /// A few changes, or now and then hundreds, in a tree of three levels.
-void changeAtRandom(Grower& grower, Rng& rng) {
+void changeAtRandom(TreeBuilder& builder, Rng& rng) {
     const auto below = [&rng](const std::string& path, unsigned names) {
         return path + "/" + std::to_string(rng.below(names));
     };
@@ -95,13 +95,13 @@ void changeAtRandom(Grower& grower, Rng& rng) {
             path = below(path, 4);
             if (rng.chance(3, 4)) path = below(path, 40);
         }
-        const auto* there = grower.tree().find(path);
+        const auto* there = builder.tree().find(path);
         if (there && there->childCount == 0 && rng.chance(1, 2)) {
-            grower.remove(path);
+            builder.remove(path);
         } else if (there) {
-            grower.set(path, std::to_string(rng.below(1000)), there->version + 1);
-        } else if (grower.tree().find(tree::parentPath(path))) {
-            grower.create(path);
+            builder.set(path, std::to_string(rng.below(1000)), there->version + 1);
+        } else if (builder.tree().find(tree::parentPath(path))) {
+            builder.create(path);
         }
     }
 }
@@ -144,14 +144,14 @@ class TstZnodeTreeModel : public QObject {
     }
 
 private slots:
-    void a_new_tree_has_the_root_and_opens_on_demand() {
+    void startsWithRootAndFetchesOnDemand() {
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
         const Tester tester(model);
-        Grower grower;
-        grower.create("/b");
-        grower.create("/a");
-        source.setTrees(grower.tree());
+        TreeBuilder builder;
+        builder.create("/b");
+        builder.create("/a");
+        source.setTrees(builder.tree());
         QCOMPARE(names(model, {}), QStringList{u"/"_s});
         const QModelIndex root = model.index(0, 0);
         QVERIFY(model.hasChildren(root));
@@ -162,24 +162,24 @@ private slots:
         QVERIFY(model.hasChildren(model.index(2, 0, root)));
     }
 
-    void an_update_inserts_and_removes_only_what_changed() {
+    void updateInsertsAndRemovesOnlyChangedRows() {
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
         const Tester tester(model);
-        Grower grower;
+        TreeBuilder builder;
         for (const char* path : {"/a", "/c", "/e", "/c/x"})
-            grower.create(path);
-        source.setTrees(grower.tree());
+            builder.create(path);
+        source.setTrees(builder.tree());
         const QPersistentModelIndex inner(model.loadPath("/c/x"));
         const QPersistentModelIndex kept(model.loadPath("/e"));
         QSignalSpy inserted(&model, &QAbstractItemModel::rowsInserted);
         QSignalSpy removed(&model, &QAbstractItemModel::rowsRemoved);
         QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
-        grower.create("/b");
-        grower.create("/d1");
-        grower.create("/d2");
-        grower.remove("/a");
-        source.setTrees(grower.tree());
+        builder.create("/b");
+        builder.create("/d1");
+        builder.create("/d2");
+        builder.remove("/a");
+        source.setTrees(builder.tree());
         QCOMPARE(names(model, model.index(0, 0)),
                  (QStringList{u"b"_s, u"c"_s, u"d1"_s, u"d2"_s, u"e"_s, u"zookeeper"_s}));
         QCOMPARE(inserted.size(), 2);  // b; d1 and d2
@@ -190,77 +190,77 @@ private slots:
         QCOMPARE(kept.row(), 4);
     }
 
-    void a_leaf_that_gets_its_first_child_shows_it() {
+    void leafShowsItsFirstChild() {
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
         const Tester tester(model);
-        Grower grower;
-        grower.create("/a");
-        source.setTrees(grower.tree());
+        TreeBuilder builder;
+        builder.create("/a");
+        source.setTrees(builder.tree());
         const QPersistentModelIndex a(model.loadPath("/a"));
         QVERIFY(!model.hasChildren(a));
-        grower.create("/a/one");
-        source.setTrees(grower.tree());
+        builder.create("/a/one");
+        source.setTrees(builder.tree());
         QVERIFY(model.hasChildren(a));
         QCOMPARE(names(model, a), QStringList{u"one"_s});
     }
 
-    void a_closed_row_that_loses_its_children_loses_its_arrow() {
+    void collapsedRowLosesArrowWithLastChild() {
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
         const Tester tester(model);
-        Grower grower;
-        grower.create("/a");
-        grower.create("/a/one");
-        source.setTrees(grower.tree());
+        TreeBuilder builder;
+        builder.create("/a");
+        builder.create("/a/one");
+        source.setTrees(builder.tree());
         const QPersistentModelIndex a(model.loadPath("/a"));
         QVERIFY(model.hasChildren(a));
-        grower.remove("/a/one");
+        builder.remove("/a/one");
         QSignalSpy layout(&model, &QAbstractItemModel::layoutChanged);
-        source.setTrees(grower.tree());
+        source.setTrees(builder.tree());
         QVERIFY(!model.hasChildren(a));
         QCOMPARE(layout.size(), 1);
     }
 
-    void changed_data_is_announced_for_that_row_alone() {
+    void emitsDataChangedOnlyForChangedRow() {
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
-        Grower grower;
-        grower.create("/a", "old");
-        grower.create("/b", "same");
-        source.setTrees(grower.tree());
+        TreeBuilder builder;
+        builder.create("/a", "old");
+        builder.create("/b", "same");
+        source.setTrees(builder.tree());
         const QModelIndex a = model.loadPath("/a");
         QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
-        grower.set("/a", "new", 1);
-        source.setTrees(grower.tree());
+        builder.set("/a", "new", 1);
+        source.setTrees(builder.tree());
         QCOMPARE(changed.size(), 1);
         QCOMPARE(changed.first().first().toModelIndex(), a);
         QCOMPARE(a.siblingAtColumn(TraceZnodeSource::Content).data().toString(), u"new"_s);
     }
 
-    void the_same_tree_again_says_nothing() {
+    void unchangedTreeEmitsNothing() {
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
-        Grower grower;
-        grower.create("/a");
-        source.setTrees(grower.tree());
+        TreeBuilder builder;
+        builder.create("/a");
+        source.setTrees(builder.tree());
         QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
-        source.setTrees(grower.tree());
+        source.setTrees(builder.tree());
         QCOMPARE(changed.size(), 0);
     }
 
-    void rows_after_any_changes_are_those_of_a_new_model_data() {
+    void rowsMatchFreshModelAfterRandomChanges_data() {
         QTest::addColumn<bool>("compares");
         QTest::newRow("one tree") << false;
         QTest::newRow("two trees") << true;
     }
-    void rows_after_any_changes_are_those_of_a_new_model() {
+    void rowsMatchFreshModelAfterRandomChanges() {
         QFETCH(bool, compares);
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
         const Tester tester(model);
-        Grower here;
-        Grower there;
+        TreeBuilder here;
+        TreeBuilder there;
         Rng rng(11);
         for (int round = 0; round < 100; ++round) {
             changeAtRandom(here, rng);
@@ -276,34 +276,34 @@ private slots:
         }
     }
 
-    void a_queue_loses_one_run_of_rows_and_gains_one() {
-        Grower grower;
+    void queueUpdateRemovesAndInsertsOneRangeEach() {
+        TreeBuilder builder;
         const auto path = [](int number) { return "/item-" + std::to_string(10'000 + number); };
         for (int i = 0; i < 1000; ++i)
-            grower.create(path(i));
+            builder.create(path(i));
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
         const Tester tester(model);
-        source.setTrees(grower.tree());
+        source.setTrees(builder.tree());
         model.fetchMore(model.index(0, 0));
         for (int i = 0; i < 50; ++i) {
-            grower.remove(path(i));
-            grower.create(path(1000 + i));
+            builder.remove(path(i));
+            builder.create(path(1000 + i));
         }
         const QSignalSpy removed(&model, &QAbstractItemModel::rowsRemoved);
         const QSignalSpy inserted(&model, &QAbstractItemModel::rowsInserted);
-        source.setTrees(grower.tree());
+        source.setTrees(builder.tree());
         QCOMPARE(removed.size(), 1);
         QCOMPARE(inserted.size(), 1);
         QCOMPARE(model.loadPath(path(1049)).row(), 999);
     }
 
-    void another_history_with_many_differences_replaces_the_rows_once() {
+    void replacesRowsInBulkForDivergentTree() {
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
         const Tester tester(model);
-        Grower even;
-        Grower odd;
+        TreeBuilder even;
+        TreeBuilder odd;
         for (int i = 0; i < 2000; ++i) {
             (i % 2 ? odd : even).create("/n" + std::to_string(10000 + i));
         }
@@ -340,13 +340,13 @@ private slots:
         QCOMPARE(changed.size(), 1);
     }
 
-    void two_trees_side_by_side_mark_what_differs() {
+    void marksDifferencesBetweenTwoTrees() {
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
         const Tester tester(model);
-        Grower here;
+        TreeBuilder here;
         here.create("/both", "x");
-        Grower there = here;
+        TreeBuilder there = here;
         here.create("/here");
         there.create("/there");
         there.create("/there/below");
@@ -370,13 +370,13 @@ private slots:
         QCOMPARE(mark("/both"), QString());
     }
 
-    void two_large_trees_are_listed_in_parts_and_compared_aside() {
+    void pagesLargeTreesAndComparesInBackground() {
         constexpr int Count = TreeComparison::MaxSynchronousZnodes;
         const auto path = [](int number) { return "/" + std::to_string(100'000 + number); };
-        Grower here;
+        TreeBuilder here;
         for (int i = 0; i < Count; i += 2)
             here.create(path(i), "x");
-        Grower there = here;
+        TreeBuilder there = here;
         for (int i = 1; i < Count; i += 2)
             (i % 4 == 1 ? here : there).create(path(i));
         there.set(path(0), "y", 1);
@@ -409,11 +409,11 @@ private slots:
 
     /// The thread that compares holds the last copies of the trees here, and is still freeing them when its result is
     /// taken.
-    void each_comparison_ends_once() {
+    void comparisonFinishesOnlyOnce() {
         TreeComparison comparison;
         const QSignalSpy changed(&comparison, &TreeComparison::changed);
         for (int round = 1; round <= 3; ++round) {
-            std::optional<Grower> large(std::in_place);
+            std::optional<TreeBuilder> large(std::in_place);
             for (int i = 0; i < 100'000; ++i)
                 large->create("/" + std::to_string(i));
             comparison.compare(large->tree(), tree::Tree());
@@ -426,84 +426,84 @@ private slots:
         QCOMPARE(changed.size(), 0);
     }
 
-    void a_filter_shows_some_children_of_one_folder() {
+    void filtersChildrenOfOneZnode() {
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
         const Tester tester(model);
-        Grower grower;
+        TreeBuilder builder;
         for (const char* path : {"/apple", "/apple/pie", "/banana", "/Apricot"})
-            grower.create(path);
-        source.setTrees(grower.tree());
+            builder.create(path);
+        source.setTrees(builder.tree());
         model.fetchMore(model.index(0, 0));
         model.setFilter("/", u"ap"_s);
         QCOMPARE(names(model, model.index(0, 0)), (QStringList{u"Apricot"_s, u"apple"_s}));
         QCOMPARE(model.filteredCount(), 2);
         QVERIFY(model.loadPath("/apple/pie").isValid());
         QVERIFY(!model.loadPath("/banana").isValid());
-        grower.create("/grape");
-        grower.create("/kiwi");
-        source.setTrees(grower.tree());
+        builder.create("/grape");
+        builder.create("/kiwi");
+        source.setTrees(builder.tree());
         QCOMPARE(model.filteredCount(), 3);
         model.setFilter({}, {});
         QCOMPARE(model.rowCount(model.index(0, 0)), 6);
     }
 
-    void a_large_folder_is_listed_in_parts_while_it_changes() {
+    void pagesChildrenWhileTheyChange() {
         constexpr int Part = ZnodeSource::PageSize;
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
-        Grower grower;
+        TreeBuilder builder;
         const auto path = [](int number) { return "/" + std::to_string(100'000 + number); };
         for (int i = 0; i < Part * 5 / 2; ++i)
-            grower.create(path(i));
-        const auto children = [&grower](const QString& filter) {
+            builder.create(path(i));
+        const auto children = [&builder](const QString& filter) {
             QStringList out;
-            for (const std::string& name : grower.tree().children("/"))
+            for (const std::string& name : builder.tree().children("/"))
                 out << QString::fromStdString(name);
             return out.filter(filter);
         };
-        source.setTrees(grower.tree());
+        source.setTrees(builder.tree());
         const QPersistentModelIndex top = model.index(0, 0);
         model.fetchMore(top);
         QCOMPARE(model.rowCount(top), Part);
         const QPersistentModelIndex chosen = model.loadPath(path(2 * Part + 777));
         for (int i = 0; i < 2 * Part; i += 11)
-            grower.remove(path(i));
-        source.setTrees(grower.tree());
+            builder.remove(path(i));
+        source.setTrees(builder.tree());
         std::size_t round = 0;
         for (const QString& filter : {QString(), u"7"_s, QString()}) {
             model.setFilter("/", filter);
-            grower.create("/0" + filter.toStdString() + std::string(++round, '-'));
-            source.setTrees(grower.tree());
+            builder.create("/0" + filter.toStdString() + std::string(++round, '-'));
+            source.setTrees(builder.tree());
             QTRY_VERIFY_WITH_TIMEOUT(!model.isLoadingPages(), 60'000);
             QCOMPARE(names(model, top), children(filter));
             QCOMPARE(model.pathOf(chosen), path(2 * Part + 777));
         }
     }
 
-    void clearing_leaves_no_row() {
+    void clearRemovesAllRows() {
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
         const Tester tester(model);
-        Grower grower;
-        source.setTrees(grower.tree());
+        TreeBuilder builder;
+        source.setTrees(builder.tree());
         source.clear();
         QCOMPARE(model.rowCount(), 0);
         QVERIFY(!model.loadPath("/").isValid());
     }
 
-    void a_hundred_thousand_children_open_and_update_without_a_stall() {
+    void expandsAndUpdatesHundredThousandChildren() {
         TraceZnodeSource source;
         ZnodeTreeModel model(source);
-        Grower grower;
+        TreeBuilder builder;
         for (int i = 0; i < 100'000; ++i)
-            grower.create("/n" + std::to_string(1'000'000 + i));
-        source.setTrees(grower.tree());
+            builder.create("/n" + std::to_string(1'000'000 + i));
+        source.setTrees(builder.tree());
         model.fetchMore(model.index(0, 0));
         QTRY_COMPARE_WITH_TIMEOUT(model.rowCount(model.index(0, 0)), 100'001, 60'000);
-        grower.create("/n1050000a");
-        grower.remove("/n1000007");
-        source.setTrees(grower.tree());
+        builder.create("/n1050000a");
+        builder.remove("/n1000007");
+        source.setTrees(builder.tree());
         QCOMPARE(model.rowCount(model.index(0, 0)), 100'001);
     }
 };

@@ -36,7 +36,7 @@ private slots:
         QVERIFY(!findSyntaxError(u"<a>%1</a>"_s.arg(u"&amp;&#65;"_s.repeated(200'000)), DataFormat::Xml));
     }
 
-    void text_with_dos_line_ends_has_a_preview() {
+    void previewsTextWithCrlf() {
         QCOMPARE(previewOf(qs::tree::Data("one\r\ntwo\r\n")), u"one two"_s);
         for (const char* begin : {"", "1", "12"}) {  // the part that is looked at may end between CR and LF
             std::string text = begin;
@@ -47,7 +47,7 @@ private slots:
         QCOMPARE(previewOf(qs::tree::Data(std::string(5000, '\0'))), u"5000 byte(s)"_s);
     }
 
-    void the_format_follows_the_bytes_data() {
+    void detectsFormatFromBytes_data() {
         QTest::addColumn<QByteArray>("bytes");
         QTest::addColumn<int>("format");
         QTest::newRow("empty") << QByteArray() << int(DataFormat::Text);
@@ -61,13 +61,13 @@ private slots:
         QTest::newRow("mixed line endings") << QByteArray("a\r\nb\n") << int(DataFormat::Text);
         QTest::newRow("a lone carriage return") << QByteArray("a\rb\r\n") << int(DataFormat::Hex);
     }
-    void the_format_follows_the_bytes() {
+    void detectsFormatFromBytes() {
         QFETCH(QByteArray, bytes);
         QFETCH(int, format);
         QCOMPARE(int(detectFormat(bytes.toStdString())), format);
     }
 
-    void every_format_gives_the_bytes_back() {
+    void everyFormatRoundTrips() {
         for (const std::string& bytes :
              {std::string("a\r\nb\r\n"), std::string("one\ntwo\r\nthree\n"), std::string("{\"x\":[1, 2]}"),
               std::string(" {\"x\" :[ ],\t\"y\":\"a\\\"b, c\"}\r\n"), std::string("[]"), std::string("{\n \"a\": 1}"),
@@ -79,7 +79,7 @@ private slots:
         }
     }
 
-    void untouched_lines_keep_their_ends() {
+    void unchangedLinesKeepLineEndings() {
         const std::string mixed = "one\ntwo\r\nthree\nfour";
         const auto changed = [&](const QString& text) { return *fromDisplayText(text, {}, mixed); };
         QCOMPARE(changed(u"one\ntwo\nnew\nthree\nfour"_s), std::string("one\ntwo\r\nnew\r\nthree\nfour"));
@@ -88,7 +88,7 @@ private slots:
         QCOMPARE(changed({}), std::string());
     }
 
-    void formatted_json_is_saved_with_its_own_white_space_data() {
+    void formattedJsonKeepsOriginalWhitespace_data() {
         QTest::addColumn<QString>("before");
         QTest::addColumn<QString>("from");
         QTest::addColumn<QString>("to");
@@ -104,7 +104,7 @@ private slots:
         QTest::newRow("two edits") << u"[1, 2, 3 ,4 ]"_s << u"\n  2,\n  3"_s << u"5,2,6"_s << u"[1, 5, 2, 6 ,4 ]"_s;
         QTest::newRow("emptied") << u"[1]\n"_s << u"[\n  1\n]"_s << QString() << QString();
     }
-    void formatted_json_is_saved_with_its_own_white_space() {
+    void formattedJsonKeepsOriginalWhitespace() {
         QFETCH(QString, before);
         QFETCH(QString, from);
         QFETCH(QString, to);
@@ -132,7 +132,7 @@ private slots:
         QVERIFY(!findSyntaxError(u"{}"_s, DataFormat::Json));
     }
 
-    void json_is_what_qt_reads_as_json() {
+    void jsonValidationMatchesQt() {
         for (const char* text :
              {"[]",         " {} ",     "[-0.5e+3,0,true,false,null,\"\\u00e9\\n\\\"\",{\"a\":{\"b\":[]}}]",
               "",           "1",        "[",
@@ -148,13 +148,13 @@ private slots:
         QVERIFY(findSyntaxError(QString(100'000, u'['), DataFormat::Json));
     }
 
-    void characters_that_an_editor_changes_are_no_text() {
+    void charactersAlteredByEditorAreNotEditable() {
         for (const char* bytes : {"a\u00a0", "\u2028", "\u2029", "\ufdd0", "\ufff8", "\ufeffa", "\xe9", "\xed\xa0\x80"})
             QVERIFY2(!isEditableText(bytes), bytes);
         QVERIFY(isEditableText("\u00a1\u2026\uff0c😀"));
     }
 
-    void formatted_text_keeps_every_token() {
+    void formattingPreservesEveryToken() {
         const QString text = u"{\"z\":1.50,\"a\":[ ],\"s\":\"x, {y}\\\"\",\"n\":{\"big\":12345678901234567890}}"_s;
         QCOMPARE(toDisplayText(text.toStdString(), {DataFormat::Json, true}),
                  u"{\n  \"z\": 1.50,\n  \"a\": [],\n  \"s\": \"x, {y}\\\"\",\n  \"n\": {\n    \"big\": "

@@ -52,11 +52,11 @@ private slots:
         QCOMPARE(result.conflicts, conflicts);
     }
 
-    void the_first_conflict_is_counted_in_the_merged_text() {
+    void firstConflictLineRefersToMergedText() {
         QCOMPARE(mergeLines(u"a\nb\nc"_s, u"a\nb\nM"_s, u"0\na\nb\nT"_s).firstConflict, 4);
     }
 
-    void a_comma_before_a_new_last_key_is_no_conflict() {
+    void commaBeforeNewLastKeyIsNotConflict() {
         const auto json = [](const QString& end) {
             return u"{\n  \"a\": [\n    1,\n    2\n  ],\n  \"log\": %1\n}\n"_s.arg(end);
         };
@@ -65,7 +65,7 @@ private slots:
         QCOMPARE(merged.conflicts, 0);
     }
 
-    void changes_far_apart_in_a_long_text_are_told_apart() {
+    void mergesDistantChangesInLongText() {
         QString base;
         for (int i = 0; i < 50'000; ++i)
             base += u"<%1>\n"_s.arg(i);
@@ -76,14 +76,14 @@ private slots:
         QVERIFY(result.text == changed(mine, 20'000));
     }
 
-    void a_long_paste_leaves_the_other_lines_matched() {
+    void longPasteKeepsOtherLinesMatched() {
         const QString pasted = u"pasted\n"_s.repeated(5000);
         const MergeResult result = mergeLines(u"a\nb\nc\nd\ne"_s, pasted + u"a\nb\nc\nd\nE"_s, u"a\nb\nC\nd\ne"_s);
         QCOMPARE(result.conflicts, 0);
         QVERIFY(result.text == pasted + u"a\nb\nC\nd\nE"_s);
     }
 
-    void as_many_lines_are_matched_as_by_the_table_of_all_pairs() {
+    void matchesAsManyLinesAsReferenceLcs() {
         qs::Rng rng(1);
         const QString letters = u"abc"_s;
         const auto anyLines = [&] {
@@ -112,7 +112,7 @@ private slots:
         }
     }
 
-    void differences_lie_between_the_common_lines() {
+    void differencesAreRangesBetweenCommonLines() {
         const auto between = [](const QString& base, const QString& text) {
             std::vector<std::pair<LineRange, LineRange>> out;
             const TextLines lines = linesOf(base);

@@ -32,7 +32,7 @@ tree::Znode znode(const std::string& data, int version) {
     return z;
 }
 
-struct Bench {
+struct Fixture {
     ZnodeEditor editor;
     QSignalSpy saved{&editor, &ZnodeEditor::saveRequested};
     QPlainTextEdit* text = editor.findChild<QPlainTextEdit*>(u"znodeData"_s);
@@ -44,7 +44,7 @@ struct Bench {
     QToolButton* pretty = editor.findChild<QToolButton*>(u"znodePretty"_s);
     QPushButton* theirs = editor.findChild<QPushButton*>(u"znodeTheirs"_s);
 
-    Bench() {
+    Fixture() {
         editor.resize(500, 400);
         editor.QWidget::show();
     }
@@ -57,7 +57,7 @@ struct Bench {
 };
 
 /// Clicks Merge, and calls `act` with the dialog that opens.
-void inMerge(Bench& b, const std::function<void(QDialog&)>& act) {
+void inMerge(Fixture& b, const std::function<void(QDialog&)>& act) {
     bool seen = false;
     QTimer::singleShot(0, &b.editor, [&] {
         auto* dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
@@ -76,14 +76,14 @@ class TstZnodeEditor : public QObject {
     Q_OBJECT
 
 private slots:
-    void nothing_chosen_nothing_editable() {
-        Bench b;
+    void isDisabledWithoutSelection() {
+        Fixture b;
         QVERIFY(!b.text->isEnabled());
         QVERIFY(!b.save->isEnabled());
     }
 
-    void typing_and_saving_asks_for_the_version_shown() {
-        Bench b;
+    void savesWithDisplayedVersion() {
+        Fixture b;
         b.open("old", 3);
         QVERIFY(!b.save->isEnabled());
         b.text->selectAll();
@@ -99,15 +99,15 @@ private slots:
         QCOMPARE(b.notice->text(), u"Saved as version 4."_s);
     }
 
-    void somebody_else_saves_while_the_text_is_untouched() {
-        Bench b;
+    void remoteWriteReplacesUneditedText() {
+        Fixture b;
         b.open("old", 0);
         b.open("theirs", 1);
         QCOMPARE(b.text->toPlainText(), u"theirs"_s);
     }
 
-    void somebody_else_saves_while_the_text_is_edited() {
-        Bench b;
+    void remoteWriteKeepsEditedText() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.open("theirs", 1);
@@ -120,8 +120,8 @@ private slots:
         QCOMPARE(b.savedVersion(), 1);
     }
 
-    void a_merge_holds_both_changes_and_is_saved_against_theirs() {
-        Bench b;
+    void mergeCombinesChangesAndSavesWithTheirVersion() {
+        Fixture b;
         b.open("one\ntwo\nthree", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.open("one\ntwo\nTHREE", 1);
@@ -137,8 +137,8 @@ private slots:
         QVERIFY(!b.editor.isDirty());
     }
 
-    void a_merge_tells_of_a_newer_version_and_saves_nothing_over_it() {
-        Bench b;
+    void mergeReportsNewerVersionAndDoesNotOverwriteIt() {
+        Fixture b;
         b.open("one\ntwo\nthree\nfour\nfive", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.open("one\ntwo\nTHREE\nfour\nfive", 1);
@@ -158,8 +158,8 @@ private slots:
         QCOMPARE(b.savedVersion(), 2);
     }
 
-    void overwriting_asks_about_text_that_was_typed_in_the_merge() {
-        Bench b;
+    void overwriteConfirmsDiscardingMergeEdits() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.open("theirs", 1);
@@ -172,8 +172,8 @@ private slots:
         QCOMPARE(b.savedBytes(), std::string("my old"));
     }
 
-    void a_merge_outlives_the_znode() {
-        Bench b;
+    void mergeSurvivesZnodeDeletion() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.open("theirs", 1);
@@ -187,8 +187,8 @@ private slots:
         QCOMPARE(b.text->toPlainText(), u"ours"_s);
     }
 
-    void a_merge_of_binary_data_stays_hex() {
-        Bench b;
+    void binaryMergeStaysHex() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.open(std::string("\x00\xff", 2), 1);
@@ -201,8 +201,8 @@ private slots:
         QCOMPARE(b.text->toPlainText(), u"00 ff 10"_s);
     }
 
-    void a_merge_is_saved_again_with_the_same_line_ends() {
-        Bench b;
+    void retriedMergeKeepsLineEndings() {
+        Fixture b;
         b.open("a\r\nb", 0);
         b.text->selectAll();
         QTest::keyClicks(b.text, u"x"_s);
@@ -217,8 +217,8 @@ private slots:
         QCOMPARE(b.savedBytes(), merged);
     }
 
-    void a_merge_that_is_left_changes_nothing() {
-        Bench b;
+    void canceledMergeChangesNothing() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.open("theirs", 1);
@@ -228,8 +228,8 @@ private slots:
         QVERIFY(b.merge->isVisible());
     }
 
-    void json_is_checked_while_it_is_typed() {
-        Bench b;
+    void validatesJsonWhileTyping() {
+        Fixture b;
         b.open("{\"a\":1}", 0);
         QCOMPARE(b.format->currentText(), u"JSON"_s);
         QVERIFY(!b.problem->isVisible());
@@ -242,8 +242,8 @@ private slots:
         QVERIFY(!b.pretty->isEnabled());
     }
 
-    void json_is_edited_formatted_and_saved_as_it_was() {
-        Bench b;
+    void editsFormattedJsonAndSavesOriginalLayout() {
+        Fixture b;
         b.open("{\"a\":[1,2]}", 0);
         QCOMPARE(b.text->toPlainText().count(u'\n'), 5);
         QVERIFY(!b.editor.isDirty());
@@ -256,8 +256,8 @@ private slots:
         QCOMPARE(b.savedBytes(), std::string("{\"a\":[1,2],\"b\":3}"));
     }
 
-    void the_choice_of_the_formatted_view_holds_for_the_next_znode() {
-        Bench b;
+    void prettyPrintSettingAppliesToNextZnode() {
+        Fixture b;
         b.open("{\"a\":[1,2]}", 0);
         QTest::mouseClick(b.pretty, Qt::LeftButton);
         QCOMPARE(b.text->toPlainText(), u"{\"a\":[1,2]}"_s);
@@ -269,8 +269,8 @@ private slots:
         QCOMPARE(b.text->toPlainText().count(u'\n'), 5);
     }
 
-    void xml_has_a_view_to_read() {
-        Bench b;
+    void xmlHasReadOnlyFormattedView() {
+        Fixture b;
         b.open("<a><b/></a>", 0);
         auto* view = b.editor.findChild<QPlainTextEdit*>(u"znodePrettyData"_s);
         QTest::mouseClick(b.pretty, Qt::LeftButton);
@@ -280,8 +280,8 @@ private slots:
         QCOMPARE(b.text->toPlainText(), u"<a><b/></a>"_s);
     }
 
-    void text_that_is_saved_again_during_a_save_is_saved_next() {
-        Bench b;
+    void queuesSaveWhileAnotherIsInFlight() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"a"_s);
         b.editor.save();
@@ -299,8 +299,8 @@ private slots:
         QVERIFY(!b.notice->isVisible());
     }
 
-    void what_stood_there_is_saved_next_also_while_another_znode_is_shown() {
-        Bench b;
+    void sendsQueuedTextWhileAnotherZnodeIsShown() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"a"_s);
         b.editor.save();
@@ -319,8 +319,8 @@ private slots:
         QVERIFY(b.save->isEnabled());
     }
 
-    void broken_json_is_saved_at_the_second_press() {
-        Bench b;
+    void savesInvalidJsonOnSecondClick() {
+        Fixture b;
         b.open("[1]", 0);
         b.text->moveCursor(QTextCursor::End);
         QTest::keyClick(b.text, Qt::Key_Backspace);
@@ -334,8 +334,8 @@ private slots:
         QCOMPARE(b.savedBytes(), std::string("[1"));
     }
 
-    void typing_goes_on_when_the_znode_is_deleted() {
-        Bench b;
+    void typingContinuesAfterZnodeIsDeleted() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.editor.setZnode("/a", nullptr);
@@ -343,8 +343,8 @@ private slots:
         QCOMPARE(b.text->toPlainText(), u"my own old"_s);
     }
 
-    void a_value_that_is_too_long_names_the_limit() {
-        Bench b;
+    void oversizedValueReportsLimit() {
+        Fixture b;
         b.open("old", 0);
         b.editor.editBytes(std::string(1'200'000, 'x'));
         QVERIFY2(b.problem->text().contains(u"1,200,000"_s) && b.problem->text().contains(u"1,048,553"_s),
@@ -352,8 +352,8 @@ private slots:
         QVERIFY(!b.save->isEnabled());
     }
 
-    void the_format_is_remembered_for_each_znode() {
-        Bench b;
+    void remembersFormatPerZnode() {
+        Fixture b;
         b.open("text", 0);
         b.format->setCurrentIndex(3);
         const tree::Znode other = znode("words", 0);
@@ -364,8 +364,8 @@ private slots:
     }
 
     /// Undo must not show old text in the format of the text that came later.
-    void undo_brings_a_text_back_in_its_own_format() {
-        Bench b;
+    void undoRestoresTextWithItsFormat() {
+        Fixture b;
         b.open("[1,2]", 0);
         const QString json = b.text->toPlainText();
         b.editor.editBytes(std::string("\x00\xff", 2));
@@ -380,8 +380,8 @@ private slots:
         QCOMPARE(b.savedBytes(), std::string("\x00\xff", 2));
     }
 
-    void the_cursor_stays_when_a_save_is_done() {
-        Bench b;
+    void saveKeepsCursorPosition() {
+        Fixture b;
         b.open("{\"a\":1}", 0);
         b.text->moveCursor(QTextCursor::Down);
         b.text->moveCursor(QTextCursor::EndOfLine);
@@ -394,8 +394,8 @@ private slots:
         QCOMPARE(b.savedBytes(), std::string("{\"a\":1,\"b\":23}"));
     }
 
-    void unsaved_text_goes_with_its_znode() {
-        Bench b;
+    void unsavedTextFollowsMovedZnode() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.editor.moveDrafts("/a", "/new/a");
@@ -410,8 +410,8 @@ private slots:
     }
 
     /// The save to the old path is refused, and no answer comes for the new one.
-    void text_that_was_on_its_way_when_its_znode_moved_can_be_saved_again() {
-        Bench b;
+    void canSaveAgainAfterMoveDuringSave() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.editor.save();
@@ -425,8 +425,8 @@ private slots:
     }
 
     /// The new znode has the version of the old one, so a server would take the text.
-    void text_is_not_saved_over_a_znode_that_was_created_again() {
-        Bench b;
+    void doesNotOverwriteRecreatedZnode() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.editor.setZnode("/a", nullptr);
@@ -439,8 +439,8 @@ private slots:
         QCOMPARE(b.text->toPlainText(), u"my old"_s);
     }
 
-    void half_typed_hex_survives_the_save_of_an_empty_text() {
-        Bench b;
+    void incompleteHexSurvivesSaveOfEmptyText() {
+        Fixture b;
         b.open(std::string("\x01\x02", 2), 0);
         b.text->selectAll();
         QTest::keyClick(b.text, Qt::Key_Delete);
@@ -452,8 +452,8 @@ private slots:
         QCOMPARE(b.editor.unsavedPaths(), std::vector<std::string>{"/a"});
     }
 
-    void the_past_shows_its_own_data_and_keeps_the_text() {
-        Bench b;
+    void historyShowsOldDataAndKeepsUnsavedText() {
+        Fixture b;
         b.open("new", 1);
         QTest::keyClicks(b.text, u"my "_s);
         const tree::Znode before = znode("old", 0);
@@ -466,8 +466,8 @@ private slots:
     }
 
     /// The answer was lost, and the znode shows that the text was saved all the same.
-    void a_save_of_unknown_outcome_is_recognised() {
-        Bench b;
+    void detectsSuccessAfterUnknownOutcome() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.editor.save();
@@ -477,8 +477,8 @@ private slots:
         QCOMPARE(b.notice->text(), u"Saved as version 1."_s);
     }
 
-    void a_save_in_paused_time_says_so() {
-        Bench b;
+    void reportsSaveWaitingWhilePaused() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.editor.save();
@@ -488,8 +488,8 @@ private slots:
         QVERIFY(!b.notice->text().contains(u"paused"_s));
     }
 
-    void what_cannot_be_edited_can_be_read() {
-        Bench b;
+    void showsUneditableDataReadOnly() {
+        Fixture b;
         auto* read = b.editor.findChild<QPlainTextEdit*>(u"znodePrettyData"_s);
         b.open("caf\xe9 au lait\r", 0);
         QVERIFY(read->isVisible());
@@ -504,16 +504,16 @@ private slots:
         QCOMPARE(read->toPlainText().section(u'\n', 0, 0), u"00000  63 61 66 e9 20 61 75 20  caf· au "_s);
     }
 
-    void the_hint_below_a_reading_names_only_forms_that_work() {
-        Bench b;
+    void readOnlyHintNamesOnlyUsableFormats() {
+        Fixture b;
         b.open(std::string("\x00\xff", 2), 0);
         b.format->setCurrentIndex(4);
         QCOMPARE(b.problem->text(), u"Read-only. Select Hex to edit the data."_s);
     }
 
     /// The conversion of long text may take longer than a key may.
-    void long_text_is_converted_in_a_pause_and_before_a_save() {
-        Bench b;
+    void convertsLongTextWhenIdleAndBeforeSave() {
+        Fixture b;
         b.open(std::string(500'000, 'x'), 0);
         QTest::keyClicks(b.text, u"ab"_s);
         QVERIFY(b.save->isEnabled() && b.editor.isDirty());
@@ -525,8 +525,8 @@ private slots:
         QTRY_VERIFY(!b.editor.isDirty());
     }
 
-    void long_text_is_checked_aside_and_the_notice_stays() {
-        Bench b;
+    void validatesLongTextInBackgroundAndKeepsNotice() {
+        Fixture b;
         b.open("[" + std::string(100'000, ' ') + "\n]", 0);
         QTest::keyClick(b.text, Qt::Key_X);
         b.editor.save();
@@ -535,8 +535,8 @@ private slots:
         QVERIFY(b.notice->text().contains(u"syntax error"_s));
     }
 
-    void long_xml_is_checked_aside_and_saved_as_it_was_at_the_press() {
-        Bench b;
+    void validatesLongXmlInBackgroundAndSavesTextAsOfClick() {
+        Fixture b;
         const std::string xml = "<a>" + std::string(100'000, 'x') + "</a>";
         b.open(xml, 0);
         QTest::keyClick(b.text, Qt::Key_Space);
@@ -554,22 +554,22 @@ private slots:
         QVERIFY(b.editor.canSave());
     }
 
-    void a_held_save_that_is_broken_is_reported_after_another_znode_was_chosen() {
-        Bench b;
-        const QSignalSpy said(&b.editor, &ZnodeEditor::statusMessage);
+    void reportsInvalidDeferredSaveAfterSwitchingZnode() {
+        Fixture b;
+        const QSignalSpy notices(&b.editor, &ZnodeEditor::statusMessage);
         b.open("<a>" + std::string(100'000, 'x') + "</a>", 0);
         QTest::keyClick(b.text, Qt::Key_X);
         b.editor.save();
         const tree::Znode other = znode("", 0);
         b.editor.setZnode("/b", &other);
-        QTRY_COMPARE(said.size(), 1);
-        QCOMPARE(said.last().at(0).toString(), u"/a was not saved because its text has a syntax error."_s);
+        QTRY_COMPARE(notices.size(), 1);
+        QCOMPARE(notices.last().at(0).toString(), u"/a was not saved because its text has a syntax error."_s);
         QCOMPARE(b.saved.size(), 0);
         QCOMPARE(b.editor.unsavedPaths(), std::vector<std::string>{"/a"});
     }
 
     void correctedTextReplacesInvalidDeferredSave() {
-        Bench b;
+        Fixture b;
         const std::string xml = "<a>" + std::string(100'000, 'x') + "</a>";
         b.open(xml, 0);
         QTest::keyClick(b.text, Qt::Key_X);
@@ -581,31 +581,31 @@ private slots:
         QVERIFY(b.savedBytes() == " " + xml);
     }
 
-    void a_merge_of_long_texts_is_whole_even_if_it_is_saved_at_once() {
+    void longMergeIsCompleteWhenSavedImmediately() {
         const std::string middle(100'000, '\n');
         MergeDialog dialog(u"/a"_s, {"a" + middle + "b", "A" + middle + "b", "a" + middle + "B"}, {});
         dialog.findChild<QPushButton*>(u"mergeSave"_s)->click();
         QVERIFY(dialog.bytes() == "A" + middle + "B");
     }
 
-    void long_packed_data_are_unpacked_aside() {
-        const std::string packed = QByteArray::fromHex(
-                                       "1f8b0800000000000203edc13101000000c2a0da8b6f094fa000000000000000000000"
-                                       "000000000000000000000000000000000000003e06fdb0657530750000")
-                                       .toStdString();
-        Bench b;
+    void decompressesLongDataInBackground() {
+        const std::string compressed = QByteArray::fromHex(
+                                           "1f8b0800000000000203edc13101000000c2a0da8b6f094fa000000000000000000000"
+                                           "000000000000000000000000000000000000003e06fdb0657530750000")
+                                           .toStdString();
+        Fixture b;
         auto* view = b.editor.findChild<LongLineEdit*>(u"znodePrettyData"_s);
-        b.open(packed, 0);
+        b.open(compressed, 0);
         QTRY_COMPARE(view->text(), QString(30'000, u'x'));
-        std::string damaged = packed;
+        std::string damaged = compressed;
         damaged[damaged.size() - 5] ^= 1;
         b.open(damaged, 1);
         QTRY_COMPARE(b.format->currentText(), u"Hex"_s);
         QVERIFY(b.text->isVisible());
     }
 
-    void dos_line_ends_survive_an_edit() {
-        Bench b;
+    void editPreservesCrlf() {
+        Fixture b;
         b.open("a\r\nb\r\n", 0);
         QVERIFY(!b.editor.isDirty());
         QTest::keyClicks(b.text, u"x"_s);
@@ -613,8 +613,8 @@ private slots:
         QCOMPARE(b.savedBytes(), std::string("xa\r\nb\r\n"));
     }
 
-    void in_the_past_nothing_is_saved() {
-        Bench b;
+    void disablesSaveWhenReadOnly() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"x"_s);
         b.editor.setReadOnly(u"You are viewing history."_s);
@@ -625,8 +625,8 @@ private slots:
         QVERIFY(b.save->isEnabled());
     }
 
-    void mine_is_discarded_after_a_question_and_no_undo_saves_it_over_theirs() {
-        Bench b;
+    void discardAsksForConfirmationAndCannotBeUndone() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.open("theirs", 1);
@@ -641,8 +641,8 @@ private slots:
         QCOMPARE(b.saved.size(), 0);
     }
 
-    void enter_saves_no_merge_and_undo_takes_none_apart() {
-        Bench b;
+    void enterDoesNotSaveMergeAndUndoDoesNotRevertIt() {
+        Fixture b;
         b.open("one\ntwo", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.open("ONE\nTWO", 1);
@@ -659,8 +659,8 @@ private slots:
         QCOMPARE(b.text->toPlainText(), u"my one\nTWO"_s);
     }
 
-    void a_refused_save_keeps_the_text_and_says_why() {
-        Bench b;
+    void rejectedSaveKeepsTextAndShowsReason() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.editor.save();
@@ -670,8 +670,8 @@ private slots:
         QVERIFY(b.save->isEnabled());
     }
 
-    void a_save_refused_while_another_znode_is_shown_keeps_the_text() {
-        Bench b;
+    void saveRejectedWhileAnotherZnodeIsShownKeepsText() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.editor.save();
@@ -684,8 +684,8 @@ private slots:
         QVERIFY(b.save->isEnabled());
     }
 
-    void a_save_under_way_goes_on_while_another_znode_is_shown() {
-        Bench b;
+    void inFlightSaveContinuesWhileAnotherZnodeIsShown() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.editor.save();
@@ -700,8 +700,8 @@ private slots:
     }
 
     /// Once the save has succeeded, the text is not unsaved, whatever others have written to the znode since then.
-    void a_save_done_while_another_znode_is_shown_leaves_no_unsaved_text() {
-        Bench b;
+    void saveCompletedWhileAnotherZnodeIsShownLeavesNoUnsavedText() {
+        Fixture b;
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
         b.editor.save();
@@ -713,8 +713,8 @@ private slots:
         QVERIFY(!b.notice->isVisible());
     }
 
-    void line_ends_chosen_for_a_new_text_survive_a_look_at_another_znode() {
-        Bench b;
+    void newLineEndingsSurviveSwitchingZnodes() {
+        Fixture b;
         b.open(std::string("\x00", 1), 0);
         b.text->selectAll();
         QTest::keyClicks(b.text, u"61 0d 0a"_s);
@@ -726,8 +726,8 @@ private slots:
         QCOMPARE(b.savedBytes(), std::string("a\r\n"));
     }
 
-    void binary_data_opens_as_hex_and_survives_a_save() {
-        Bench b;
+    void binaryDataOpensAsHexAndSurvivesSave() {
+        Fixture b;
         const std::string binary("\x00\xff\x10", 3);
         b.open(binary, 0);
         QCOMPARE(b.format->currentText(), u"Hex"_s);
@@ -740,8 +740,8 @@ private slots:
         QCOMPARE(b.savedBytes(), std::string("\x00\xff\x10\x7f", 4));
     }
 
-    void half_a_hex_digit_cannot_be_saved() {
-        Bench b;
+    void oddNumberOfHexDigitsCannotBeSaved() {
+        Fixture b;
         b.open("a", 0);
         b.format->setCurrentIndex(3);
         QCOMPARE(b.text->toPlainText(), u"61"_s);
@@ -753,7 +753,7 @@ private slots:
     }
 
     void keepsTextOfDeletedZnodeAndRecreatesIt() {
-        Bench b;
+        Fixture b;
         QSignalSpy created(&b.editor, &ZnodeEditor::createRequested);
         b.open("old", 0);
         QTest::keyClicks(b.text, u"my "_s);
@@ -770,8 +770,8 @@ private slots:
         QVERIFY(b.editor.exactUnsavedPaths().empty());
     }
 
-    void a_deleted_znode_says_so_and_is_not_saved() {
-        Bench b;
+    void reportsDeletedZnodeAndDisablesEditing() {
+        Fixture b;
         b.open("a", 0);
         b.editor.setZnode("/a", nullptr);
         QVERIFY(b.notice->text().contains(u"no longer exists"_s));

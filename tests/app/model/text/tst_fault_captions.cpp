@@ -1,0 +1,176 @@
+// Tests that the sentences about faults are true where several faults meet, over the trace of a real Lab.
+#include <QRegularExpression>
+#include <QTest>
+
+#include "app/model/history/trace_index.h"
+#include "app/model/text/caption_text.h"
+#include "app/model/text/status_sentence.h"
+#include "engine/simulation/simulator/simulator.h"
+
+namespace tst_fault_captions {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct Fixture {
+    sim::Simulator simulator;
+    TraceIndex index{simulator.setting()};
+    RequestTracker requests;
+
+    explicit Fixture(Protocol protocol = Protocol::Zab) : simulator(configOf(protocol)) { pass(3000); }
+    static sim::SimulatorConfig configOf(Protocol protocol) {
+        sim::SimulatorConfig out;
+        out.protocol = protocol;
+        return out;
+    }
+    void pass(int millis) {
+        simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
+        index.append(simulator.takeBatch());
+    }
+    /// Executes the command, and returns the caption about it.
+    CaptionText execute(const char* command) {
+        const auto done = simulator.execute(command::parse(command).value(), trace::CommandSource::User);
+        if (!done) qFatal("%s: %s", command, done.error().message().c_str());
+        index.append(simulator.takeBatch());
+        const auto& captions = index.captions().captions();
+        return captions.empty() ? CaptionText() : captionText(captions.back(), index, requests);
+    }
+    QString title(const char* command) { return execute(command).title; }
+    QString status() const { return statusSentence(index.shown(), index.membership()); }
+};
+
+}  // namespace
+
+class TstFaultCaptions : public QObject {
+    Q_OBJECT
+private slots:
+    void linkRecoversOnlyWhenAllDelaysAreCleared() {
+        Fixture b;
+        b.title("delay 1->3 50ms");
+        b.title("clog 1->3 9s");
+        QCOMPARE(b.title("clog 1->3 0ms"), u"One link fault cleared"_s);
+        QCOMPARE(b.title("delay 1->3 ok"), u"Link delay removed"_s);
+    }
+
+    void slowDisksDelayCommitsOnlyWithoutFastQuorum() {
+        Fixture b;
+        QCOMPARE(b.execute("disk 1 slow 10").explanation, u"Commits are not delayed."_s);
+        QCOMPARE(b.execute("disk 2 slow 10").explanation,
+                 u"Every quorum includes a slow disk, so every decision is delayed."_s);
+    }
+
+    void slowNodesDelayCommitsOnlyWithoutFastQuorum() {
+        Fixture b;
+        QCOMPARE(b.execute("slow 1 5ms").explanation, u"Commits are not delayed, but its own clients are."_s);
+        QCOMPARE(b.execute("slow 2 5ms").explanation,
+                 u"Every quorum includes a slow node, so every decision is delayed."_s);
+        b.execute("slow 1,2 ok");
+        QCOMPARE(b.execute("slow leader 5ms").explanation, u"It is the leader, so every write is delayed."_s);
+    }
+
+    void healedLinkMayStillBeHeld() {
+        Fixture b;
+        b.execute("hold 1->3");
+        b.execute("cut 1<->3");
+        const CaptionText healed = b.execute("heal 1<->3");
+        QCOMPARE(healed.title, u"One link fault cleared"_s);
+        QCOMPARE(healed.summary, u"Another fault still blocks or delays messages on 1→3."_s);
+        b.execute("release 1->3");
+        b.execute("cut 1<->3");
+        QCOMPARE(b.title("heal 1<->3"), u"All links healed"_s);
+
+        Fixture paxos(Protocol::Paxos);
+        paxos.execute("hold P1->A1");
+        paxos.execute("cut P1<->A1");
+        QCOMPARE(paxos.execute("heal P1<->A1").summary, u"Another fault still blocks or delays messages on P1→A1."_s);
+    }
+
+    /// A client that is cut off from some nodes goes on at another one.
+    void clientKeepsSessionWhileServerIsReachable() {
+        Fixture b;
+        b.execute("client a at 1");
+        const CaptionText some = b.execute("cut client a at 2");
+        QCOMPARE(some.title, u"Client a is partly isolated"_s);
+        QVERIFY2(some.explanation.startsWith(u"To keep its session"_s), qPrintable(some.explanation));
+        const CaptionText all = b.execute("cut client a");
+        QCOMPARE(all.title, u"Client a is isolated"_s);
+        QVERIFY2(all.explanation.contains(u"expires the session"_s), qPrintable(all.explanation));
+    }
+
+    /// Whether the nodes run that the client could reach is another matter.
+    void healedClientMayHaveNoServer() {
+        Fixture b;
+        b.execute("client a at 1");
+        b.execute("kill 1");
+        b.execute("cut client a");
+        const CaptionText healed = b.execute("heal client a");
+        QCOMPARE(healed.title, u"Client a is no longer isolated or delayed"_s);
+        QVERIFY2(!healed.summary.contains(u"arrive"_s), qPrintable(healed.summary));
+    }
+
+    void renamingClientDoesNotRepeatFaultCaption() {
+        Fixture b;
+        b.execute("conn 51 open 1");
+        b.execute("name conn 51 python3");
+        QCOMPARE(b.title("delay client python3 300ms"), u"Client python3 has a slow link"_s);
+        QCOMPARE(b.title("name conn 51 joe"), u"Client python3 has a slow link"_s);
+    }
+
+    void apStoreCaptionsAvoidZabTerms() {
+        Fixture b(Protocol::Eventual);
+        b.execute("client c at 1");
+        for (const char* command :
+             {"kill 2", "restart 2", "client a at 1", "cut client a", "heal client a", "freeze client a",
+              "kill client a", "skew 1 3s", "slow 1 3ms", "disk all hold", "disk all ok", "hold timers 1", "cut 1->2",
+              "heal 1->2", "delay 1->2 30ms", "hold 1->*", "client c: create /a", "client d at 3,1"})
+            b.execute(command);
+        b.pass(100);
+        b.execute("duplicate 1->3");
+        b.execute("drop 1->2");
+        b.execute("kill 3");
+        b.execute("disk 3 wipe");
+        b.pass(3000);  // client d moves to node 1
+        static const QRegularExpression zabTerms(u"leader|leads|quorum|session|elect|decision|ZAB|agreement"_s,
+                                                 QRegularExpression::CaseInsensitiveOption);
+        int read = 0;
+        for (const Caption& caption : b.index.captions().captions()) {
+            b.index.seekToRecord(caption.record.seq);
+            const CaptionText text = captionText(caption, b.index, b.requests);
+            const QString all = text.title + u". "_s + text.summary + u' ' + text.explanation;
+            QVERIFY2(!all.contains(zabTerms), qPrintable(all));
+            ++read;
+        }
+        QVERIFY(read >= 15);
+    }
+
+    void messagesResumeOnlyWhenAllFaultsAreCleared() {
+        Fixture b;
+        b.title("hold 1->3");
+        b.title("cut 1->3");
+        QCOMPARE(b.title("release 1->3"), u"One link fault cleared"_s);
+        b.title("heal 1->3");
+        b.title("hold 1->3");
+        QCOMPARE(b.title("release 1->3"), u"Hold released"_s);
+    }
+
+    /// The others replace a frozen leader only if they are a quorum.
+    void frozenLeaderIsNotReplacedWithoutQuorum() {
+        Fixture b;
+        QVERIFY(b.simulator.leader() == NodeId{3});
+        b.title("freeze 3");
+        QVERIFY2(b.status().contains(u"until it is replaced"_s), qPrintable(b.status()));
+        b.title("kill 1");
+        QCOMPARE(b.status(), u"Writes are unavailable with only 1 of 3 nodes (quorum is 2)."_s);
+        b.pass(10'000);
+        QCOMPARE(b.status(), u"Writes are unavailable with only 1 of 3 nodes (quorum is 2)."_s);
+    }
+};
+
+QTEST_GUILESS_MAIN(TstFaultCaptions)
+
+}  // namespace tst_fault_captions
+
+#include "tst_fault_captions.moc"

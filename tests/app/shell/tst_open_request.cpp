@@ -1,0 +1,34 @@
+// Tests what an ensemble takes over from the one before it.
+#include <QTest>
+
+#include "app/shell/open_request.h"
+
+namespace tst_open_request {
+
+using namespace qs;
+using namespace qs::app;
+
+class TestOpenRequest : public QObject {
+    Q_OBJECT
+private slots:
+    /// A scenario has no port of its own. Paxos has no outside clients, which says nothing about the next ensemble.
+    void scenarioAfterPaxosKeepsClientPort() {
+        SimulatorBackendOptions last;
+        last.clientPort = 4181;
+        EnsembleOptions paxos;
+        paxos.simulator.protocol = Protocol::Paxos;
+        paxos.clientPort = 0;
+        QCOMPARE(std::get<SimulatorBackendOptions>(backendOptionsFor(paxos, last)).clientPort, quint16(0));
+        QCOMPARE(std::get<SimulatorBackendOptions>(backendOptionsFor(ScenarioFile{}, last)).clientPort, quint16(4181));
+        EnsembleOptions closed;
+        closed.clientPort = 0;
+        backendOptionsFor(closed, last);
+        QCOMPARE(std::get<SimulatorBackendOptions>(backendOptionsFor(ScenarioFile{}, last)).clientPort, quint16(0));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestOpenRequest)
+
+}  // namespace tst_open_request
+
+#include "tst_open_request.moc"

@@ -1,0 +1,194 @@
+// Tests Luck over a Lab that the test runs: the arranged commands follow the awaited event immediately, and then the
+// run goes on.
+#include <QSignalSpy>
+#include <QTest>
+#include <QWidget>
+
+#include "app/views/playback/fault_trigger.h"
+#include "tests/support/simulator_fixture.h"
+
+namespace tst_fault_trigger {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Runs a Lab, and pauses it at the goal of the transport bar as an ensemble does.
+struct Fixture {
+    SimulatorFixture bench;
+    LiveStatus live;
+    QWidget window;
+    PlaybackController playback{bench.index, bench.view, live, window};
+    FaultTrigger trigger{playback, bench, bench.index, live};
+    QSignalSpy notices{&live, &LiveStatus::noticePosted};
+    std::optional<RunGoal> goal;
+    std::uint64_t metAt = 0;
+
+    explicit Fixture(int voters = 3) : bench(voters) {
+        QObject::connect(&playback, &PlaybackController::goalRequested, [this](const RunGoal& g) { goal = g; });
+        QObject::connect(&playback, &PlaybackController::speedRequested, [this] { goal.reset(); });
+    }
+
+    NodeId leader() const { return bench.index.live().leader(); }
+    void runFor(int millis) {
+        const VirtualTime end = bench.simulator.now() + VirtualTime::ofMs(millis);
+        while (!playback.pace().paused && bench.simulator.now() < end && bench.simulator.step())
+            observe();
+    }
+    void observe() {
+        const trace::Batch batch = bench.simulator.takeBatch();
+        bench.index.append(batch);
+        for (const trace::Record& record : batch.records) {
+            if (!goal || !goal->metBy(record)) continue;
+            goal.reset();
+            metAt = record.seq;
+            playback.handleGoalReached();
+            return;
+        }
+    }
+    const trace::Record* commandAfter(std::uint64_t seq) const {
+        const RecordStore& records = bench.index.records();
+        for (; seq <= records.size(); ++seq)
+            if (trace::as<trace::CommandIssued>(records.at(seq))) return &records.at(seq);
+        return nullptr;
+    }
+};
+
+}  // namespace
+
+class TstFaultTrigger : public QObject {
+    Q_OBJECT
+
+private slots:
+    void crashesLeaderAtNextAck() {
+        Fixture s;
+        const NodeId leader = s.leader();
+        s.bench.executeCommand("client ada at all");
+        s.bench.pass(500);
+        s.trigger.killLeaderAtNextAck();
+        QVERIFY(s.trigger.isArmed());
+        QVERIFY(s.notices.last().first().toString().contains(QString::number(leader.value)));
+        s.bench.executeCommand("client ada: create /x \"1\"");
+        s.runFor(200);
+        QVERIFY(s.metAt > 0);
+        const RecordStore& records = s.bench.index.records();
+        QVERIFY(trace::as<trace::ProposalAcked>(records.at(s.metAt)));
+        const trace::Record* kill = s.commandAfter(s.metAt);
+        QVERIFY(kill);
+        QVERIFY(kill->at == records.at(s.metAt).at);
+        QVERIFY(!s.bench.simulator.alive(leader));
+        QVERIFY(!s.trigger.isArmed());
+        QVERIFY(s.live.armedTrigger().isEmpty());
+        QVERIFY2(!s.playback.pace().paused, "the run must resume automatically");
+    }
+
+    void withheldVoteLetsAnotherCandidateWin() {
+        Fixture s;
+        QCOMPARE(int(s.leader().value), 3);
+        s.trigger.withholdBestVote();
+        QCOMPARE(s.bench.lines, (QStringList{u"hold NOTIFICATION 3->all"_s, u"reset 3<->all"_s}));
+        s.runFor(5000);
+        QCOMPARE(s.bench.lines.last(), u"release NOTIFICATION 3->all"_s);
+        QVERIFY(s.bench.rejections.isEmpty());
+        QCOMPARE(int(s.leader().value), 2);
+        QVERIFY(s.bench.index.live().node(NodeId{3}).zab.role == trace::Role::Following);
+        QVERIFY(s.bench.index.live().holds().empty());
+    }
+
+    void bestCandidateHasMostRecentLog() {
+        Fixture s;
+        s.bench.executeCommand("kill 3");
+        s.bench.pass(5000);
+        QCOMPARE(int(s.leader().value), 2);
+        s.bench.executeCommand("client ada at 2");
+        s.bench.pass(500);
+        s.bench.executeCommand("client ada: create /x \"1\"");
+        s.bench.pass(500);
+        s.bench.executeCommand("kill 1,2");
+        s.bench.executeCommand("restart all");
+        s.trigger.withholdBestVote();
+        QCOMPARE(s.bench.lines.first(), u"hold NOTIFICATION 2->all"_s);
+    }
+
+    /// An armed trap can be seen, and taken back. The run then goes on at its pace.
+    void armedTriggerCanBeDisarmed() {
+        Fixture s;
+        s.trigger.killLeaderAtNextAck();
+        QVERIFY(!s.live.armedTrigger().isEmpty());
+        emit s.live.disarmRequested();
+        QVERIFY(s.live.armedTrigger().isEmpty() && !s.trigger.isArmed());
+        QVERIFY(!s.goal);
+        s.bench.executeCommand("client ada at all");
+        s.bench.executeCommand("client ada: create /x \"1\"");
+        s.runFor(2000);
+        QVERIFY(s.leader());
+        s.trigger.withholdBestVote();
+        emit s.live.disarmRequested();
+        QVERIFY(s.bench.index.live().holds().empty());
+    }
+
+    void triggerSurvivesPause() {
+        Fixture s;
+        s.trigger.withholdBestVote();
+        s.playback.setPaused(true);
+        QVERIFY(!s.goal);
+        QVERIFY(s.trigger.isArmed());
+        s.playback.setPaused(false);
+        QTRY_VERIFY(s.goal);
+        s.runFor(5000);
+        QCOMPARE(int(s.leader().value), 2);
+        QVERIFY(!s.trigger.isArmed());
+    }
+
+    void triggerArmedWhilePausedWaitsForResume() {
+        Fixture s;
+        s.playback.setPaused(true);
+        s.trigger.withholdBestVote();
+        QVERIFY2(s.playback.pace().paused && !s.goal, "the run must stay paused");
+        s.playback.setPaused(false);
+        QTRY_VERIFY(s.goal);
+    }
+
+    void triggerFiresWhileStepping() {
+        Fixture s;
+        s.playback.setPaused(true);
+        s.trigger.withholdBestVote();
+        for (int i = 0; i < 100'000 && s.trigger.isArmed(); ++i) {
+            s.bench.simulator.step();
+            s.bench.observe();
+        }
+        QVERIFY(!s.trigger.isArmed());
+        QVERIFY2(s.playback.pace().paused, "stepping must leave the run paused");
+    }
+
+    void unrelatedGoalEndsInPause() {
+        Fixture s;
+        s.trigger.killLeaderAtNextAck();
+        RunGoal other;
+        other.kind = RunGoal::Kind::RoleChange;
+        s.playback.runUntil(other);
+        s.bench.executeCommand("kill leader");
+        s.runFor(5000);
+        QVERIFY(s.metAt > 0);
+        QVERIFY(s.playback.pace().paused);
+    }
+
+    void doesNotArmWithoutLeaderOrVoters() {
+        Fixture s;
+        s.bench.executeCommand("kill all");
+        s.trigger.killLeaderAtNextAck();
+        s.trigger.withholdBestVote();
+        QVERIFY(!s.trigger.isArmed());
+        QCOMPARE(s.notices.size(), 2);
+        QVERIFY(s.bench.lines.isEmpty());
+        QVERIFY(!s.goal);
+    }
+};
+
+QTEST_MAIN(TstFaultTrigger)
+
+}  // namespace tst_fault_trigger
+
+#include "tst_fault_trigger.moc"

@@ -1,0 +1,421 @@
+// Somebody types, saves, looks at other znodes and quits at random, while others write and delete the same znodes and
+// the ensemble breaks. Each word that was typed must be found again: the ensemble has had it, or it stands in the
+// editor of its znode and is asked about before the window closes. Environment variables: QS_TEXT_SEED is the first
+// seed (default 1), QS_TEXT_SEEDS the number of seeds (default 4), QS_TEXT_STEPS the number of steps for each seed
+// (default 400).
+#include <QApplication>
+#include <QComboBox>
+#include <QDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QTabWidget>
+#include <QTest>
+#include <QTimer>
+#include <QToolButton>
+#include <QTreeView>
+
+#include "app/views/znodes/browser/znode_panel.h"
+#include "app/views/znodes/editor/znode_editor.h"
+#include "engine/base/rng.h"
+#include "tests/support/run_fixture.h"
+#include "tests/support/sliced_work.h"
+
+namespace tst_unsaved_edits {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// An ensemble that refuses what is impossible at the moment, as it does behind a window.
+struct Ensemble : RunFixture {
+    void submit(const command::Command& command) override {
+        const auto result = simulator.execute(command, trace::CommandSource::User);
+        const QString text = QString::fromStdString(command::formatRedacted(command));
+        live.reportResult(text, result.ok(),
+                          QString::fromStdString(result ? result->english : result.error().text.english));
+    }
+    QString disabledReason(const command::Command&) const override {
+        return run.index.isLive() ? QString() : u"You are viewing history."_s;
+    }
+    void trySubmit(const std::string& text) {
+        const auto command = command::parse(text);
+        if (!command) qFatal("%s: %s", text.c_str(), command.error().message().c_str());
+        submit(*command);
+    }
+};
+
+/// A word that was typed into a znode.
+struct Word {
+    std::string path;
+    std::string text;
+};
+
+class Typist {
+public:
+    explicit Typist(std::uint64_t seed) : m_rng(seed) {
+        m_ensemble.trySubmit("client other at all");
+        for (const auto& [path, data] : Znodes)
+            m_ensemble.trySubmit("client other: create " + std::string(path) + " \"" + data + "\"");
+        std::string lines;  // of a text that is converted and checked aside
+        while (lines.size() <= 2 * LongLineEdit::LargeTextThreshold)
+            lines += "line " + std::to_string(lines.size()) + "\\n";
+        m_ensemble.trySubmit("client other: set /long \"" + lines + "\"");
+        m_ensemble.pass(1000);
+        open();
+    }
+
+    /// Does one thing. Returns its name.
+    const char* act() {
+        struct Action {
+            int weight;
+            const char* name;
+            void (Typist::*run)();
+        };
+        static constexpr Action Actions[] = {
+            {30, "types", &Typist::type},
+            {16, "saves", &Typist::save},
+            {12, "selects a znode", &Typist::selectZnode},
+            {16, "waits", &Typist::wait},
+            {8, "others write", &Typist::othersWrite},
+            {4, "others delete", &Typist::othersDelete},
+            {3, "types while others delete", &Typist::typeWhileOthersDelete},
+            {3, "restores a value", &Typist::restore},
+            {6, "injects a fault", &Typist::injectFault},
+            {3, "changes the format", &Typist::changeFormat},
+            {2, "changes the layout", &Typist::changePretty},
+            {3, "undoes and redoes", &Typist::undoAndRedo},
+            {3, "responds to a notice", &Typist::answerNotice},
+            {2, "views history", &Typist::toggleHistory},
+            {2, "opens another window", &Typist::reopen},
+        };
+        int all = 0;
+        for (const Action& action : Actions)
+            all += action.weight;
+        int left = static_cast<int>(m_rng.below(static_cast<std::uint64_t>(all)));
+        const Action* chosen = Actions;
+        while (left >= chosen->weight)
+            left -= chosen++->weight;
+        (this->*chosen->run)();
+        return chosen->name;
+    }
+
+    /// The first word that is neither saved nor asked about; empty: there is none.
+    QString lost() {
+        forgetSaved();
+        const std::vector<std::string> asked = editor().unsavedPaths();
+        for (const Word& word : m_words) {
+            if (std::ranges::find(asked, word.path) == asked.end() || m_panel->unsavedChangesText().isEmpty())
+                return u"%1 in %2 is not reported as unsaved"_s.arg(QString::fromStdString(word.text), path(word));
+            if (m_ensemble.run.index.isLive() && isShown(word.path) && !shows(word))
+                return u"%1 is not in the text of %2, shown as %3: %4"_s.arg(
+                    QString::fromStdString(word.text), path(word), find<QComboBox>("znodeFormat")->currentText(),
+                    text()->toPlainText());
+        }
+        return {};
+    }
+
+    /// The first word that does not stand in its znode's editor, when each znode is looked at; empty: there is none.
+    QString missing() {
+        goLive();
+        const std::vector<Word> words = m_words;
+        for (const Word& word : words) {
+            if (!isShown(word.path)) goTo(word.path);
+            if (!isShown(word.path)) return u"cannot navigate to %1"_s.arg(path(word));
+            forgetSaved();
+            const bool isLeft = std::ranges::find(m_words, word.text, &Word::text) != m_words.end();
+            if (isLeft && !shows(word))
+                return u"%1 is not restored in %2"_s.arg(QString::fromStdString(word.text), path(word));
+        }
+        return {};
+    }
+
+    /// Lets the ensemble recover, saves each text and returns the first word that is not in the ensemble then.
+    QString unsaved() {
+        goLive();
+        m_ensemble.trySubmit("restart all");
+        m_ensemble.trySubmit("heal all");
+        for (int tries = 0; tries < 6 && !m_words.empty(); ++tries) {
+            const std::vector<Word> words = m_words;
+            for (const Word& word : words) {
+                goTo(word.path);
+                enter();
+                runFor(4000);
+                if (auto* again = find<QPushButton>("znodeCreateAgain"); again->isVisible()) {
+                    QTest::mouseClick(again, Qt::LeftButton);
+                } else if (auto* merge = find<QPushButton>("znodeMerge"); merge->isVisible() && merge->isEnabled()) {
+                    this->merge("mergeOverwrite");
+                } else {
+                    save();
+                    save();  // a text that is broken JSON is saved at the second press
+                }
+                runFor(4000);
+            }
+            forgetSaved();
+        }
+        if (m_words.empty()) return {};
+        return u"%1 in %2 cannot be saved: %3"_s.arg(QString::fromStdString(m_words.front().text),
+                                                     path(m_words.front()), find<QLabel>("znodeNotice")->text());
+    }
+
+    int typed() const { return m_typed; }
+
+private:
+    static constexpr std::pair<const char*, const char*> Znodes[] = {
+        {"/text", "one\\ntwo\\n"},
+        {"/json", "{\\\"a\\\":[1,2]}"},
+        {"/xml", "<a><b/></a>"},
+        {"/dos", "one\\x0d\\ntwo\\x0d\\n"},
+        {"/bytes", "\\x00\\xff\\x10"},
+        {"/empty", ""},
+        {"/long", ""},
+    };
+
+    static QString path(const Word& word) { return QString::fromStdString(word.path); }
+    template <class T>
+    T* find(const char* name) const {
+        T* found = m_panel->findChild<T*>(QString::fromLatin1(name));
+        if (!found) qFatal("no %s", name);
+        return found;
+    }
+    LongLineEdit* text() const { return find<LongLineEdit>("znodeData"); }
+    std::string anyPath() { return Znodes[m_rng.below(std::size(Znodes))].first; }
+
+    void open() {
+        auto next = std::make_unique<ZnodePanel>(m_ensemble.run.index, m_ensemble.run.state, m_ensemble.run.clients,
+                                                 m_ensemble);
+        next->resize(500, 760);
+        QObject::connect(&m_ensemble.live, &LiveStatus::commandFinished, next.get(), &ZnodePanel::handleCommandResult);
+        if (m_panel) next->takeUnsavedEditsFrom(*m_panel);
+        m_panel = std::move(next);
+        m_panel->show();
+        m_panel->refreshNow();
+    }
+    void reopen() { open(); }
+
+    void runFor(int millis) {
+        m_ensemble.pass(millis);
+        noteSaved();
+        m_panel->refreshNow();
+        QCoreApplication::processEvents();
+    }
+    void wait() { runFor(static_cast<int>(m_rng.below(700))); }
+
+    /// Notes the data that the ensemble has had.
+    void noteSaved() {
+        const RecordStore& records = m_ensemble.run.index.records();
+        for (; m_read < records.size(); ++m_read) {
+            const auto* applied = trace::as<trace::Applied>(records.at(m_read + 1));
+            if (applied) note(records.tables().txn(applied->txn)->body);
+        }
+    }
+    void note(const tree::TxnBody& body) {
+        if (const auto* create = std::get_if<tree::CreateTxn>(&body))
+            m_savedData[create->path] += std::string(*create->data);
+        if (const auto* set = std::get_if<tree::SetDataTxn>(&body)) m_savedData[set->path] += std::string(*set->data);
+    }
+    void forgetSaved() {
+        std::erase_if(m_words,
+                      [this](const Word& word) { return m_savedData[word.path].find(word.text) != std::string::npos; });
+    }
+
+    ZnodeEditor& editor() const { return *m_panel->findChild<ZnodeEditor*>(); }
+    bool isShown(const std::string& path) const { return editor().path() == path; }
+    /// Goes into a large value of which only the beginning is shown.
+    void enter() const {
+        if (find<QLabel>("znodeProblem")->text().startsWith(u"Preview of"_s))
+            find<QWidget>("znodePrettyData")->setFocus();
+    }
+    /// Whether the text of the editor has the word, as text or as hex.
+    bool shows(const Word& word) const {
+        enter();
+        QString shown = text()->text();
+        if (shown.contains(QString::fromStdString(word.text))) return true;
+        shown.remove(u' ').remove(u'\n');
+        return shown.contains(QString::fromLatin1(QByteArray::fromStdString(word.text).toHex()));
+    }
+
+    void goTo(const std::string& path) {
+        auto* line = find<QLineEdit>("znodePath");
+        line->setText(QString::fromStdString(path));
+        QTest::keyClick(line, Qt::Key_Return);
+    }
+    void selectZnode() { goTo(anyPath()); }
+
+    void type() {
+        typeAround([] {});
+    }
+    /// Types a word, and lets `meanwhile` happen in the middle of it. The keys go wherever the keyboard is.
+    void typeAround(const std::function<void()>& meanwhile) {
+        enter();
+        QPlainTextEdit* edit = text();
+        if (!edit->isEnabled() || edit->isReadOnly() || !edit->isVisible()) return;
+        const std::string word = "w" + std::to_string(++m_count) + ".";
+        static constexpr QTextCursor::MoveOperation Places[] = {QTextCursor::Start, QTextCursor::End,
+                                                                QTextCursor::EndOfBlock};
+        const bool isHex = find<QComboBox>("znodeFormat")->currentText() == u"Hex"_s;
+        // A line of hex can end within a word.
+        edit->moveCursor(Places[m_rng.below(isHex ? 2 : std::size(Places))]);
+        const QString keys =
+            isHex ? QString::fromLatin1(QByteArray::fromStdString(word).toHex()) : QString::fromStdString(word);
+        m_words.push_back({editor().path(), word});
+        ++m_typed;
+        edit->setFocus();
+        QTest::keyClicks(edit, u' ' + keys.first(2));
+        meanwhile();
+        QTest::keyClicks(m_panel->focusWidget(), keys.sliced(2) + u' ');
+    }
+    void typeWhileOthersDelete() {
+        typeAround([this] {
+            m_ensemble.trySubmit("client other: delete " + editor().path());
+            runFor(300);
+        });
+    }
+    /// Takes a value of the history into the editor. Words may go only if he is asked, and agrees.
+    void restore() {
+        auto* tabs = find<QTabWidget>("znodeDetails");
+        auto* history = find<QTreeView>("znodeHistory");
+        tabs->setCurrentIndex(2);
+        test::finishSlicedWork();
+        history->setCurrentIndex(history->model()->index(static_cast<int>(m_rng.below(2)), 0));
+        find<QPushButton>("historyTake")->click();
+        tabs->setCurrentIndex(0);
+        answerQuestion();
+    }
+    void answerQuestion() {
+        auto* question = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
+        if (!question) return;
+        const bool agrees = m_rng.chance(1, 3);
+        if (agrees) std::erase_if(m_words, [this](const Word& word) { return isShown(word.path); });
+        question->button(agrees ? QMessageBox::Discard : QMessageBox::Cancel)->click();
+    }
+    void save() {
+        auto* button = find<QPushButton>("znodeSave");
+        if (button->isEnabled()) QTest::mouseClick(button, Qt::LeftButton);
+    }
+
+    void othersWrite() {
+        const std::string path = anyPath();
+        const std::string data = " \"theirs " + std::to_string(++m_count) + "\"";
+        m_ensemble.trySubmit("client other: " + std::string(m_rng.chance(1, 2) ? "set " : "create ") + path + data);
+    }
+    void othersDelete() { m_ensemble.trySubmit("client other: delete " + anyPath()); }
+    void injectFault() {
+        static constexpr const char* Faults[] = {"reset client you",       "kill leader", "restart all",
+                                                 "cut leader<->followers", "heal all",    "kill 1",
+                                                 "freeze leader",          "thaw all",    "kill all"};
+        m_ensemble.trySubmit(Faults[m_rng.below(std::size(Faults))]);
+        if (m_rng.chance(1, 2)) return;
+        runFor(static_cast<int>(m_rng.below(9000)));
+        m_ensemble.trySubmit("restart all");
+        m_ensemble.trySubmit("thaw all");
+        m_ensemble.trySubmit("heal all");
+    }
+
+    void changeFormat() {
+        auto* box = find<QComboBox>("znodeFormat");
+        if (box->isEnabled())
+            box->setCurrentIndex(static_cast<int>(m_rng.below(static_cast<std::uint64_t>(box->count()))));
+    }
+    void changePretty() {
+        auto* pretty = find<QToolButton>("znodePretty");
+        if (pretty->isVisible() && pretty->isEnabled()) pretty->click();
+    }
+    void undoAndRedo() {
+        const QString before = text()->toPlainText();
+        int steps = 0;
+        for (int maxSteps = 1 + static_cast<int>(m_rng.below(5));
+             steps < maxSteps && text()->document()->isUndoAvailable();)
+            ++steps, text()->undo();
+        for (; steps > 0; --steps)
+            text()->redo();
+        if (text()->toPlainText() != before) qWarning("redo produced different text");
+    }
+
+    void merge(const char* button) {
+        QTimer::singleShot(0, m_panel.get(), [button] {
+            QWidget* dialog = QApplication::activeModalWidget();
+            if (dialog) QTest::mouseClick(dialog->findChild<QPushButton*>(QString::fromLatin1(button)), Qt::LeftButton);
+        });
+        QTest::mouseClick(find<QPushButton>("znodeMerge"), Qt::LeftButton);
+    }
+    void answerNotice() {
+        auto* again = find<QPushButton>("znodeCreateAgain");
+        if (again->isVisible()) return QTest::mouseClick(again, Qt::LeftButton);
+        auto* merge = find<QPushButton>("znodeMerge");
+        if (!merge->isVisible() || !merge->isEnabled()) return;
+        if (m_rng.chance(1, 2)) return this->merge(m_rng.chance(1, 2) ? "mergeSave" : "mergeOverwrite");
+        QTest::mouseClick(find<QPushButton>("znodeTheirs"), Qt::LeftButton);
+        answerQuestion();
+    }
+
+    /// Shows a moment of the past, or the present again.
+    void toggleHistory() {
+        TraceIndex& index = m_ensemble.run.index;
+        if (!index.isLive()) return goLive();
+        const std::int64_t now = index.now().us;
+        index.seekToTime(VirtualTime{m_rng.between(now / 2, now)});
+        m_panel->refreshNow();
+    }
+    void goLive() {
+        m_ensemble.run.index.goLive();
+        m_panel->refreshNow();
+    }
+
+    Rng m_rng;
+    Ensemble m_ensemble;
+    std::unique_ptr<ZnodePanel> m_panel;
+    std::vector<Word> m_words;                       ///< those that the ensemble has not had yet
+    std::map<std::string, std::string> m_savedData;  ///< all data that each znode has had
+    std::uint64_t m_read = 0;
+    int m_count = 0;
+    int m_typed = 0;
+};
+
+std::uint64_t numberFrom(const char* name, std::uint64_t fallback) {
+    return qEnvironmentVariableIsSet(name) ? qEnvironmentVariable(name).toULongLong() : fallback;
+}
+
+}  // namespace
+
+class TstUnsavedEdits : public QObject {
+    Q_OBJECT
+
+private slots:
+    void noTypedWordIsLost() {
+        QApplication::setDoubleClickInterval(0);  // two presses at once are meant
+        const std::uint64_t first = numberFrom("QS_TEXT_SEED", 1);
+        const std::uint64_t seeds = numberFrom("QS_TEXT_SEEDS", 4);
+        const std::uint64_t steps = numberFrom("QS_TEXT_STEPS", 400);
+        constexpr std::uint64_t CheckInterval = 100;
+        for (std::uint64_t seed = first; seed < first + seeds; ++seed) {
+            Typist typist(seed);
+            QStringList last;
+            const auto check = [&](const QString& problem) {
+                const QString message = u"QS_TEXT_SEED=%1 QS_TEXT_SEEDS=1, after %2: %3"_s.arg(seed).arg(
+                    last.mid(std::max<qsizetype>(0, last.size() - 12)).join(u", "_s), problem);
+                QVERIFY2(problem.isEmpty(), qPrintable(message));
+            };
+            for (std::uint64_t step = 1; step <= steps; ++step) {
+                last << QString::fromLatin1(typist.act());
+                check(typist.lost());
+                if (step % CheckInterval == 0) check(typist.missing());
+                if (QTest::currentTestFailed()) return;
+            }
+            check(typist.unsaved());
+            if (QTest::currentTestFailed()) return;
+            qInfo("QS_TEXT_SEED=%llu: %llu steps, all of %d words found", static_cast<unsigned long long>(seed),
+                  static_cast<unsigned long long>(steps), typist.typed());
+        }
+    }
+};
+
+QTEST_MAIN(TstUnsavedEdits)
+
+}  // namespace tst_unsaved_edits
+
+#include "tst_unsaved_edits.moc"

@@ -1,0 +1,65 @@
+// Tests the ways to read data that cannot be edited: each with an example, and with data that it does not fit.
+#include <QTest>
+
+#include "app/views/znodes/editor/read_only_format.h"
+
+namespace tst_read_only_format {
+
+using namespace qs;
+using namespace qs::app;
+using namespace Qt::StringLiterals;
+
+class TstReadOnlyFormat : public QObject {
+    Q_OBJECT
+
+    static std::string bytes(const char* hex) { return QByteArray::fromHex(hex).toStdString(); }
+
+private slots:
+    void decompressesAndFormatsGzip() {
+        const std::string compressed = bytes("1f8b0800000000000203ab564a54b28a368cad05005a469cbb09000000");
+        QCOMPARE(formatReadOnly(compressed, ReadOnlyFormat::Decompressed).value(), u"{\n  \"a\": [\n    1\n  ]\n}"_s);
+        QVERIFY(!formatReadOnly(compressed.substr(0, compressed.size() - 1), ReadOnlyFormat::Decompressed));
+        QVERIFY(!formatReadOnly("text", ReadOnlyFormat::Decompressed));
+        std::string huge = compressed;  // says that it unpacks to 16 MB
+        huge.replace(huge.size() - 4, 4, std::string("\0\0\0\x01", 4));
+        QVERIFY(!formatReadOnly(huge, ReadOnlyFormat::Decompressed));
+    }
+
+    void decodesBase64() {
+        QCOMPARE(formatReadOnly("aGVsbG8gd29ybGQ=\n", ReadOnlyFormat::Decoded).value(), u"hello world"_s);
+        QCOMPARE(formatReadOnly("AP8=", ReadOnlyFormat::Decoded).value(), u"00000  00 ff                    ··"_s);
+        QVERIFY(!formatReadOnly("not base64!", ReadOnlyFormat::Decoded));
+        QVERIFY(!formatReadOnly("", ReadOnlyFormat::Decoded));
+    }
+
+    void readsNumbersInBothByteOrders() {
+        QCOMPARE(formatReadOnly(bytes("0000002a"), ReadOnlyFormat::Numbers).value(),
+                 u"32-bit big-endian: 42\n32-bit little-endian: 704643072"_s);
+        const QString time = formatReadOnly(bytes("0000019b4e3ddaa4"), ReadOnlyFormat::Numbers).value();
+        QVERIFY2(time.contains(u"64-bit big-endian: 1766"_s) && time.contains(u"Unix time (ms): 2025-12-"_s),
+                 qPrintable(time));
+        QVERIFY(formatReadOnly(bytes("ffffffff"), ReadOnlyFormat::Numbers)->contains(u"unsigned: 4294967295"_s));
+        QVERIFY(formatReadOnly("1766611234567\n", ReadOnlyFormat::Numbers)->contains(u"2025-12-24 21:20:34.567 UTC"_s));
+        QVERIFY(!formatReadOnly("12345 apples", ReadOnlyFormat::Numbers));
+    }
+
+    void showsOtherEncodingsAndLineEndingsAsPlainText() {
+        QVERIFY(formatReadOnly("caf\xe9", ReadOnlyFormat::Plain));
+        QCOMPARE(formatReadOnly("one\rtwo\r\nthree", ReadOnlyFormat::Plain).value(), u"one↵\ntwo\nthree"_s);
+        QVERIFY(!formatReadOnly("café", ReadOnlyFormat::Plain));               // the editor takes it
+        QVERIFY(!formatReadOnly(bytes("cafe00babe"), ReadOnlyFormat::Plain));  // no text at all
+    }
+
+    void truncatesLongHexDump() {
+        QCOMPARE(formatReadOnly("hello\nworld", ReadOnlyFormat::HexDump).value(),
+                 u"00000  68 65 6c 6c 6f 0a 77 6f  hello·wo\n00008  72 6c 64                 rld"_s);
+        const QString all = formatReadOnly(std::string(100'000, 'x'), ReadOnlyFormat::HexDump).value();
+        QVERIFY(all.endsWith(u"… 34464 more bytes"_s) || all.endsWith(u"… 34464 more byte(s)"_s));
+    }
+};
+
+QTEST_MAIN(TstReadOnlyFormat)
+
+}  // namespace tst_read_only_format
+
+#include "tst_read_only_format.moc"

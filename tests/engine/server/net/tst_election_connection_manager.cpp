@@ -1,0 +1,166 @@
+// Tests of ElectionConnectionManager over real sockets: two servers that dial each other must settle on one connection.
+#include <QDeadlineTimer>
+#include <QTest>
+#include <asio/io_context.hpp>
+#include <memory>
+
+#include "engine/server/net/election_connection_manager.h"
+#include "engine/server/net/socket_transport.h"
+
+namespace tst_election_connection_manager {
+
+using namespace qs;
+using namespace qs::host;
+
+namespace {
+
+/// Highest number of connections that two servers may open before they settle on one. One or two are usual; a busy
+/// machine may need more.
+constexpr int MaxConnections = 4;
+
+std::uint16_t freePort(asio::io_context& loop, const std::string& address) {
+    return asio::ip::tcp::acceptor(loop, {asio::ip::make_address(address), 0}).local_endpoint().port();
+}
+
+config::ZooConfig twoServers(asio::io_context& loop) {
+    config::ZooConfig out;
+    for (const NodeId server : {NodeId{1}, NodeId{2}}) {
+        config::ServerLine line;
+        line.id = server;
+        // An address of its own, so that neither the other server nor any client on this machine takes the port first.
+        const std::string address = "127.0.0." + std::to_string(server.value + 1);
+        line.election = {address, freePort(loop, address)};
+        out.ensemble.servers[server] = line;
+    }
+    return out;
+}
+
+/// A server that has a leader already, and answers each vote of a LOOKING peer.
+class Voter {
+public:
+    Voter(asio::io_context& loop, NodeId self, const config::ZooConfig& config)
+        : m_transport(loop), m_config(config), m_speaker{self, {}}, m_members(self, m_config.ensemble) {
+        ElectionConnectionManager::Callbacks reports;
+        reports.received = [this](NodeId from, const codec::ElectionNotification& n) {
+            ++received;
+            lastConfig = n.config;
+            const auto vote = wire::decodeVote(n);
+            if (vote && vote->state == trace::Role::Looking) links->send(from, settled());
+        };
+        reports.unreachable = [](NodeId) {};
+        reports.connected = [this](NodeId, control::LinkName) { ++connections; };
+        reports.sent = [](NodeId, const zab::Notification&, bool) { return std::uint64_t{0}; };
+        reports.released = [](std::uint64_t) {};
+        reports.dropped = [](std::uint64_t, trace::DropReason) {};
+        links = std::make_unique<ElectionConnectionManager>(m_transport, m_config, m_speaker, m_members, m_faults,
+                                                            std::move(reports));
+    }
+    int received = 0;
+    int connections = 0;
+    std::string lastConfig;  ///< configuration in the last vote received
+    std::unique_ptr<ElectionConnectionManager> links;
+
+    static zab::Notification settled() {
+        zab::Notification out;
+        out.state = trace::Role::Following;
+        out.vote.leader = NodeId{2};
+        return out;
+    }
+
+private:
+    SocketTransport m_transport;
+    config::ZooConfig m_config;
+    wire::SenderInfo m_speaker;
+    Members m_members;
+    LinkFaults m_faults;
+};
+
+}  // namespace
+
+class TstElectionConnectionManager : public QObject {
+    Q_OBJECT
+private slots:
+    /// The smaller server is an observer, to which the other one never says anything first.
+    void repliesToObserverWithLowerId() {
+        asio::io_context loop;
+        const config::ZooConfig config = twoServers(loop);
+        Voter observer(loop, NodeId{1}, config);
+        Voter voter(loop, NodeId{2}, config);
+        QVERIFY(observer.links->listen().empty());
+        QVERIFY(voter.links->listen().empty());
+        observer.links->send(NodeId{2}, {});
+        const QDeadlineTimer deadline(5'000);
+        while (observer.received == 0 && !deadline.hasExpired())
+            loop.run_for(std::chrono::milliseconds(5));
+        QVERIFY2(observer.received > 0, "the observer received no reply");
+    }
+
+    /// A vote that is sent again on a new connection names the configuration in force by then.
+    void resentVoteCarriesCurrentConfig() {
+        asio::io_context loop;
+        const config::ZooConfig config = twoServers(loop);
+        const auto until = [&loop](asio::io_context& other, auto condition) {
+            const QDeadlineTimer deadline(5'000);
+            for (; !condition() && !deadline.hasExpired(); other.run_for(std::chrono::milliseconds(1)))
+                loop.run_for(std::chrono::milliseconds(1));
+            return condition();
+        };
+        Voter large(loop, NodeId{2}, config);
+        QVERIFY(large.links->listen().empty());
+        const auto before = std::make_shared<const zab::Ensemble>(config.ensemble);
+        const auto after = std::make_shared<const zab::Ensemble>(before->withVersion(7));
+        {
+            asio::io_context first;  // its end closes the connection
+            Voter small(first, NodeId{1}, config);
+            QVERIFY(small.links->listen().empty());
+            zab::Notification vote = Voter::settled();
+            vote.ensemble = before;
+            large.links->send(NodeId{1}, vote);
+            QVERIFY(until(first, [&] { return small.lastConfig == before->text; }));
+        }
+        loop.run_for(std::chrono::milliseconds(150));  // a younger connection is not replaced
+        large.links->updateEnsemble(after);
+        asio::io_context second;
+        Voter restarted(second, NodeId{1}, config);
+        QVERIFY(restarted.links->listen().empty());
+        restarted.links->send(NodeId{2}, Voter::settled());
+        QVERIFY(until(second, [&] { return restarted.received > 0; }));
+        QCOMPARE(restarted.lastConfig, after->text);
+    }
+
+    void simultaneousDialsSettleOnOneConnection_data() {
+        QTest::addColumn<int>("later");
+        for (const int later : {0, 50, 200, 500, 1000})
+            QTest::addRow("lower ID dials %d us later", later) << later;
+    }
+    void simultaneousDialsSettleOnOneConnection() {
+        QFETCH(int, later);
+        for (int round = 0; round < 20; ++round) {
+            asio::io_context loop;
+            const config::ZooConfig config = twoServers(loop);
+            Voter small(loop, NodeId{1}, config);
+            Voter large(loop, NodeId{2}, config);
+            QVERIFY(small.links->listen().empty());
+            QVERIFY(large.links->listen().empty());
+            zab::Notification looking;
+            looking.vote.leader = NodeId{2};
+            large.links->send(NodeId{1}, looking);
+            asio::steady_timer timer(loop, std::chrono::microseconds(later));
+            timer.async_wait([&](const asio::error_code&) { small.links->send(NodeId{2}, looking); });
+            const QDeadlineTimer deadline(5'000);
+            while ((small.received == 0 || large.received == 0) && !deadline.hasExpired())
+                loop.run_for(std::chrono::milliseconds(5));
+            QVERIFY2(small.received > 0 && large.received > 0, "the servers did not exchange votes");
+            // 30 ms are enough to exceed the limit if the servers keep replacing their connections.
+            loop.run_for(std::chrono::milliseconds(30));
+            QVERIFY2(small.connections <= MaxConnections, qPrintable(QString::number(small.connections)));
+            QVERIFY2(large.connections <= MaxConnections, qPrintable(QString::number(large.connections)));
+        }
+    }
+};
+
+QTEST_APPLESS_MAIN(TstElectionConnectionManager)
+
+}  // namespace tst_election_connection_manager
+
+#include "tst_election_connection_manager.moc"

@@ -1,0 +1,78 @@
+// Tests of the time for which the chores hold back packets, on a clock that only the work moves.
+#include <QTest>
+#include <asio/io_context.hpp>
+
+#include "engine/server/net/time_slicer.h"
+
+namespace tst_time_slicer {
+
+using namespace qs::host;
+using namespace std::chrono_literals;
+
+namespace {
+
+/// A server with a packet that waits behind 100 chores of 1 ms each.
+struct Held {
+    asio::io_context loop;
+    TimeSlicer::Clock::time_point now;
+    int tasksLeft = 100;
+    int maxInARow = 0;  ///< chores between two rounds of the clients
+    int inARow = 0;
+    std::optional<TimeSlicer::Clock::duration> waited;  ///< by the packet
+    TimeSlicer slicer;
+
+    /// `round`: time that the clients take between two turns.
+    Held(TimeSlicer::Clock::duration round, TimeSlicer::Clock::duration maxHold)
+        : slicer(loop, maxHold,
+                 {[this, round] {
+                      now += round;
+                      inARow = 0;
+                  },
+                  [] {},
+                  {[this] { return runDeferredWork(); }, [this] { return passPacket(); }},
+                  [this] { return now; }}) {
+        slicer.hold(true);
+        slicer.setUrgent(true);
+        slicer.schedule();
+        loop.run();
+    }
+    bool runDeferredWork() {
+        if (tasksLeft == 0) return false;
+        now += 1ms;
+        maxInARow = std::max(maxInARow, ++inARow);
+        slicer.hold(--tasksLeft > 0);
+        slicer.setUrgent(tasksLeft > 0);
+        return tasksLeft > 0;
+    }
+    bool passPacket() {
+        if (!waited && slicer.acceptsInput()) waited = now.time_since_epoch();
+        return !waited;
+    }
+};
+
+}  // namespace
+
+class TestTimeSlicer : public QObject {
+    Q_OBJECT
+
+private slots:
+    void busyClientsAndDeferredWorkShareTimeEqually() {
+        const Held held(20ms, 1h);
+        QVERIFY(*held.waited >= 200ms && *held.waited <= 220ms);
+        QCOMPARE(held.maxInARow, 20);
+    }
+
+    void idleClientsWaitForOneTask() { QCOMPARE(Held(10us, 1h).maxInARow, 1); }
+
+    void packetsPassAfterMaxHold() {
+        const Held held(5ms, 50ms);
+        QVERIFY(*held.waited >= 50ms && *held.waited <= 56ms);
+        QCOMPARE(held.tasksLeft, 0);
+    }
+};
+
+QTEST_APPLESS_MAIN(TestTimeSlicer)
+
+}  // namespace tst_time_slicer
+
+#include "tst_time_slicer.moc"

@@ -1,0 +1,160 @@
+// One server for tests, without sockets or a disk.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "engine/base/overload.h"
+#include "engine/server/replica/replica.h"
+
+namespace qs::node {
+
+/// Start of the replica's clock in ms since 1970: Wed Nov 25 00:00:00 UTC 2026. At midnight, times of day equal the
+/// time since the start.
+inline constexpr std::int64_t Midnight = 1795564800000;
+
+/// Configuration of server 1 in an ensemble of this size.
+inline ReplicaConfig memberOf(int voters, int observers = 0) {
+    ReplicaConfig config;
+    config.zab.self = NodeId{1};
+    config.zab.membership = Membership::ofSize(voters, observers);
+    config.zab.finalizeWait = {};
+    config.clockOriginMs = Midnight;
+    return config;
+}
+
+inline ReplicaConfig standalone() {
+    ReplicaConfig config = memberOf(1);
+    config.standalone = true;
+    return config;
+}
+
+/// One server, whose disk operations are durable at once, unless the disk is held. No other server answers it.
+class Server {
+public:
+    /// `start`: the time at which the server starts. `disk`: what it finds there.
+    explicit Server(const ReplicaConfig& config = standalone(), VirtualTime start = {},
+                    const zab::DurableState& disk = {})
+        : m_replica(config, disk, start), m_now(start) {
+        Effects out;
+        m_replica.start(out);
+        take(out);
+    }
+
+    void at(std::int64_t ms) { m_now = VirtualTime::ofMs(ms); }
+    /// Lets time pass up to `ms`. Of the timers, only the one that expires sessions runs out.
+    void advanceTo(std::int64_t ms) {
+        while (m_sessionTick <= VirtualTime::ofMs(ms)) {
+            m_now = std::exchange(m_sessionTick, VirtualTime::never());
+            feed(zab::Input{zab::TimerFired{TimerKind::SessionTick}});
+        }
+        at(ms);
+    }
+    /// `on`: disk operations become durable when the hold ends.
+    void holdDisk(bool on) {
+        m_diskHeld = on;
+        if (!on) feed(zab::Input{zab::Persisted{m_lastPersist}});
+    }
+    void feed(const Input& input) {
+        Effects out;
+        m_replica.step(input, m_now, out);
+        take(out);
+    }
+    ConnectionId open() {
+        const ConnectionId id{++m_last};
+        feed(ClientOpened{id, true, "10.0.0.7", static_cast<std::uint16_t>(4000 + m_last)});
+        return id;
+    }
+    void send(ConnectionId id, const std::string& bytes) { feed(ClientReceived{id, bytes}); }
+    /// Everything that the server has sent on this connection.
+    std::string received(ConnectionId id) { return m_sent[id]; }
+    /// Number of ClientSend effects so far.
+    std::size_t sends() const { return m_sends; }
+    bool closed(ConnectionId id) { return m_closed.contains(id); }
+
+    /// Sends a four-letter word on a new connection, and returns the answer; "still open" if the server does not close
+    /// the connection.
+    std::string word(const std::string& text) {
+        const ConnectionId id = open();
+        send(id, text);
+        return closed(id) ? received(id) : "still open";
+    }
+    /// Opens a connection and a session on it.
+    ConnectionId client(std::int32_t timeoutMs) {
+        const ConnectionId id = open();
+        codec::ConnectRequest request;
+        request.timeoutMs = timeoutMs;
+        send(id, codec::encodeConnectRequest(request));
+        return id;
+    }
+    void sendRequest(ConnectionId id, std::int32_t xid, const codec::Request& request) {
+        send(id, codec::encodeRequest(xid, request));
+    }
+
+    /// The events of one type that the server has written to its trace.
+    template <class E>
+    std::vector<E> traced() const {
+        std::vector<E> out;
+        for (const trace::Event& event : m_traced)
+            if (const auto* e = std::get_if<E>(&event)) out.push_back(*e);
+        return out;
+    }
+
+    const Replica& replica() const { return m_replica; }
+    /// Every transaction that the server has written to its log.
+    const std::vector<tree::TxnPtr>& logged() const { return m_logged; }
+
+    ProcessEnvironment environment;
+
+private:
+    void take(Effects& effects) {
+        std::deque<Effect> queue(std::make_move_iterator(effects.begin()), std::make_move_iterator(effects.end()));
+        while (!queue.empty()) {
+            const Effect effect = std::move(queue.front());
+            queue.pop_front();
+            Effects more;
+            std::visit(overload{
+                           [&](const zab::Persist& e) {
+                               if (const auto* append = std::get_if<zab::AppendTxn>(&e.op))
+                                   m_logged.push_back(append->txn);
+                               m_lastPersist = e.id;
+                               if (!m_diskHeld) m_replica.step(zab::Input{zab::Persisted{e.id}}, m_now, more);
+                           },
+                           [&](const zab::SetTimer& e) {
+                               if (e.timer == TimerKind::SessionTick) m_sessionTick = m_now + e.delay;
+                               if (e.timer != TimerKind::FinalizeWait) return;
+                               m_replica.step(zab::Input{zab::TimerFired{e.timer}}, m_now, more);
+                           },
+                           [&](const zab::Emit& e) { m_traced.push_back(e.event.event); },
+                           [&](const ClientSend& e) {
+                               m_sent[e.connection] += e.bytes;
+                               ++m_sends;
+                           },
+                           [&](const ClientClose& e) { m_closed.insert(e.connection); },
+                           [&](const EnvironmentRequest& e) {
+                               m_sent[e.connection] += m_replica.describe(e.word, environment);
+                           },
+                           [](const auto&) {},
+                       },
+                       effect);
+            for (Effect& each : more)
+                queue.push_back(std::move(each));
+        }
+    }
+    Replica m_replica;
+    std::uint64_t m_lastPersist = 0;  ///< id of the last disk operation
+    bool m_diskHeld = false;
+    VirtualTime m_now;
+    VirtualTime m_sessionTick = VirtualTime::never();
+    std::vector<trace::Event> m_traced;
+    std::uint32_t m_last = 0;
+    std::map<ConnectionId, std::string> m_sent;
+    std::size_t m_sends = 0;
+    std::set<ConnectionId> m_closed;
+    std::vector<tree::TxnPtr> m_logged;
+};
+
+}  // namespace qs::node

@@ -1,0 +1,213 @@
+// Tests of random campaigns: seeds are reproducible and independent of each other, the scenario written for a seed
+// repeats its run, and reports name what was found.
+#include <QTest>
+#include <nlohmann/json.hpp>
+
+#include "engine/simulation/cli/report.h"
+#include "engine/simulation/cli/trace_json.h"
+#include "engine/simulation/fuzz/fuzz_campaign.h"
+#include "engine/simulation/scenario/runner.h"
+
+namespace tst_fuzz_campaign {
+
+using namespace qs;
+using namespace qs::campaign;
+
+class TestFuzzCampaign : public QObject {
+    Q_OBJECT
+private slots:
+    void seedIsReproducible() {
+        const SeedResult a = runSeed({7, 3});
+        const SeedResult b = runSeed({7, 3});
+        QCOMPARE(a.scenario, b.scenario);
+        QCOMPARE(a.totals.records, b.totals.records);
+        QVERIFY(runSeed({8, 3}).scenario != a.scenario);
+    }
+
+    void seedsAreIndependent() {
+        const FuzzResult both = runFuzzCampaign({11, 12, 3, {}});
+        const FuzzResult first = runFuzzCampaign({11, 11, 3, {}});
+        const FuzzResult second = runFuzzCampaign({12, 12, 3, {}});
+        QCOMPARE(both.totals.records, first.totals.records + second.totals.records);
+        QCOMPARE(both.totals.committed, first.totals.committed + second.totals.committed);
+    }
+
+    void rerunsFirstSeedAndShrinksOneFailure() {
+        const FuzzResult r = runFuzzCampaign({31, 33, 3, {}});
+        QCOMPARE(r.traceHashes.size(), std::size_t{1});
+        QCOMPARE(r.traceHashes.begin()->first, std::uint64_t{31});
+        for (const trace::CheckerStatus& c : r.meta.statuses()) {
+            QCOMPARE(c.premiseTrue, std::uint64_t{1});
+            QCOMPARE(c.violations, std::uint64_t{0});
+        }
+    }
+
+    void traceHashesAreStableAndDistinct() {
+        FuzzOptions options{41, 43, 3, {}};
+        options.hash = true;
+        const auto first = runFuzzCampaign(options).traceHashes;
+        QCOMPARE(first.size(), std::size_t{3});
+        QVERIFY(first == runFuzzCampaign(options).traceHashes);
+        options.first = 42;
+        const auto fewer = runFuzzCampaign(options).traceHashes;
+        QCOMPARE(fewer.at(42), first.at(42));
+        QVERIFY(first.at(41) != first.at(42) && first.at(42) != first.at(43));
+    }
+
+    void flagsNondeterministicTrace() {
+        MetaChecks meta;
+        QVERIFY(!meta.checkDeterminism(7, 7));
+        QVERIFY(meta.checkDeterminism(7, 8));
+        QCOMPARE(meta.statuses()[0].id, std::string("M-01"));
+        QCOMPARE(meta.statuses()[0].evaluated, std::uint64_t{2});
+        QCOMPARE(meta.statuses()[0].violations, std::uint64_t{1});
+    }
+
+    void flagsShrinkThatLosesViolation() {
+        const auto failing = scenario::parse(
+            "at 3s client d at leader\nat 4s hold PROPOSAL leader->2\n"
+            "client d: create /paid yes\nat 5s kill all\ndisk 1 wipe\n"
+            "restart 1,2\nat 11s verify\n",
+            "f");
+        QVERIFY2(failing.ok(), failing.ok() ? "" : failing.error().message().c_str());
+        scenario::Scenario less = *failing;
+        std::vector<scenario::Step>& steps = less.steps.detach();
+        steps.erase(steps.end() - 4);  // the step `disk 1 wipe`
+        MetaChecks meta;
+        QVERIFY(!meta.checkShrinking(*failing, *failing, "Z-08"));
+        QVERIFY(meta.checkShrinking(*failing, less, "Z-08"));
+        QVERIFY(!meta.checkShrinking(less, less, "Z-08"));  // the run to be shrunk does not violate Z-08
+        QCOMPARE(meta.statuses()[1].evaluated, std::uint64_t{3});
+        QCOMPARE(meta.statuses()[1].premiseTrue, std::uint64_t{2});
+        QCOMPARE(meta.statuses()[1].violations, std::uint64_t{1});
+    }
+
+    void ignoresShrinkOfAssertionFailure() {
+        scenario::Scenario broken;
+        broken.config.voters = 0;
+        MetaChecks meta;
+        QVERIFY(!meta.checkShrinking(broken, broken, "internal"));
+        QCOMPARE(meta.statuses()[1].premiseTrue, std::uint64_t{0});
+    }
+
+    void scenarioReproducesSeed_data() {
+        QTest::addColumn<int>("seed");
+        QTest::addColumn<int>("replicas");
+        QTest::newRow("three") << 4 << 3;
+        QTest::newRow("three, other seed") << 23 << 3;
+        QTest::newRow("five") << 5 << 5;
+    }
+    void scenarioReproducesSeed() {
+        QFETCH(int, seed);
+        QFETCH(int, replicas);
+        const SeedResult r = runSeed({static_cast<std::uint64_t>(seed), replicas});
+        const auto parsed = scenario::parse(r.scenario, "seed");
+        QVERIFY2(parsed.ok(), parsed.ok() ? "" : parsed.error().message().c_str());
+        scenario::Runner runner(*parsed);
+        runner.runUntil(r.totals.simulated);
+        runner.run();
+        QVERIFY2(!runner.failure(), runner.failure() ? runner.failure()->message().c_str() : "");
+        QCOMPARE(runner.takeBatch().records.size(), r.totals.records);
+    }
+
+    void seedProducesEnoughActivity() {
+        const SeedResult r = runSeed({3, 3});
+        QCOMPARE(r.violated, std::string());
+        QVERIFY(!r.invalid());
+        QVERIFY(r.totals.acknowledged >= 50);
+        QVERIFY(r.totals.leaderChanges >= 1);
+        QVERIFY(r.totals.faults > 0);
+    }
+
+    /// With this seed, faults keep the leader in place until the time for them is over. So the campaign has to force a
+    /// change of the leader.
+    void forcesLeaderChangeIfFaultsCauseNone() {
+        const SeedResult r = runSeed({24445, 3});
+        QCOMPARE(r.violated, std::string());
+        QVERIFY(r.totals.simulated > VirtualTime::ofMs(120000));
+        QVERIFY(r.totals.leaderChanges >= 1);
+        QVERIFY(!r.invalid());
+    }
+
+    /// The storms of these seeds of the AP store would end after a few requests.
+    void extendsShortFaultPhase() {
+        for (const std::uint64_t seed : {660U, 3073U, 3868U}) {
+            const SeedResult r = runSeed({seed, 3, Protocol::Eventual});
+            QCOMPARE(r.violated, std::string());
+            QVERIFY(!r.invalid());
+        }
+    }
+
+    void lowActivityIsInvalidUnlessViolated() {
+        SeedResult r;
+        QVERIFY(r.invalid());
+        r.totals.acknowledged = 50;
+        r.totals.epochs = 2;
+        r.totals.leaderChanges = 1;
+        QVERIFY(!r.invalid());
+        r.totals.leaderChanges = 0;
+        QVERIFY(r.invalid());
+        r.replicas = 2;
+        QVERIFY(!r.invalid());
+        r.totals.acknowledged = 49;
+        QVERIFY(r.invalid());
+        r.violated = "Z-03";
+        QVERIFY(!r.invalid());
+    }
+
+    void runsWithSingleReplica() {
+        const SeedResult r = runSeed({1, 1});
+        QCOMPARE(QString::fromStdString(r.violated + r.text), QString());
+        QVERIFY(!r.invalid());
+        QCOMPARE(r.totals.leaderChanges, 0U);  // no other node can become the leader
+    }
+
+    void reportIncludesSeedAndReplayCommand() {
+        FuzzResult r;
+        r.seeds = 3;
+        r.invalidSeeds = {2};
+        SeedResult f;
+        f.seed = 3;
+        f.violated = "Z-03";
+        f.text = "what happened";
+        r.failures.push_back(f);
+        const std::string summary = describe(r, "sim fuzz --replicas 3");
+        QVERIFY(summary.find("3 seeds, 1 invalid, 1 with a violation") != std::string::npos);
+        QVERIFY(summary.find("VIOLATION seed 3 Z-03: what happened\n  replay: sim fuzz --replicas 3 --seeds 3..3\n") !=
+                std::string::npos);
+        QVERIFY(summary.find("INVALID seed 2") != std::string::npos);
+        const auto json = nlohmann::json::parse(toJson(r, "sim fuzz --replicas 3", 1.5, {}));
+        QCOMPARE(json["violations"].get<int>(), 1);
+        QCOMPARE(json["invalid"].get<int>(), 1);
+        QCOMPARE(json["failures"][0]["replay"].get<std::string>(), std::string("sim fuzz --replicas 3 --seeds 3..3"));
+    }
+
+    void jsonTraceHasOneLinePerRecord() {
+        auto s = scenario::parse(
+            "expect leader as A\n"
+            "client x at A\n"
+            "client x: create /x \"\\xff\\\"\"\n"
+            "expect response x ok\n",
+            "f");
+        QVERIFY(s.ok());
+        scenario::Runner runner(*s);
+        runner.run();
+        const trace::Batch batch = runner.takeBatch();
+        const QByteArray text = QByteArray::fromStdString(toJsonLines(batch, runner.simulator().tables()));
+        const auto lines = text.trimmed().split('\n');
+        QCOMPARE(lines.size(), static_cast<qsizetype>(batch.records.size()));
+        bool committed = false;
+        for (qsizetype i = 0; i < lines.size(); ++i) {
+            const auto json = nlohmann::json::parse(lines[i].toStdString());
+            QCOMPARE(json["seq"].get<qsizetype>(), i + 1);
+            committed = committed || (json["event"] == "Committed" && json["txn"]["what"] == "create /x (2 bytes)");
+        }
+        QVERIFY(committed);
+    }
+};
+
+QTEST_APPLESS_MAIN(TestFuzzCampaign)
+
+}  // namespace tst_fuzz_campaign
+
+#include "tst_fuzz_campaign.moc"

@@ -1,0 +1,29 @@
+// A Lab with the writer over it, as behind a window.
+#pragma once
+
+#include <QWidget>
+
+#include "app/model/clients/placed_clients.h"
+#include "app/views/playback/writer.h"
+#include "tests/support/run_fixture.h"
+
+namespace qs::app {
+
+struct WriterFixture : RunFixture {
+    QWidget window;
+    Writer& writer = *new Writer(context, window);
+
+    using RunFixture::RunFixture;
+    /// The last request of the only client that stays at the node.
+    RequestOutcome lastAt(NodeId node) const {
+        for (const PlacedClient& client : clientsAt(run.index.live(), run.clients.requests))
+            if (client.node == node && client.last) return *client.last;
+        return {};
+    }
+    std::string hello() const {
+        const tree::Znode* znode = run.index.node(run.index.leader()).tree.find("/hello");
+        return znode ? std::string(*znode->data) : std::string();
+    }
+};
+
+}  // namespace qs::app
