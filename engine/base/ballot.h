@@ -1,4 +1,4 @@
-// Ballot: the number of a Paxos proposal.
+// Ballot: a Paxos proposal number.
 // Source: Lamport, "Paxos Made Simple" (2001), section 2.5: proposers choose their numbers from disjoint sets.
 #pragma once
 
@@ -10,8 +10,8 @@
 
 namespace qs {
 
-/// A round of a proposer, in the bits above the lowest 8, and the proposer itself. A proposer never uses a round twice,
-/// so no two proposals have the same ballot. 0: no ballot.
+/// The low 8 bits hold the proposer's ID and the higher bits hold the round. A proposer never reuses a round, so
+/// ballots are unique. The value 0 means no ballot.
 struct Ballot {
     std::uint64_t value = 0;
     /// Requires: NodeId::canBeTraced().
@@ -24,7 +24,7 @@ struct Ballot {
     explicit operator bool() const { return value != 0; }
 };
 
-/// "3.1": the third round of node 1; "-" for no ballot.
+/// Returns "3.1" for round 3 of node 1, or "-" for no ballot.
 inline std::string toString(Ballot b) {
     return b ? std::to_string(b.round()) + "." + toString(b.proposer()) : "-";
 }

@@ -1,4 +1,4 @@
-// A text that people read, in English and Chinese.
+// User-visible text in English and Chinese.
 #pragma once
 
 #include <string>
@@ -6,11 +6,11 @@
 namespace qs {
 
 struct BilingualText {
-    std::string text;          ///< the text that transcripts and the command line print
-    std::string chinese = {};  ///< the same text in Simplified Chinese; empty: there is none
+    std::string text;          ///< The English text, used in transcripts and on the command line.
+    std::string chinese = {};  ///< The Simplified Chinese translation, or empty if there is none.
     bool operator==(const BilingualText&) const = default;
 
-    /// The text for a Chinese reader.
+    /// Returns the Chinese text, falling back to English.
     const std::string& chineseOrDefault() const { return chinese.empty() ? text : chinese; }
 };
 

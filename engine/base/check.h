@@ -1,5 +1,5 @@
-// QS_CHECK: an assertion about our own code, which release builds check too. Bad outside data is never a QS_CHECK
-// but a Result (result.h), and a broken safety property of the protocol is reported by engine/invariants.
+// QS_CHECK asserts an internal invariant and stays enabled in release builds. Do not use it for invalid external data,
+// which is reported through Result (result.h), or for protocol safety violations, which engine/invariants reports.
 #pragma once
 
 #include <functional>
@@ -8,19 +8,19 @@
 
 namespace qs {
 
-/// Exception of a failed QS_CHECK, thrown after the CheckHook ran. Code that catches it must end the ensemble or server
-/// in which the check failed, because the state there may be broken.
+/// Thrown by a failed QS_CHECK after the CheckHook has run. Code that catches it must stop the affected ensemble or
+/// server, whose state may be corrupt.
 class CheckFailed : public std::logic_error {
 public:
     using std::logic_error::logic_error;
 };
 
-/// Passes the failed condition to the CheckHook of this thread, if there is one, and throws CheckFailed.
+/// Calls this thread's CheckHook, if any, and throws CheckFailed.
 [[noreturn]] void checkFailed(const char* condition, const char* file, int line);
 
-/// Function called when a check fails on the thread that set it, before CheckFailed is thrown. It runs only once,
-/// because the call removes it. The program quorumscope uses it to save the seed and the commands of a Lab. The text
-/// returned is appended to the exception's message.
+/// Called before CheckFailed is thrown on the thread that installed the hook. The hook is removed when it is called, so
+/// it runs at most once. Its return value is appended to the exception message. The GUI uses it to save the simulator's
+/// seed and commands.
 using CheckHook = std::function<std::string(const std::string& message)>;
 /// Sets the hook of the calling thread.
 void setCheckHook(CheckHook hook);

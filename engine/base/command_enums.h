@@ -1,4 +1,4 @@
-// The command arguments that trace records and clients also use. They are defined in base so that those headers do not
+// Command argument types that trace records and clients also use. They are defined in base so that those headers do not
 // depend on the command language (engine/trace/command/command.h).
 #pragma once
 
@@ -15,7 +15,7 @@ std::string_view toString(LatencyDistribution distribution);  ///< "exactly", "e
 enum class Recipe : std::uint8_t { Lock, Election, Registry, Config, Names };
 std::string_view toString(Recipe recipe);  ///< the keyword in a command: "lock", "election", "registry" ...
 
-/// Operations of a client. Check occurs only as part of a multi.
+/// Client operations. Check is valid only inside a multi.
 enum class ClientVerb : std::uint8_t {
     Create,
     Set,

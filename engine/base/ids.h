@@ -1,5 +1,5 @@
-// Identifiers, each with a type of its own and a total order: nodes, epochs, zxids, sessions, client connections.
-// Source: ZooKeeper 3.8 (zxid layout ZxidUtils, sid in QuorumPeer); Zab, DSN'11, section III.
+// Strongly typed, totally ordered identifiers for nodes, epochs, zxids, sessions and client connections.
+// Source: ZooKeeper 3.8 (ZxidUtils for the zxid layout, QuorumPeer for the sid); Zab, DSN'11, section III.
 #pragma once
 
 #include <array>
@@ -14,8 +14,8 @@
 
 namespace qs {
 
-/// Sid of a replica: 0 to 255, or None for no node; None sorts before all sids. An ensemble with a trace uses only the
-/// sids 1 to MaxTraced, because trace records store a set of nodes as 64 bits, and None as 0.
+/// A server ID (sid) from 0 to 255, or None. None sorts before all sids. A traced ensemble can use only sids 1 to
+/// MaxTraced, because trace records store node sets as 64-bit masks and None as 0.
 struct NodeId {
     static constexpr std::uint16_t None = 256;
     static constexpr std::uint8_t Max = 255;
@@ -27,7 +27,7 @@ struct NodeId {
     explicit operator bool() const { return value != None; }
 
     bool canBeTraced() const { return value >= 1 && value <= MaxTraced; }
-    /// The sid as one byte, with 0 for no node. Requires: no node, or canBeTraced().
+    /// Returns the sid as one byte, or 0 for None. Requires: the ID is None or canBeTraced().
     std::uint8_t byte() const { return *this ? static_cast<std::uint8_t>(value) : std::uint8_t{0}; }
     static NodeId fromByte(std::uint8_t byte) { return byte == 0 ? NodeId{} : NodeId{byte}; }
 
@@ -41,7 +41,8 @@ struct Epoch {
     auto operator<=>(const Epoch&) const = default;
 };
 
-/// 64-bit transaction id: epoch in the high 32 bits, counter in the low 32. Written "epoch:counter" in decimal.
+/// A 64-bit transaction ID with the epoch in the high 32 bits and a counter in the low 32 bits. Its text form is
+/// "epoch:counter" in decimal.
 struct Zxid {
     std::uint64_t value = 0;
     static constexpr Zxid of(Epoch e, std::uint32_t counter) {
@@ -52,25 +53,25 @@ struct Zxid {
     auto operator<=>(const Zxid&) const = default;
 };
 
-/// ZooKeeper session id (all 64 bits in use); 0 means "no session".
+/// A ZooKeeper session ID. All 64 bits are significant, and 0 means no session.
 struct SessionId {
     std::int64_t value = 0;
     auto operator<=>(const SessionId&) const = default;
     explicit operator bool() const { return value != 0; }
 };
 
-/// Client connection at one replica; 0: none. No other open connection of that replica has the same id.
+/// Identifies a client connection among the open connections of one replica. The value 0 means no connection.
 struct ConnectionId {
     std::uint32_t value = 0;
     auto operator<=>(const ConnectionId&) const = default;
     explicit operator bool() const { return value != 0; }
 };
 
-/// Set of nodes; nodes() lists them in ascending sid.
+/// A set of nodes, ordered by sid.
 class NodeSet {
 public:
     NodeSet() = default;
-    /// Set of nodes up to MaxTraced: bit n stands for node n.
+    /// Constructs a set from a bit mask in which bit n represents node n, up to MaxTraced.
     explicit NodeSet(std::uint64_t bits) : m_words{bits} {}
     /// Returns the set that contains only `n`.
     static NodeSet of(NodeId n) {
@@ -84,7 +85,7 @@ public:
     int size() const;
     bool empty() const { return *this == NodeSet(); }
     void clear() { m_words = {}; }
-    /// Members up to MaxTraced as bits, bit n for node n; greater sids are left out.
+    /// Returns a bit mask in which bit n represents node n. Sids above MaxTraced are omitted.
     std::uint64_t bits() const { return m_words[0]; }
     NodeSet intersect(const NodeSet& other) const;
     NodeSet unite(const NodeSet& other) const;
@@ -106,10 +107,10 @@ std::string toString(NodeId n);     ///< "3"; "-" for no node
 std::string toString(Epoch e);      ///< "2"
 std::string toString(Zxid z);       ///< "2:17"
 std::string toString(SessionId s);  ///< "0x100001640c40000"
-std::string toHex(Zxid z);          ///< "0x200000011", ZooKeeper's spelling
-/// Parses what toString() returns; nullopt: the text is no id of a session.
+std::string toHex(Zxid z);          ///< "0x200000011", as ZooKeeper prints it
+/// Parses the output of toString(). Returns nullopt if `text` is not a session ID.
 std::optional<SessionId> parseSession(std::string_view text);
-/// Parses "epoch:counter" or "0x..."; nullopt when the text is neither.
+/// Parses "epoch:counter" or "0x...". Returns nullopt for any other text.
 std::optional<Zxid> parseZxid(std::string_view text);
 
 }  // namespace qs

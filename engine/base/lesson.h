@@ -1,5 +1,5 @@
-// A lesson as plain values, for the scenario that holds it, the run that plays it and the window that shows it. It has
-// pages: a question, a task for the pupil's own hands, and an explanation once the run has shown the answer.
+// Lesson data shared by scenarios, the scenario runner and the GUI. A lesson consists of pages. Each page has a
+// question, a task for the student, and an explanation that appears after the simulation has revealed the answer.
 #pragma once
 
 #include <cstdint>
@@ -10,33 +10,34 @@
 
 namespace qs {
 
-/// An answer that a question offers.
+/// One option of a multiple-choice question.
 struct Choice {
     BilingualText label;
-    BilingualText feedback = {};  ///< reason for which it is wrong; empty: it is right
+    BilingualText feedback = {};  ///< Explains why the choice is wrong. Empty for the correct choice.
     bool isCorrect() const { return feedback.text.empty(); }
     bool operator==(const Choice&) const = default;
 };
 
 struct LessonPage {
     BilingualText question;
-    std::vector<Choice> choices;  ///< one of them is right
-    BilingualText task;           ///< empty: the page has none
+    std::vector<Choice> choices;  ///< Exactly one is correct.
+    BilingualText task;           ///< Empty if the page has no task.
     BilingualText explanation;
 };
 
 struct LessonPosition {
     enum class Stage : std::uint8_t {
-        Playing,      ///< time goes on, up to the next place at which the lesson waits
-        Question,     ///< waits for a guess
-        Task,         ///< waits until the task is done
-        Explanation,  ///< waits until the explanation is read
-        Finished,     ///< all pages are done; the run goes on freely
-        Failed,       ///< the run went another way than the lesson expects, so the lesson cannot go on
+        Playing,      ///< The simulation runs until the lesson next needs input.
+        Question,     ///< Waiting for the student to answer.
+        Task,         ///< Waiting for the student to complete the task.
+        Explanation,  ///< Waiting for the student to read the explanation.
+        Finished,     ///< All pages are complete, and the simulation runs freely.
+        Failed,       ///< The run diverged from what the lesson expects, so the lesson cannot continue.
     };
-    std::size_t page = 0;  ///< number of the page, from 1; 0: the run is no lesson, or asked nothing yet
+    std::size_t page = 0;  ///< The 1-based page number, or 0 outside a lesson and before the first question.
     Stage stage = Stage::Playing;
-    std::vector<std::string> task = {};  ///< Stage::Task: the commands that do the task, with nodes by their numbers
+    /// In Stage::Task, the commands that complete the task, using node numbers.
+    std::vector<std::string> task = {};
     bool operator==(const LessonPosition&) const = default;
 };
 

@@ -1,6 +1,6 @@
-// Members of an ensemble, and its rule for a quorum. Source: ZooKeeper QuorumMaj (strictly more than half of the
-// voters) and QuorumHierarchical (strictly more than half of the groups, each by strictly more than half of its
-// weight). Departs: weights count without groups too, as if all voters were one group.
+// The members of an ensemble and its quorum rule.
+// Source: ZooKeeper QuorumMaj (a majority of the voters) and QuorumHierarchical (a majority of the weight in a majority
+// of the groups). Unlike in ZooKeeper, weights also apply without groups, as if all voters formed one group.
 #pragma once
 
 #include <map>
@@ -14,22 +14,22 @@ namespace qs {
 struct Membership {
     NodeSet voters;
     NodeSet observers;
-    /// Weight of each voter; a voter without an entry weighs 1. A voter of weight 0 stores data, but neither counts for
-    /// a quorum nor leads.
+    /// The weight of each voter, 1 by default. A voter with weight 0 stores data, but does not count toward a quorum
+    /// and cannot become the leader.
     std::map<NodeId, std::uint32_t> weights;
-    /// Groups of voters: disjoint, and each voter is in one. Empty: all voters form one group. A group whose voters all
-    /// weigh 0 does not count.
+    /// Disjoint groups that together contain all voters. If empty, all voters form one group. A group with a total
+    /// weight of 0 is ignored.
     std::vector<NodeSet> groups;
 
     std::uint64_t weightOf(NodeId voter) const;
     /// Whether `acks` contains a quorum. Observers never count.
     bool isQuorum(NodeSet acks) const;
-    /// Whether the voters in `acks` form a quorum that needs every one of them.
+    /// Whether the voters in `acks` form a quorum from which no voter can be removed.
     bool isMinimalQuorum(NodeSet acks) const;
     NodeSet all() const { return voters.unite(observers); }
-    /// Describes what is wrong with weights and groups; empty when they are valid.
+    /// Returns an error message if the weights or groups are invalid, or an empty text otherwise.
     Text validate() const;
-    /// Ensemble of voters 1 to voterCount, with the observers numbered after them.
+    /// Returns an ensemble with voters 1 to `voterCount`, followed by the observers.
     static Membership ofSize(int voterCount, int observerCount);
     bool operator==(const Membership&) const = default;
 

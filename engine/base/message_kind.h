@@ -1,7 +1,6 @@
-// Kinds of messages that nodes send each other: those of ZAB with ZooKeeper's packet names (Leader.java and
-// FastLeaderElection.java of 3.8), those of Paxos (engine/protocols/paxos/messages.h) and those of the AP store
-// (engine/protocols/eventual/messages.h). They are defined in base because commands select messages by kind and traces
-// name them.
+// The kinds of messages that nodes exchange: ZAB packets, named as in ZooKeeper 3.8 (Leader.java,
+// FastLeaderElection.java), Paxos messages (engine/protocols/paxos/messages.h) and AP store messages
+// (engine/protocols/eventual/messages.h). They are defined in base because both commands and traces refer to them.
 #pragma once
 
 #include <cstdint>
@@ -29,7 +28,7 @@ enum class MessageKind : std::uint8_t {
     Ping,
     Revalidate,
     Sync,
-    SnapData,  ///< a piece of the stream after a SNAP packet; ZooKeeper has no packet type for it
+    SnapData,  ///< A chunk of the stream that follows a SNAP packet. ZooKeeper has no packet type for it.
     Prepare,
     Promise,
     Reject,
@@ -37,7 +36,7 @@ enum class MessageKind : std::uint8_t {
     Accepted,
     Chosen,
     Ask,
-    End,  ///< not a packet: the end of a connection, which arrives after everything sent on it
+    End,  ///< Not a packet. Marks the close of a connection and arrives after all data sent on it.
     Write,
     Kept,
     Read,
@@ -46,12 +45,12 @@ enum class MessageKind : std::uint8_t {
 };
 inline constexpr MessageKind LastMessageKind = MessageKind::List;
 
-/// Whether a message of the kind carries a transaction, and thereby tells its paths.
+/// Whether messages of this kind carry a transaction, and therefore a znode path.
 constexpr bool carriesPath(MessageKind kind) {
     return kind == MessageKind::Proposal || kind == MessageKind::Inform || kind == MessageKind::Write;
 }
 std::string_view toString(MessageKind v);  ///< "PROPOSAL", "ACK" ...; packets as in zookeeper-protocol.md 3.1
-/// Inverse of toString(), in capitals only; nullopt for any other text.
+/// The inverse of toString(). Returns nullopt unless `text` is an uppercase message name.
 std::optional<MessageKind> parseMessageKind(std::string_view text);
 
 }  // namespace qs

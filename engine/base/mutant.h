@@ -1,6 +1,6 @@
-// Mutants: deliberate defects of the engine, which prove that each check can fail. QS_MUTANT(Name) is the constant
-// false in every shipped library. In quorumscope-sim-mutants (the CMake preset "mutants"), it returns whether the
-// mutant Name was selected on the command line.
+// Mutants are deliberate engine bugs that prove that each checker can detect a violation. QS_MUTANT(Name) is the
+// constant false in all shipped libraries. In quorumscope-sim-mutants (the "mutants" CMake preset), it is true if that
+// mutant was selected on the command line.
 #pragma once
 
 #include <string_view>
@@ -10,19 +10,20 @@ namespace qs {
 
 struct Mutant {
     std::string_view name;
-    std::string_view description;  ///< the defect in one phrase
-    std::string_view killedBy;     ///< id of the check that must detect it (verification.md 2)
-    /// Rows of the tables in verification.md 4, separated by commas: "Z3" is a mutant of the ZAB specification, "R1" a
-    /// bug that ZooKeeper had. May be empty.
+    std::string_view description;  ///< A one-line description of the bug.
+    std::string_view killedBy;     ///< The ID of the checker that must detect it (verification.md 2).
+    /// Comma-separated row IDs from the tables in verification.md 4, such as "Z3" for a mutation of the ZAB
+    /// specification or "R1" for a historical ZooKeeper bug. May be empty.
     std::string_view references = {};
-    /// Number of voters with which the mutant behaves like the healthy engine, and why; empty: there is none.
+    /// The ensemble size at which the mutant is equivalent to the correct engine, and why. Empty if there is no such
+    /// size.
     std::string_view equivalent = {};
 };
 
-/// All mutants, in a fixed order. Empty outside the mutant build.
+/// Returns all mutants in a fixed order. The list is empty except in the mutant build.
 const std::vector<Mutant>& mutants();
-/// Makes `name` the only active mutant; an empty name activates none. Returns false, and changes nothing, for an
-/// unknown name.
+/// Makes `name` the only active mutant, or deactivates all mutants if `name` is empty. Returns false and changes
+/// nothing if the name is unknown.
 bool activateMutant(std::string_view name);
 bool mutantActive(std::string_view name);
 

@@ -1,5 +1,5 @@
-// overload{f, g, ...}: one visitor from several lambdas for std::visit. Without a catch-all lambda, an unhandled
-// alternative does not compile.
+// overload{f, g, ...} combines lambdas into one visitor for std::visit. Without a catch-all lambda, an unhandled
+// alternative is a compile error.
 #pragma once
 
 namespace qs {
@@ -9,6 +9,6 @@ struct overload : Fs... {
     using Fs::operator()...;
 };
 template <class... Fs>
-overload(Fs...) -> overload<Fs...>;  // clang 14 needs the guide
+overload(Fs...) -> overload<Fs...>;  // Clang 14 needs this deduction guide.
 
 }  // namespace qs

@@ -1,4 +1,4 @@
-// The hash functions that digest identities may use. Java's names for them stand in zoo.cfg.
+// The hash functions available for digest authentication. zoo.cfg refers to them by their Java names.
 #pragma once
 
 #include <cstdint>

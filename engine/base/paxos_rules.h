@@ -1,4 +1,4 @@
-// The roles of the nodes in a Paxos ensemble, and its quorums.
+// Node roles and quorum rules of a Paxos ensemble.
 // Source: Lamport, "Paxos Made Simple" (2001), section 2.
 #pragma once
 
@@ -12,11 +12,11 @@
 
 namespace qs {
 
-/// How long a proposer waits after a REJECT before it begins its next ballot.
+/// How long a proposer waits after a REJECT before starting its next ballot.
 enum class Backoff : std::uint8_t {
     None,
-    Fixed,   ///< the same time for all proposers, so that two may obstruct each other for ever
-    Random,  ///< another time for each ballot
+    Fixed,   ///< The same delay for all proposers, so dueling proposers can livelock.
+    Random,  ///< A new random delay for each ballot.
 };
 std::string_view toString(Backoff v);  ///< "none", "fixed", "random"
 /// Inverse of toString(); nullopt for any other text.
@@ -26,17 +26,17 @@ struct PaxosRules {
     NodeSet proposers;
     NodeSet acceptors;
     NodeSet learners;
-    ProtocolVariant variant = ProtocolVariant::None;  ///< one that hasVariant() allows for Paxos
+    ProtocolVariant variant = ProtocolVariant::None;  ///< Must be a variant that hasVariant() allows for Paxos.
 
-    /// One role a node. Proposers have the lowest numbers, from 1 on, and learners the highest.
+    /// Gives each node one role. Nodes are numbered from 1: first proposers, then acceptors, then learners.
     static PaxosRules withSeparateRoles(int proposers, int acceptors, int learners);
-    /// All three roles on each of the nodes 1 to `replicas`.
+    /// Gives all three roles to each of the nodes 1 to `replicas`.
     static PaxosRules withCombinedRoles(int replicas);
 
-    /// Whether `nodes` contains a quorum of acceptors: more than half of them.
+    /// Whether `nodes` contains a majority of the acceptors.
     bool isQuorum(const NodeSet& nodes) const;
-    /// Role of the node and its number among those with this role: "P1", "A2" or "L1". Its number alone if it has no
-    /// role, or if nodes have more than one.
+    /// Returns the node's role and its number within that role, such as "P1", "A2" or "L1". Returns only the node ID if
+    /// the node has no role or if roles are combined.
     std::string nameOf(NodeId node) const;
     NodeSet all() const { return proposers.unite(acceptors).unite(learners); }
     bool operator==(const PaxosRules&) const = default;

@@ -1,10 +1,11 @@
-// PersistentMap<K, V, Less>: an ordered map whose copies share their nodes (copy on write along one path). Copying is
-// O(1); find, insert and erase are O(log n). The map is an AVL tree, so its shape and its iteration order depend only
-// on the operations made on it.
-// Less may be transparent. If it has a static order(a, b), that function compares two keys in one call. For K =
-// std::string the key is stored in the node, after the value, and handed out as a std::string_view, which Less must
-// accept.
-// Copies that share nodes may be used and destroyed on different threads; one copy belongs to one thread at a time.
+// PersistentMap<K, V, Less>: an ordered map with structural sharing (path copying). Copying is O(1); find, insert and
+// erase are O(log n). The map is an AVL tree, so its shape and iteration order depend only on the sequence of
+// operations.
+//
+// Less may be transparent. If it has a static order(a, b), that function is used as a three-way comparison. For K =
+// std::string, the key is stored inline after the value and exposed as a std::string_view, which Less must accept.
+//
+// Copies that share nodes may be used and destroyed on different threads. A single copy is not thread-safe.
 #pragma once
 
 #include <algorithm>
@@ -29,7 +30,7 @@ class PersistentMap {
     static constexpr bool HasInlineKey = std::is_same_v<K, std::string>;
 
 public:
-    /// Type in which the map hands out its keys.
+    /// The type through which keys are exposed.
     using Key = std::conditional_t<HasInlineKey, std::string_view, const K&>;
     class Builder;
 
@@ -47,7 +48,7 @@ public:
         return nullptr;
     }
 
-    /// The value of `key` for writing, or null; nodes shared with copies are cloned on the way.
+    /// Returns a mutable pointer to the value of `key`, or null. Clones any shared nodes on the path to it.
     template <class Q>
     V* findForWrite(const Q& key) {
         // One walk is enough if no node on the path is shared.
@@ -70,12 +71,12 @@ public:
         }
     }
 
-    /// Inserts `value`, or replaces the present value of `key`. Returns the stored value.
+    /// Inserts `value`, or replaces the existing value of `key`. Returns the stored value.
     V& insertOrAssign(Key key, V value) {
         if (V* existing = findForWrite(key)) return *existing = std::move(value);
         return insertNew(key, std::move(value));
     }
-    /// Adds an entry. Requires: the map has no such key.
+    /// Adds an entry. Requires: `key` is not in the map.
     V& insertNew(Key key, V value) {
         ++m_size;
         return insert(m_root, key, value);
@@ -87,7 +88,7 @@ public:
         eraseExisting(key);
         return true;
     }
-    /// Requires: the map has this key.
+    /// Requires: `key` is in the map.
     template <class Q>
     void eraseExisting(const Q& key) {
         eraseFrom(m_root, key);
@@ -105,10 +106,9 @@ public:
         walk(m_root.get(), f);
     }
 
-    /// Calls f(key, then, now) in ascending order for every key whose entry may differ from the one in `before`, until
-    /// f returns false. `then` is null if only this map has the key, `now` if only `before` has it. Entries that both
-    /// maps share are left out, so the call takes O(k log n) if k entries changed since one map was copied from the
-    /// other.
+    /// Calls f(key, oldValue, newValue) in ascending order for every key whose entry may differ from the one in
+    /// `before`, until f returns false. oldValue is null for an added key, and newValue is null for a removed key.
+    /// Shared entries are skipped, so the call takes O(k log n) if k entries have changed since the map was copied.
     template <class F>
     void forEachDifference(const PersistentMap& before, F&& f) const {
         Cursor oldCursor(before.m_root.get());
@@ -143,7 +143,7 @@ private:
         Ptr right;
         RefCount refCount;
         std::uint32_t height : 6 = 1;
-        std::uint32_t keySize : 26 = 0;  ///< length of the key in bytes; 0 unless HasInlineKey
+        std::uint32_t keySize : 26 = 0;  ///< The key length in bytes, or 0 if the key is not stored inline.
         V value;
     };
     struct KeyMember {
@@ -162,7 +162,7 @@ private:
             }
         }
     };
-    /// Counted reference to a node; may be null.
+    /// A nullable, reference-counted pointer to a node.
     class Ptr {
     public:
         Ptr() = default;
@@ -191,7 +191,7 @@ private:
             }
             return out;
         }
-        /// New node with the same key, value and children.
+        /// Returns a new node with the same key, value and children.
         Ptr clone() const {
             Ptr out = make(m_node->key(), m_node->value);
             out->left = m_node->left;
@@ -209,7 +209,7 @@ private:
         Node* m_node = nullptr;
     };
 
-    /// In-order traversal that stops at whole subtrees; open() descends into one.
+    /// An in-order traversal that can skip whole subtrees. open() descends into the current subtree.
     class Cursor {
     public:
         explicit Cursor(const Node* root) { push(root, true); }
@@ -217,7 +217,7 @@ private:
         bool atSubtree() const { return !done() && m_stack.back().isSubtree; }
         bool sharesWith(const Cursor& other) const { return atSubtree() && other.atSubtree() && top() == other.top(); }
         int height() const { return static_cast<int>(top()->height); }
-        /// The single entry reached; null at the end. Requires: !atSubtree().
+        /// Returns the current entry, or null at the end. Requires: !atSubtree().
         const Node* entry() const { return done() ? nullptr : top(); }
         void skip() { m_stack.pop_back(); }
         void open() {
@@ -231,7 +231,7 @@ private:
     private:
         struct Frame {
             const Node* node;
-            bool isSubtree;  ///< true: the node's whole subtree is ahead; false: only its own entry
+            bool isSubtree;  ///< True for the node's entire subtree, false for only its own entry.
         };
         const Node* top() const { return m_stack.back().node; }
         void push(const Node* n, bool isSubtree) {
@@ -240,7 +240,7 @@ private:
         std::vector<Frame> m_stack;
     };
 
-    /// Negative when a comes before b, 0 when they are equal.
+    /// Returns a negative value if a < b, 0 if they are equal, and a positive value otherwise.
     template <class A, class B>
     static int orderOf(const A& a, const B& b) {
         if constexpr (requires { Less::order(a, b); }) {
@@ -322,7 +322,7 @@ private:
         }
         balance(p);
     }
-    /// Removes and returns the node with the least key. Requires: p is not null.
+    /// Removes and returns the node with the smallest key. Requires: p is not null.
     static Ptr takeFirst(Ptr& p) {
         Node& n = detach(p);
         Ptr first;
@@ -349,7 +349,7 @@ private:
         if (Less{}(n->key(), from)) return walkFrom(n->right.get(), from, f);
         return walkFrom(n->left.get(), from, f) && f(n->key(), n->value) && walkWhile(n->right.get(), f);
     }
-    /// Returns false if `f` has ended the walk.
+    /// Returns false if `f` stopped the traversal.
     template <class F>
     static bool walkWhile(const Node* n, F& f) {
         return !n || (walkWhile(n->left.get(), f) && f(n->key(), n->value) && walkWhile(n->right.get(), f));
@@ -368,8 +368,7 @@ public:
         const std::size_t n = m_nodes.size();
         m_ascending = m_ascending && (n == 1 || Less{}(m_nodes[n - 2]->key(), m_nodes[n - 1]->key()));
     }
-    /// Returns the map. If a key was added more than once, its first entry stays, and f(key) is called for each further
-    /// one.
+    /// Returns the map. For a duplicate key, keeps the first entry and calls f(key) for each later one.
     template <class F>
     PersistentMap build(F&& f) && {
         if (!m_ascending) removeDuplicates(f);
@@ -391,7 +390,7 @@ private:
         };
         m_nodes.erase(std::unique(m_nodes.begin(), m_nodes.end(), isDuplicate), m_nodes.end());
     }
-    /// Links the nodes in [begin, end) to a balanced subtree.
+    /// Links the nodes in [begin, end) into a balanced subtree.
     Ptr link(std::size_t begin, std::size_t end) {
         if (begin == end) return {};
         const std::size_t middle = begin + (end - begin) / 2;

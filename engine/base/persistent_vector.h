@@ -1,6 +1,6 @@
-// PersistentVector<T>: a sequence that grows and is truncated at its end and trimmed at its front. Copies share their
-// chunks: copying is O(1), and a change after a copy clones at most one chunk and the chunk list. Used for logs and
-// other lists that grow with a run, so that a checkpoint (a copy of a sim::Lab) is cheap.
+// PersistentVector<T>: a sequence that supports appending, truncating and removing from the front. Copies share their
+// chunks, so copying is O(1), and a later change clones at most one chunk and the chunk list. It is used for logs and
+// other growing lists to keep simulator checkpoints cheap.
 #pragma once
 
 #include <algorithm>
@@ -30,7 +30,7 @@ public:
         Chunks& list = detachChunkList();
         if ((m_offset + m_size) % ChunkSize == 0) {
             list.push_back(std::make_shared<Chunk>());
-            if (m_size > 0) list.back()->reserve(ChunkSize);  // a short sequence stays small
+            if (m_size > 0) list.back()->reserve(ChunkSize);  // Short sequences skip this to save memory.
         }
         detach(list.back()).push_back(std::move(value));
         ++m_size;
@@ -93,7 +93,7 @@ private:
     }
 
     std::shared_ptr<Chunks> m_chunks;
-    std::size_t m_offset = 0;  ///< removed elements that the first chunk still holds
+    std::size_t m_offset = 0;  ///< The number of removed elements still stored in the first chunk.
     std::size_t m_size = 0;
 };
 

@@ -1,6 +1,7 @@
-// The phrases of which the engine and the ensembles compose their texts (text.h). The .def files list them, in the form
-// PHRASE(Name, "English words with %1 and %2"). This is the only place of the words: transcripts and logs print them,
-// and tests/tidy/translations.py gives them to the translators of the window. The places are numbered as they stand.
+// The message templates from which the engine and the backends build their texts (text.h). The .def files list them as
+// PHRASE(Name, "English text with %1 and %2"). They are the single source of the wording: transcripts and logs print
+// them, and tests/tidy/translations.py extracts them for translation in the GUI. Placeholders must appear in ascending
+// order.
 #pragma once
 
 #include <iterator>
@@ -13,7 +14,7 @@ namespace qs {
 
 enum class Phrase : std::uint16_t {
     None,
-#ifndef Q_MOC_RUN  // Qt's moc reads this header for the tests, and knows no #include inside an enum
+#ifndef Q_MOC_RUN  // moc reads this header for the tests, and cannot handle #include inside an enum
 #define PHRASE(name, english) name,
 #include "engine/base/phrases_checks.def"
 #include "engine/base/phrases_commands.def"
@@ -24,8 +25,8 @@ enum class Phrase : std::uint16_t {
 };
 
 struct PhraseEntry {
-    const char* name;     ///< the name of the enumerator; traces contain it
-    const char* english;  ///< the words, with places
+    const char* name;     ///< The enumerator's name, as stored in traces.
+    const char* english;  ///< The English template, with placeholders.
 };
 
 inline constexpr PhraseEntry Phrases[] = {
@@ -46,7 +47,6 @@ constexpr const char* nameOf(Phrase phrase) {
     return Phrases[static_cast<std::size_t>(phrase)].name;
 }
 
-/// The number of places in the phrase.
 constexpr std::size_t placeholderCount(Phrase phrase) {
     std::size_t out = 0;
     for (const char* c = englishTemplate(phrase); *c != 0; ++c)
@@ -54,10 +54,10 @@ constexpr std::size_t placeholderCount(Phrase phrase) {
     return out;
 }
 
-/// The phrase with that name; nullopt: this build has none.
+/// Returns the phrase with the given name, or nullopt if this build does not know it.
 std::optional<Phrase> phraseFromName(std::string_view name);
 
-/// A part of a text: a text as it is, or the words that toString() has for a value.
+/// Converts a phrase argument to a Text, using toString() if there is no implicit conversion.
 template <class T>
 Text toTextArgument(T&& value) {
     if constexpr (std::is_convertible_v<T, Text>) {
@@ -71,8 +71,7 @@ Text toTextArgument(T&& value) {
 
 namespace detail {
 
-/// A type-erased reference to an argument of makeText(). It keeps the code of the many instantiations of makeText()
-/// small.
+/// A type-erased reference to an argument of makeText(). It keeps the many instantiations of makeText() small.
 struct PhraseArgument {
     const void* value;
     Text (*toText)(const void* value);
@@ -87,7 +86,7 @@ Text composeText(Phrase phrase, std::initializer_list<PhraseArgument> arguments)
 
 }  // namespace detail
 
-/// Composes a text, as in say<Phrase::NodeIsDown>(node).
+/// Builds a text from a phrase and its arguments, as in makeText<Phrase::NoSuchNode>(node).
 template <Phrase P, class... Parts>
 Text makeText(const Parts&... parts) {
     static_assert(placeholderCount(P) == sizeof...(Parts), "the phrase needs exactly one argument per placeholder");

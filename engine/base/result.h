@@ -1,4 +1,4 @@
-// Result<T>: a value, or an Error that names the place and says what is wrong. For data that comes from outside.
+// Result<T> holds either a value or an Error. Use it for operations on external data, which can be invalid.
 #pragma once
 
 #include <string>
@@ -11,8 +11,8 @@
 namespace qs {
 
 struct Error {
-    Text location;  ///< such as a file, file:line:column, a byte offset or an argument name; may be empty
-    Text text;      ///< what is wrong, often with what was expected; no full stop at the end
+    Text location;  ///< A file, file:line:column, byte offset or argument name. May be empty.
+    Text text;      ///< What went wrong and, if useful, what was expected. No trailing period.
     std::string message() const { return location.empty() ? text.english : location.english + ": " + text.english; }
 };
 

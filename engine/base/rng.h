@@ -1,6 +1,6 @@
-// Rng: a random number generator that gives the same numbers with every standard library. The range functions are our
-// own, too, because the C++ standard fixes the engines but not the distributions. Generator: xoshiro256** seeded by
-// SplitMix64 (Blackman and Vigna, 2018).
+// A random number generator that produces the same sequence with every standard library. It has its own range functions
+// because the C++ standard specifies the engines but not the distributions.
+// Source: xoshiro256**, seeded by SplitMix64 (Blackman and Vigna, 2018).
 #pragma once
 
 #include <array>
@@ -27,7 +27,7 @@ private:
     std::array<std::uint64_t, 4> m_state{};
 };
 
-/// Mixes a value into a running 64-bit hash (SplitMix64 finaliser); order matters.
+/// Mixes a value into a running 64-bit hash using the SplitMix64 finalizer. The result depends on the order of values.
 std::uint64_t mixHash(std::uint64_t hash, std::uint64_t value);
 
 }  // namespace qs

@@ -1,5 +1,5 @@
-// Shared<T>: an immutable, reference-counted value behind a handle of one pointer. The count is atomic, so copies may
-// be destroyed on any thread.
+// Shared<T>: a pointer-sized handle to an immutable, reference-counted value. The count is atomic, so copies may be
+// destroyed on any thread.
 #pragma once
 
 #include <atomic>
@@ -8,23 +8,23 @@
 
 namespace qs {
 
-/// Reference count inside the object that it belongs to.
+/// An intrusive reference count.
 class RefCount {
 public:
     RefCount() = default;
-    RefCount(const RefCount&) {}  // a copied object starts with a count of its own
+    RefCount(const RefCount&) {}  // A copy starts with a fresh count.
     RefCount& operator=(const RefCount&) { return *this; }
     void ref() { m_count.fetch_add(1, std::memory_order_relaxed); }
-    /// Returns true when the caller was the last holder.
+    /// Returns true if this was the last reference.
     bool release() { return m_count.fetch_sub(1, std::memory_order_acq_rel) == 1; }
-    /// Whether the caller is the only holder. The object may be changed only if this is true.
+    /// Whether the caller holds the only reference. The object must not be modified otherwise.
     bool isUnique() const { return m_count.load(std::memory_order_acquire) == 1; }
 
 private:
     std::atomic<std::uint32_t> m_count{1};
 };
 
-/// Handle of a shared value; null when made without a value. Equality is identity, as with std::shared_ptr.
+/// A default-constructed handle is null. As with std::shared_ptr, equality compares identity.
 template <class T>
 class Shared {
 public:

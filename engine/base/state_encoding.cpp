@@ -6,8 +6,8 @@ namespace qs {
 
 namespace {
 
-/// The 128-bit product, folded to 64 bits by XOR of its halves. The fingerprint's constants are odd, with about half of
-/// their bits set, so that a multiplication mixes well.
+/// Returns the XOR of the two halves of the 128-bit product. The fingerprint constants are odd and have about half of
+/// their bits set, so that multiplication mixes well.
 std::uint64_t foldedMultiply(std::uint64_t a, std::uint64_t b) {
     __extension__ using Wide = unsigned __int128;
     const Wide product = static_cast<Wide>(a) * b;

@@ -1,7 +1,6 @@
-// StateEncoding: the state of a state machine as a sequence of 64-bit words, for tools that compare states. If two
-// states have equal words, the machine behaves the same from either state on; each machine documents its exceptions
-// where it writes its words. Words are comparable only within one run of one build, so they are never written to a
-// file.
+// Encodes the state of a state machine as a sequence of 64-bit words, so that tools can compare states. Two states with
+// equal encodings behave identically from then on; each state machine documents any exceptions in its encoder.
+// Encodings are comparable only within one run of one build, so they are never written to a file.
 #pragma once
 
 #include <compare>
@@ -19,7 +18,7 @@ public:
     requires(std::is_integral_v<T> || std::is_enum_v<T>) void add(T value) {
         m_words.push_back(static_cast<std::uint64_t>(value));
     }
-    /// Adds an identifier: NodeId, Epoch, Zxid and the like.
+    /// Adds an identifier such as a NodeId, Epoch or Zxid.
     template <class Id>
     requires requires(const Id& id) { id.value; }
     void add(const Id& id) { add(id.value); }
@@ -29,7 +28,7 @@ public:
         add(first);
         add(second, rest...);
     }
-    /// Adds the length of a text and its bytes.
+    /// Adds the length of `text`, followed by its bytes.
     void addText(std::string_view text);
     void append(const StateEncoding& other) {
         m_words.insert(m_words.end(), other.m_words.begin(), other.m_words.end());
@@ -41,7 +40,7 @@ private:
     std::vector<std::uint64_t> m_words;
 };
 
-/// Hash of a sequence of words, in 128 bits: among 10^9 states two collide with a probability of about 10^-21.
+/// A 128-bit hash of a word sequence. Among 10^9 states, the probability of a collision is about 10^-21.
 struct Fingerprint {
     std::uint64_t high = 0;
     std::uint64_t low = 0;

@@ -1,14 +1,15 @@
-// Rules of a store without a leader (engine/protocols/eventual): how many servers take part in a request of a client,
-// and what becomes of concurrent writes. Source: DeCandia et al., "Dynamo" (SOSP'07), section 4.5.
+// Settings of the leaderless store (engine/protocols/eventual): read and write quorum sizes, and conflict resolution.
+// Source: DeCandia et al., "Dynamo" (SOSP'07), section 4.5.
 #pragma once
 
 namespace qs {
 
 struct StoreRules {
-    int readQuorum = 1;          ///< a read shows the newest version of so many servers, that of the client included
-    int writeQuorum = 1;         ///< a write is answered once so many servers have it on disk
-    bool keepsSiblings = false;  ///< concurrent writes of a znode stand beside each other; else the newest wins
-    /// Whether each server answers alone. Only then is it an AP store: available whatever is cut.
+    int readQuorum =
+        1;  ///< R: a read returns the newest version from this many servers, including the client's server.
+    int writeQuorum = 1;         ///< W: a write is acknowledged once this many servers have it on disk.
+    bool keepsSiblings = false;  ///< Keep concurrent writes as siblings instead of using last-writer-wins.
+    /// Whether each server responds without contacting the others. Only then is the store available in any partition.
     bool isAlwaysAvailable() const { return readQuorum == 1 && writeQuorum == 1; }
     bool operator==(const StoreRules&) const = default;
 };

@@ -10,8 +10,8 @@ namespace qs {
 
 namespace {
 
-/// Whether the places of the phrase are %1, %2 ... in this order. A text is then never longer than its phrases and
-/// parts.
+/// Whether each placeholder appears once, in ascending order. This guarantees that a text is never longer than its
+/// phrases and arguments combined.
 constexpr bool hasOrderedPlaceholders(Phrase phrase) {
     char next = '1';
     for (const char* c = englishTemplate(phrase); *c != 0; ++c)

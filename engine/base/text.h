@@ -1,5 +1,5 @@
-// A text that the program composes: its English words, and the phrase and the parts of which they were made. The window
-// says the same in its own language from phrase and parts, and never has to understand the English words.
+// A translatable message. It stores the English text together with the phrase and arguments that produced it, so that
+// the GUI can translate the message without parsing English.
 #pragma once
 
 #include <cstdint>
@@ -10,19 +10,19 @@
 
 namespace qs {
 
-/// Names a sentence, or a part of one, with its places %1, %2 ... phrases.h lists them all. Phrase{}: none.
+/// Identifies a message template with placeholders %1, %2 and so on. phrases.h lists them. Phrase{} means none.
 enum class Phrase : std::uint16_t;
 
 struct Text {
     std::string english;
-    Phrase phrase{};          ///< none: the words are the same in every language, such as a path, a name or a number
-    std::vector<Text> parts;  ///< one for each place of the phrase, in the order of their numbers
+    Phrase phrase{};          ///< None for untranslated text, such as a path, a name or a number.
+    std::vector<Text> parts;  ///< One argument per placeholder, in placeholder order.
 
     Text() = default;
     Text(std::string literal) : english(std::move(literal)) {}
     Text(std::string_view literal);
     Text(const char* literal);
-    /// Composes the English words. phrases.h has a shorter form, say(). Requires: a part for each place of the phrase.
+    /// Formats the English text. makeText() in phrases.h is a shorthand. Requires: one part per placeholder.
     Text(Phrase phraseId, std::vector<Text> arguments);
 
     // These are recursive, so inlining them would add much code wherever a Text or an Error is used.

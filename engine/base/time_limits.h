@@ -1,5 +1,5 @@
-// Time limits for elections and synchronization in one ensemble. Checks and campaigns use them to judge what takes too
-// long.
+// The election and synchronization timeouts of an ensemble. Checkers and fuzz campaigns derive their liveness bounds
+// from them.
 #pragma once
 
 #include "engine/base/virtual_time.h"
@@ -8,17 +8,17 @@ namespace qs {
 
 struct TimeLimits {
     VirtualTime tick = VirtualTime::ofMs(500);
-    int initLimit = 10;  ///< limit for discovery and synchronization, in ticks
-    int syncLimit = 4;   ///< longest silence of a leader or learner, in ticks
+    int initLimit = 10;  ///< The timeout for discovery and synchronization, in ticks.
+    int syncLimit = 4;   ///< The heartbeat timeout between a leader and a learner, in ticks.
     VirtualTime finalizeWait = VirtualTime::ofMs(200);
     VirtualTime maxNotificationInterval = VirtualTime::ofMs(60000);
-    /// Limit for all dials of a learner to its leader together, or for the disks of an election if these take longer.
+    /// The total time allowed for a learner's connection attempts, or for an election's disk I/O if that takes longer.
     VirtualTime connectTimeout = VirtualTime::ofMs(1000);
 
     VirtualTime initTimeout() const { return VirtualTime{tick.us * initLimit}; }
     VirtualTime syncTimeout() const { return VirtualTime{tick.us * syncLimit}; }
-    /// Longest time from the last fault to a leader that a quorum follows: one notification interval of a LOOKING
-    /// server, then three attempts (one that was under way, one on outdated votes, one that succeeds).
+    /// Returns the maximum time from the last fault until a quorum follows a leader. It allows one notification
+    /// interval and three attempts: one already in progress, one based on stale votes, and one that succeeds.
     VirtualTime electionBound() const {
         constexpr std::int64_t Attempts = 3;
         return maxNotificationInterval + VirtualTime{Attempts * (initTimeout() + finalizeWait + connectTimeout).us};

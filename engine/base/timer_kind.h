@@ -1,5 +1,5 @@
-// Timers of a replica, at most one of each kind at a time. They are defined in base because commands make timers fire
-// and traces name them.
+// The timers of a replica. At most one of each kind runs at a time. They are defined in base because both commands and
+// traces refer to them.
 #pragma once
 
 #include <cstdint>
@@ -9,19 +9,19 @@
 namespace qs {
 
 enum class TimerKind : std::uint8_t {
-    Notification,   ///< election: resend own vote
+    Notification,   ///< election: resend the current vote
     FinalizeWait,   ///< election: wait for a better vote
-    Init,           ///< leader and learner: time limit for discovery and synchronization
+    Init,           ///< leader and learner: timeout for discovery and synchronization
     LeaderTick,     ///< leader: ping learners, check the quorum
-    LeaderTimeout,  ///< learner: leader silent for syncLimit ticks, or for initLimit ticks since NEWLEADER
-    Redial,         ///< learner: try the leader's quorum port again
-    SessionTick,    ///< leader, and server in read-only mode: expire the sessions that are due
-    ContainerTick,  ///< leader: delete containers that lost their last child, and expired TTL znodes
-    ReadOnlyWait,   ///< server without a leader: begin to serve reads only
-    Retransmit,     ///< proposer, and server of the AP store: repeat the messages that have no answer
-    Backoff,        ///< proposer: begin the next ballot after a REJECT
-    Ask,            ///< learner: ask what is chosen, or tell those that lag
-    AntiEntropy,    ///< server of the AP store: tell the others the digest of its znodes
+    LeaderTimeout,  ///< learner: no message from the leader for syncLimit ticks (initLimit after NEWLEADER)
+    Redial,         ///< learner: reconnect to the leader's quorum port
+    SessionTick,    ///< leader or read-only server: expire sessions
+    ContainerTick,  ///< leader: delete empty containers and expired TTL znodes
+    ReadOnlyWait,   ///< server without a leader: enter read-only mode
+    Retransmit,     ///< proposer or AP store: retransmit unacknowledged messages
+    Backoff,        ///< proposer: start the next ballot after a REJECT
+    Ask,            ///< learner: query the chosen value, or send it to lagging nodes
+    AntiEntropy,    ///< AP store: send a digest of the local znodes to the other servers
 };
 inline constexpr TimerKind LastTimerKind = TimerKind::AntiEntropy;
 

@@ -4,7 +4,7 @@ namespace qs {
 
 namespace {
 
-/// Length in bytes of the character outside ASCII that begins with the byte `lead`; 0 if no character does.
+/// Returns the length of the multibyte sequence that starts with `lead`, or 0 if `lead` is not a valid lead byte.
 std::size_t sequenceLength(unsigned char lead) {
     if (lead >= 0xc2 && lead <= 0xdf) return 2;
     if (lead >= 0xe0 && lead <= 0xef) return 3;
@@ -12,7 +12,7 @@ std::size_t sequenceLength(unsigned char lead) {
     return 0;
 }
 
-/// Whether the second byte fits the first one. This excludes overlong forms, surrogates and values above U+10FFFF.
+/// Whether `second` may follow `lead`. This excludes overlong forms, surrogates and values above U+10FFFF.
 bool isValidSecondByte(unsigned char lead, unsigned char second) {
     switch (lead) {
         case 0xe0:
@@ -33,7 +33,7 @@ bool isValidSecondByte(unsigned char lead, unsigned char second) {
 std::optional<std::size_t> findInvalidUtf8(std::string_view text) {
     for (std::size_t i = 0; i < text.size();) {
         const auto lead = static_cast<unsigned char>(text[i]);
-        if (lead < 0x80) {  // nearly all of a saved run
+        if (lead < 0x80) {  // Fast path: saved runs are almost entirely ASCII.
             ++i;
             continue;
         }

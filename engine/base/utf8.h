@@ -1,4 +1,4 @@
-// Well-formed UTF-8, as the Unicode standard's table 3-7 defines it.
+// UTF-8 validation according to table 3-7 of the Unicode standard.
 #pragma once
 
 #include <cstddef>
@@ -7,7 +7,7 @@
 
 namespace qs {
 
-/// Offset of the first invalid byte sequence; nullopt if the whole text is well-formed UTF-8.
+/// Returns the offset of the first invalid byte sequence, or nullopt if the text is valid UTF-8.
 std::optional<std::size_t> findInvalidUtf8(std::string_view text);
 
 }  // namespace qs

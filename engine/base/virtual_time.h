@@ -1,5 +1,5 @@
-// VirtualTime: an instant or a duration in whole microseconds. In a simulated ensemble time is virtual and starts at 0;
-// a real server takes it from the monotonic clock.
+// A time point or duration in microseconds. In the simulator, time is virtual and starts at 0. A real server reads it
+// from the monotonic clock.
 #pragma once
 
 #include <compare>
@@ -24,9 +24,9 @@ struct VirtualTime {
 
 /// "12.345 s" or "-0.200 s", always with three decimals; "never" for never().
 std::string toString(VirtualTime t);
-/// Parses "3s", "2500ms" or "40us", up to 1000 days; nullopt for any other text.
+/// Parses a duration of up to 1000 days, such as "3s", "2500ms" or "40us". Returns nullopt for any other text.
 std::optional<VirtualTime> parseDuration(std::string_view text);
-/// Writes a duration as parseDuration() reads it, in the largest unit that is exact.
+/// Formats a duration for parseDuration(), using the largest unit that represents it exactly.
 std::string formatDuration(VirtualTime t);
 
 }  // namespace qs

@@ -18,9 +18,9 @@ namespace {
 using tree::ErrorCode;
 using tree::Perm;
 
-/// A write is judged once: by the identities that the client had when its server received the request, and by the ACLs
-/// after all earlier transactions, which the leader knew as committed or outstanding. A read is judged by the ACL at
-/// the zxid in its reply. What depends on the address of a client is not judged. Events are left to S-16.
+/// Checks each write once, against the identities that the client had when its server received the request, and the
+/// ACLs after all earlier transactions (committed or outstanding at the leader). Checks each read against the ACL at
+/// the zxid in its reply. Skips decisions that depend on the client's address. Watch events are covered by S-16.
 class AccessControl : public TreeChecker {
 public:
     explicit AccessControl(SharedTree tree)
@@ -52,7 +52,8 @@ public:
 
 private:
     struct Call {
-        /// Opcode. 0: the client used the xid again before the earlier write was committed, so neither write is judged.
+        /// The opcode, or 0 if the client reused the xid before the earlier write was committed. Neither write is
+        /// checked then.
         std::int32_t code = 0;
         std::string path;
         IdentityHashes identities;
@@ -100,7 +101,8 @@ private:
         return std::nullopt;
     }
 
-    /// Judges the parts of a multi, except those that depend on the ACL of a znode created earlier in the same multi.
+    /// Checks the operations of a multi, except those that depend on the ACL of a znode created earlier in the same
+    /// multi.
     void checkParts(const trace::Record& r, const tree::Txn& txn, const tree::MultiTxn& multi,
                     const IdentityHashes& identities) {
         std::set<std::string> created;
@@ -121,7 +123,7 @@ private:
         }
     }
 
-    /// `done`: true if the write took effect, false if it was refused with NoAuth.
+    /// `succeeded` is true if the write took effect, and false if it was rejected with NoAuth.
     void verify(const trace::Record& r, const tree::Txn& txn, const RequiredPermission& required,
                 const IdentityHashes& identities, bool succeeded) {
         const CommittedTree::Node* node = m_tree->find(required.path, CommittedTree::before(txn.zxid));

@@ -6,8 +6,8 @@ namespace qs::check {
 
 namespace {
 
-/// Requires this order of every voter: the initial history of an epoch becomes durable, then currentEpoch, and then the
-/// voter acknowledges NEWLEADER. Each later proposal must be durable before the voter acknowledges it.
+/// Every voter must persist an epoch's initial history, then persist currentEpoch, and only then acknowledge NEWLEADER.
+/// Each later proposal must be durable before the voter acknowledges it.
 class AckImpliesDurable : public LogChecker {
 public:
     explicit AckImpliesDurable(const Membership& membership)
@@ -31,10 +31,10 @@ public:
     }
 
 private:
-    /// Reports a transaction of an earlier epoch that becomes durable after currentEpoch: until then the node could
-    /// have won an election by currentEpoch without the whole history with which that epoch began (ZOOKEEPER-4643). Two
-    /// cases are legal: acceptedEpoch is above currentEpoch, so a leader of a later epoch may send older transactions
-    /// that the node lacks; or the node is in m_diskLost.
+    /// Reports a transaction from an earlier epoch that becomes durable after currentEpoch. In between, the node could
+    /// have won an election with that currentEpoch but an incomplete history (ZOOKEEPER-4643). There are two legal
+    /// cases. If acceptedEpoch is above currentEpoch, a newer leader may be sending older transactions that the node
+    /// lacks. Or the node may be in m_diskLost.
     void onPersisted(const trace::Record& r, const trace::Persisted& e) {
         if (e.what != trace::DurableKind::Txn) return;
         const DurableLogs::Log& disk = m_disks->of(r.node);
@@ -59,8 +59,7 @@ private:
     }
 
     Membership m_membership;
-    /// Nodes whose disk lost its history in a fault outside the model, until they have synchronised with a leader
-    /// again.
+    /// Nodes that lost their history in a fault outside the fault model and have not resynchronized with a leader yet.
     NodeSet m_diskLost;
 };
 

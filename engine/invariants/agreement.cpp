@@ -8,9 +8,9 @@ namespace qs::check {
 
 namespace {
 
-/// Keeps the longest list of transactions that any node delivered. The list of every node must be a prefix of this
-/// list, or extend it; then of any two lists one is a prefix of the other. The transactions that a node has applied
-/// count as delivered once the node serves. Equal TxnRefs mean equal contents, not only equal zxids.
+/// Stores the longest sequence of transactions that any node has delivered. Every node's sequence must be a prefix or
+/// an extension of it, which implies that any two sequences are prefix-related. Applied transactions count as delivered
+/// once the node is serving. Equal TxnRefs imply equal contents, not just equal zxids.
 class Agreement : public Checker {
 public:
     Agreement()
@@ -37,12 +37,12 @@ public:
 private:
     struct Delivered {
         TxnList list;             ///< applied transactions, in order
-        std::size_t checked = 0;  ///< number of transactions at the start of `list` that were compared with m_order
+        std::size_t checked = 0;  ///< length of the prefix of `list` that has been compared with m_order
         bool serving = false;
-        bool diverged = false;  ///< a difference was reported; nothing more is reported for this list
+        bool diverged = false;  ///< a violation was reported, so further ones are suppressed
     };
 
-    /// Makes the history that ends with `end` the list of the node.
+    /// Replaces the node's sequence with the history that ends at `end`.
     static void replace(Delivered& d, trace::TxnRef end, const trace::Tables& tables) {
         d.list = TxnList::historyOf(end, tables);
         d.checked = 0;
@@ -67,7 +67,7 @@ private:
         return toString(tables.zxid(ref)) + " " + txnName(ref, tables);
     }
 
-    TxnList m_order;  ///< longest list that any node delivered
+    TxnList m_order;  ///< the longest sequence that any node has delivered
     std::map<NodeId, Delivered> m_nodes;
 };
 

@@ -132,10 +132,10 @@ std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings
             break;
         case Protocol::Paxos:
             addPaxosCheckers(setting, out);
-            return out;  // without clients of ZooKeeper
+            return out;  // Paxos has no ZooKeeper clients.
         case Protocol::Eventual:
             addStoreCheckers(setting, out);
-            return out;  // its clients are not promised what ZooKeeper promises
+            return out;  // The AP store does not provide ZooKeeper's guarantees.
     }
     addServiceCheckers(shared.tree, out);
     for (const auto& check : out)
@@ -204,7 +204,7 @@ void Suite::observe(trace::Batch& batch, const trace::Tables& tables) {
             batch.violations.push_back(std::move(violation));
         }
     }
-    // The earliest violation comes first. Findings of the same record stay in the order of the checks.
+    // Sort by record. Violations of the same record stay in checker order.
     std::stable_sort(batch.violations.begin(), batch.violations.end(),
                      [](const trace::Violation& a, const trace::Violation& b) { return a.record < b.record; });
     batch.checkers = statuses();

@@ -1,6 +1,6 @@
-// Checks read the trace and report violations of a property; they never influence the ensemble. They keep their own
-// ghost state, so the replicas need none. Each check counts how often its premise was true, so that a check that had
-// nothing to judge reports "not exercised", not "holds". Source: verification.md 2; Zab, DSN'11, section III.
+// Checkers read the trace and report invariant violations. They never affect the ensemble, and they maintain their own
+// ghost state, so the replicas need none. Each checker counts how often its premise was true, so that a vacuously true
+// invariant is reported as "not exercised" rather than "holds". Source: verification.md 2; Zab, DSN'11, section III.
 #pragma once
 
 #include <array>
@@ -18,9 +18,9 @@ namespace qs::check {
 class CommittedTree;
 class DurableLogs;
 
-/// Ghost state that the checks of one Suite share, because building it is most of their work.
+/// Ghost state that the checkers of one Suite share, because building it accounts for most of their work.
 struct SharedState {
-    /// The state before the first record.
+    /// Creates the initial state.
     explicit SharedState(const trace::EnsembleSettings& setting);
     SharedState copy() const;
 
@@ -28,30 +28,30 @@ struct SharedState {
     std::shared_ptr<DurableLogs> logs;
 };
 
-/// The transaction for the text of a finding, in the names of the protocol, which are the same in every language:
-/// "create /a", "setData /a", "closeSession".
+/// Describes a transaction for a violation message, using untranslated protocol names such as "create /a", "setData /a"
+/// or "closeSession".
 std::string txnName(const tree::TxnBody& body);
-/// The same for the transaction that `txn` names; "txn" if the tables have forgotten it.
+/// Describes the transaction that `txn` refers to. Returns "txn" if it has been evicted from the tables.
 std::string txnName(trace::TxnRef txn, const trace::Tables& tables);
 
 class Checker {
 public:
     virtual ~Checker() = default;
-    /// Judges one record. The caller may leave out records whose event type is not in kinds().
+    /// Checks one record. The caller may skip records whose event type is not in kinds().
     virtual void observe(const trace::Record& record, const trace::Tables& tables) = 0;
     /// Implemented by makeChecker().
     virtual std::unique_ptr<Checker> clone() const = 0;
-    /// Sets the ghost state that this check shares with other checks of its Suite; does nothing in a check that uses
-    /// none of it. Every clone needs this call: until then the clone shares the state of its original.
+    /// Sets the ghost state that is shared within the Suite. Does nothing for a checker that does not use it. Must be
+    /// called on every clone, which otherwise shares the original's state.
     virtual void setSharedState(const SharedState&) {}
     const trace::CheckerStatus& status() const { return m_status; }
     const trace::EventTypeSet& kinds() const { return m_kinds; }
-    /// Findings since the last call.
+    /// Returns the violations found since the previous call.
     std::vector<trace::Violation> takeViolations();
 
 protected:
-    /// Requires: the texts are literals in the call, because CheckerStatus keeps only views of them, and
-    /// tests/tidy/translations.py reads them there.
+    /// The strings must be literals at the call site, because CheckerStatus stores only views and
+    /// tests/tidy/translations.py extracts them from there.
     Checker(std::string_view id, std::string_view name, std::string_view description,
             const trace::EventTypeSet& kinds = trace::EventTypeSet::all());
     void evaluated(bool premise);
@@ -63,7 +63,7 @@ private:
     std::vector<trace::Violation> m_violations;
 };
 
-/// Creates a check of type C, and adds the implementation of clone() to it.
+/// Creates a checker of type C with a generated clone() implementation.
 template <class C, class... Arguments>
 std::unique_ptr<Checker> makeChecker(Arguments&&... arguments) {
     struct Cloneable final : C {
@@ -73,31 +73,31 @@ std::unique_ptr<Checker> makeChecker(Arguments&&... arguments) {
     return std::unique_ptr<Checker>(new Cloneable(std::forward<Arguments>(arguments)...));
 }
 
-/// The checks for an ensemble with this setting, in the order of their ids: those of its protocol, then those of the
-/// service, which judge every protocol that tells Committed, Applied, and the calls and answers of clients.
+/// Creates the checkers for an ensemble, ordered by ID. The protocol checkers come first. They are followed by the
+/// service checkers, which work with any protocol that records Committed, Applied, and client requests and responses.
 std::vector<std::unique_ptr<Checker>> makeCheckers(const trace::EnsembleSettings& setting, const SharedState& shared);
 
-/// The checks of a protocol in an ensemble of three, before they have judged anything.
+/// Returns the initial statuses of a protocol's checkers for a three-node ensemble.
 std::vector<trace::CheckerStatus> initialStatuses(Protocol protocol);
 
-/// Several checks, applied to the trace of one ensemble.
+/// A set of checkers applied to one ensemble's trace.
 class Suite {
 public:
-    /// With the checks of makeCheckers().
+    /// Uses the checkers from makeCheckers().
     explicit Suite(const trace::EnsembleSettings& setting);
     Suite(const Suite& other);
     Suite(Suite&&) = default;
     Suite& operator=(Suite&&) = default;
 
-    /// Passes the records of the batch to the checks, in order, and fills Batch::findings and Batch::checks. A finding
-    /// after a fault outside the model (verification.md 3) says so in its text. Once isPartial() is true, no record is
-    /// judged.
+    /// Passes the batch's records to the checkers in order, and stores the violations and statuses in the batch. A
+    /// violation that follows a fault outside the fault model (verification.md 3) says so in its message. No records
+    /// are checked once isPartial() is true.
     void observe(trace::Batch& batch, const trace::Tables& tables);
-    /// Status of every check. If isPartial() is true, CheckerStatus::evaluated and CheckerStatus::premiseTrue are 0;
-    /// violations found earlier are kept.
+    /// Returns the status of every checker. If isPartial() is true, CheckerStatus::evaluated and
+    /// CheckerStatus::premiseTrue are 0, but earlier violations are retained.
     std::vector<trace::CheckerStatus> statuses() const;
-    /// True if the trace lacks the first part of the ensemble's history: the trace began later, and a node had that
-    /// part only as a snapshot.
+    /// Returns true if the trace is missing the beginning of the ensemble's history. This happens if tracing started
+    /// later and a node has that part only as a snapshot.
     bool isPartial() const { return m_partial; }
     std::uint64_t violations() const;
 
@@ -108,12 +108,11 @@ private:
     SharedState m_shared;
     OldestServed m_served;
     std::vector<std::unique_ptr<Checker>> m_checkers;
-    /// The checks that read each event type, as indices in m_checkers. The array index is that of the type in
-    /// trace::Event.
+    /// For each event type in trace::Event, the indices of the checkers that observe it.
     std::array<std::vector<std::size_t>, trace::EventTypeSet::Count> m_observers;
     bool m_partial = false;             ///< see isPartial()
-    Text m_outOfModelFault;             ///< description of the first fault outside the model; empty: none so far
-    std::uint64_t m_outOfModelSeq = 0;  ///< seq of the record of the first fault outside the model; unused before it
+    Text m_outOfModelFault;             ///< describes the first fault outside the fault model, if any
+    std::uint64_t m_outOfModelSeq = 0;  ///< sequence number of that fault's record
 };
 
 }  // namespace qs::check

@@ -20,7 +20,7 @@ public:
             m_initial[established->epoch] = established->txn;
         } else if (const auto* serving = trace::as<trace::ServingStarted>(r)) {
             const auto initial = m_initial.find(serving->epoch);
-            if (initial == m_initial.end()) return;  // Z-19 reports service in an epoch that is not established
+            if (initial == m_initial.end()) return;  // Z-19 reports serving in an epoch that is not established.
             evaluated(static_cast<bool>(initial->second));
             if (isPrefix(initial->second, serving->txn, tables)) return;
             violated(r, makeText<Phrase::ServesWithoutHistory>(r.node, serving->epoch, serving->zxid,

@@ -9,9 +9,9 @@ namespace qs::check {
 
 namespace {
 
-/// One case of removing a committed transaction is legal: the leader chooses TRUNC or SNAP for a learner while the
-/// transaction is uncommitted, and commits the transaction before the learner has removed it from its disk. A quorum
-/// must then hold the transaction without the learner's copy; the leader sends the learner a new one.
+/// Removing a committed transaction is legal in one case: the leader chooses TRUNC or SNAP for a learner while the
+/// transaction is uncommitted, and commits it before the learner removes it from disk. A quorum must then have the
+/// transaction without that learner, and the leader resends it.
 class CommitDurability : public LogChecker {
 public:
     explicit CommitDurability(const Membership& membership)
@@ -52,9 +52,8 @@ private:
 
     Membership m_membership;
     CommittedOrder m_order;
-    TxnList m_committed;  ///< the committed transactions, in their order
-    std::map<NodeId, std::size_t>
-        m_committedAtSync;  ///< size of m_committed at the last SyncChosen record for the node
+    TxnList m_committed;                              ///< in commit order
+    std::map<NodeId, std::size_t> m_committedAtSync;  ///< size of m_committed at each node's last SyncChosen record
 };
 
 }  // namespace

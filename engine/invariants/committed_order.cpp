@@ -11,7 +11,7 @@ const std::vector<trace::TxnRef>& CommittedOrder::advance(const trace::Record& r
     if (const auto* established = trace::as<trace::EpochEstablished>(record)) end = established->txn;
     if (!end) return m_newlyCommitted;
     for (trace::TxnRef at = end; at != m_tail; at = tables.previous(at)) {
-        if (!at) {  // the history does not continue the committed order
+        if (!at) {  // The history does not extend the committed order.
             m_newlyCommitted.clear();
             return m_newlyCommitted;
         }

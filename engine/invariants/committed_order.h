@@ -1,6 +1,6 @@
-// The transactions in the order in which the ensemble committed them: by decisions of leaders, and as initial histories
-// of epochs. Ghost state for the checks. A history that does not continue this order is ignored here; the check Z-08
-// judges whether it contradicts the order. Source: verification.md 2, the committed list C.
+// Ghost state: the transactions in commit order, from leaders' commit decisions and from the initial histories of
+// epochs. A history that does not extend this order is ignored here; Z-08 checks whether it contradicts the order.
+// Source: verification.md 2, the committed list C.
 #pragma once
 
 #include <vector>
@@ -13,7 +13,7 @@ namespace qs::check {
 class CommittedOrder {
 public:
     static trace::EventTypeSet kinds() { return trace::EventTypeSet::of<trace::Committed, trace::EpochEstablished>(); }
-    /// The transactions that `record` commits for the first time, oldest first; empty for most records.
+    /// Returns the transactions that `record` commits for the first time, oldest first. Empty for most records.
     const std::vector<trace::TxnRef>& advance(const trace::Record& record, const trace::Tables& tables);
 
 private:

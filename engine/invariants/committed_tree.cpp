@@ -69,9 +69,9 @@ void CommittedTree::commit(trace::TxnRef ref, const tree::Txn& txn, std::uint64_
     m_steps.push_back(step);
 }
 
-// --- Looking back --------------------------------------------------------------------------------------------------
+// --- History queries
 
-/// Number of transactions in m_steps with a lower zxid.
+/// Returns the number of transactions in m_steps with a lower zxid.
 std::size_t CommittedTree::stepsBefore(Zxid zxid) const {
     return partitionPoint(m_steps.size(), [&](std::size_t i) { return m_steps[i].zxid < zxid; });
 }
@@ -124,7 +124,7 @@ std::vector<const CommittedTree::Node*> CommittedTree::between(std::string_view 
     return out;
 }
 
-// --- Going on ------------------------------------------------------------------------------------------------------
+// --- Applying transactions
 
 const CommittedTree::Node* CommittedTree::current(std::string_view path) const {
     const Versions* versions = m_paths.find(path);
@@ -171,7 +171,8 @@ void CommittedTree::create(const tree::Txn& txn, const tree::CreateTxn& b, Step&
         Node next = *parent;
         next.znode.cversion = increment(next.znode.cversion);
         if (b.parentCversion != next.znode.cversion) step.versionsValid = false;
-        next.znode.cversion = b.parentCversion;  // so that a wrong version is reported only once
+        // Adopt the transaction's value, so that a wrong version is reported only once.
+        next.znode.cversion = b.parentCversion;
         next.znode.pzxid = txn.zxid;
         if (!current(b.path)) {
             ++next.znode.childCount;

@@ -1,8 +1,7 @@
-// The znode tree that results from the committed transactions, with its state at every zxid. Ghost state for the
-// checks: it applies transactions with code of its own, not with tree::Tree::apply(). From the engine's tree it takes
-// only values and functions of values, such as Znode, statOf() and digestOf(). It counts versions itself and compares
-// them with those that the transactions carry. Source: verification.md 4d, zxid witness; ZooKeeper 3.8.6 DataTree for
-// the rules of the versions.
+// Ghost state: the znode tree that results from the committed transactions, with its state at every zxid. It applies
+// transactions independently of tree::Tree::apply(), and reuses only value types and pure functions such as Znode,
+// statOf() and digestOf(). It computes versions itself and compares them with those in the transactions. Source:
+// verification.md 4d, zxid witness; ZooKeeper 3.8.6 DataTree for the version rules.
 #pragma once
 
 #include <algorithm>
@@ -29,42 +28,42 @@ public:
     struct Step {
         trace::TxnRef txn;
         Zxid zxid;
-        std::uint64_t record = 0;   ///< seq of the record that committed the transaction
+        std::uint64_t record = 0;   ///< sequence number of the record that committed the transaction
         std::uint64_t digest = 0;   ///< digest of the tree after the transaction
-        std::uint64_t results = 0;  ///< hash of the results of a multi's parts; 0: no multi
-        bool versionsValid = true;  ///< each version that the transaction carries is one above the znode's last version
+        std::uint64_t results = 0;  ///< hash of a multi's results, or 0 for other transactions
+        bool versionsValid = true;  ///< each version in the transaction is the znode's previous version plus one
     };
 
     static trace::EventTypeSet kinds() { return CommittedOrder::kinds(); }
 
-    /// `firstSequence`: number of the first sequential znode under "/".
+    /// `firstSequence` is the number of the first sequential znode under "/".
     explicit CommittedTree(std::int32_t firstSequence);
-    /// Applies the transactions that `record` commits. A second call with the same record does nothing, so several
-    /// checks may share one tree.
+    /// Applies the transactions that `record` commits. Repeated calls with the same record do nothing, so several
+    /// checkers can share one tree.
     void advance(const trace::Record& record, const trace::Tables& tables);
 
-    /// Forgets states that no server can show any more: those before the transaction `served`, unless one of the newest
-    /// MinSteps transactions led to them. `served`: the lowest zxid at which a server stands that has clients.
+    /// Discards the states before `served`, which no server can return anymore, but keeps at least the latest MinSteps
+    /// transactions. `served` is the lowest last-applied zxid of any serving server.
     void pruneBefore(Zxid served);
     static constexpr std::size_t MinSteps = 4'096;
 
-    /// Calls f(step) for each committed transaction from number `from` on, in their order, until f returns false.
-    /// Returns the number of the one at which it stopped. The first transaction of all has the number 0; those that are
-    /// forgotten are left out.
+    /// Calls f(step) for each committed transaction in order, starting at index `from`, until f returns false. Returns
+    /// the index at which it stopped. Indices start at 0 with the very first transaction, and pruned transactions are
+    /// skipped.
     template <class F>
     std::size_t forEachFrom(std::size_t from, F&& f) const {
         for (from = std::max(from, m_prunedSteps); from < m_prunedSteps + m_steps.size(); ++from)
             if (!f(m_steps[from - m_prunedSteps])) break;
         return from;
     }
-    /// The step with exactly that zxid; null: no transaction with that zxid is committed.
+    /// Returns the step with exactly this zxid, or null if no such transaction is committed.
     const Step* step(Zxid zxid) const;
-    /// The step of that transaction; null: it is not committed.
+    /// Returns the transaction's step, or null if it is not committed.
     const Step* step(trace::TxnRef txn, const trace::Tables& tables) const;
-    /// The znode after all transactions up to `zxid`; null: it did not exist.
+    /// Returns the znode's state as of `zxid`, or null if it did not exist.
     const Node* find(std::string_view path, Zxid zxid) const;
-    /// The states that transactions above `from` and up to `to` gave the znode, oldest first. A deletion gives a state
-    /// whose `exists` is false.
+    /// Returns the znode's states after each change in the range (from, to], oldest first. A deletion yields a state
+    /// with `exists` set to false.
     std::vector<const Node*> between(std::string_view path, Zxid from, Zxid to) const;
 
     static Zxid before(Zxid zxid) { return Zxid{zxid.value == 0 ? 0 : zxid.value - 1}; }
@@ -91,11 +90,11 @@ private:
     std::size_t stepsBefore(Zxid zxid) const;
 
     CommittedOrder m_order;
-    std::uint64_t m_seen = 0;  ///< seq of the last record passed to advance()
+    std::uint64_t m_seen = 0;  ///< sequence number of the last record passed to advance()
     PersistentVector<Step> m_steps;
-    std::size_t m_prunedSteps = 0;  ///< number of transactions that pruneBefore() has forgotten
-    Zxid m_oldest;                  ///< the last of them; states from there on are known
-    /// Deleted znodes whose versions are still known, each with the zxid of its deletion.
+    std::size_t m_prunedSteps = 0;
+    Zxid m_oldest;  ///< zxid of the last pruned transaction; all later states are known
+    /// Deleted znodes whose versions are still stored, with the zxid of each deletion.
     PersistentVector<std::pair<Zxid, std::string>> m_removed;
     PersistentMap<std::string, Versions> m_paths;
     PersistentMap<std::pair<SessionId, std::string>, bool> m_ephemerals;

@@ -11,8 +11,8 @@ namespace qs::check {
 
 namespace {
 
-/// A read may show an old state: the one at the zxid in its reply. This zxid must not be below that of an earlier reply
-/// on the same connection. S-02 compares the connections of a session, and S-18 judges refusals with NoAuth.
+/// A read may be stale, but must return the state at the zxid in its reply. That zxid must not be lower than in an
+/// earlier reply on the same connection. S-02 compares the connections of a session, and S-18 checks NoAuth errors.
 class ConsistentPrefixReads : public TreeChecker {
 public:
     explicit ConsistentPrefixReads(SharedTree tree)
@@ -41,8 +41,8 @@ public:
 
 private:
     struct Connection {
-        std::map<std::int32_t, std::string> read;  ///< paths of the reads without an answer, by xid
-        std::map<std::int32_t, Zxid> syncs;  ///< by xid of a sync without an answer, m_committed when it was called
+        std::map<std::int32_t, std::string> read;  ///< paths of outstanding reads, by xid
+        std::map<std::int32_t, Zxid> syncs;        ///< m_committed at the time of each outstanding sync, by xid
         Zxid last;
     };
 
@@ -59,7 +59,7 @@ private:
         if (read != c.read.end() && reads(response.opcode)) {
             const std::string path = std::move(read->second);
             c.read.erase(read);
-            // A server may refuse an invalid path before it reads any znode.
+            // A server may reject an invalid path before it reads any znode.
             const bool refused = tree::validatePath(path) && response.error != tree::ErrorCode::Ok;
             const bool readsZnode = response.error != tree::ErrorCode::NoAuth && !refused;
             if (readsZnode && !isSystem(path)) checkRead(r, response, path, c.last);
@@ -69,7 +69,7 @@ private:
         c.last = std::max(c.last, response.zxid);
     }
 
-    /// A server that follows a deposed leader cannot know what a later one has committed.
+    /// A server that follows a deposed leader cannot know what a newer leader has committed.
     void checkSync(const trace::Record& r, Zxid reached, Zxid committed) {
         const bool sameLeader = reached.epoch() == committed.epoch();
         evaluated(sameLeader);

@@ -1,5 +1,5 @@
-// The durable state of every node, built from its Persisted records: the log, acceptedEpoch and currentEpoch. Ghost
-// state for the checks; a crash does not change it. Source: verification.md 2, Dur.
+// Ghost state: each node's durable log, acceptedEpoch and currentEpoch, built from its Persisted records. A crash does
+// not change it. Source: verification.md 2, Dur.
 #pragma once
 
 #include <map>
@@ -14,39 +14,39 @@ class DurableLogs {
 public:
     struct Log {
         TxnList txns;  ///< transactions in zxid order
-        /// Number of transactions, from the start of `txns`, that form a history: each follows its predecessor in the
-        /// log of the leader that proposed it. Transactions after a hole or a wrong predecessor are on disk, but do not
-        /// count as a copy of a history.
+        /// Length of the prefix of `txns` that forms a valid history, in which each transaction follows its predecessor
+        /// in the proposing leader's log. Transactions after a gap or a wrong predecessor are on disk but do not count
+        /// as replicated.
         std::size_t validLength = 0;
         Epoch acceptedEpoch;
         Epoch currentEpoch;
     };
 
-    /// A log as it was before a record changed it.
+    /// A log's state before a record changed it.
     struct PreviousState {
         std::size_t length = 0;  ///< number of transactions
         std::size_t validLength = 0;
         Epoch acceptedEpoch;
         Epoch currentEpoch;
-        TxnList txns;  ///< the transactions, before a truncation or a snapshot only; else empty
+        TxnList txns;  ///< set only before a truncation or a snapshot
     };
 
     static trace::EventTypeSet kinds() { return trace::EventTypeSet::of<trace::DiskLost, trace::Persisted>(); }
-    /// Applies one record; returns true if it is one of kinds(). After a DiskLost the disk counts as empty. A second
-    /// call with the same record changes nothing, so several checks may share the logs.
+    /// Applies one record, and returns true if its type is in kinds(). After DiskLost, the disk counts as empty.
+    /// Repeated calls with the same record change nothing, so several checkers can share the logs.
     bool observe(const trace::Record& record, const trace::Tables& tables);
-    /// The log of `node`; empty if the node has written nothing.
+    /// Returns the node's log, which is empty if the node has written nothing.
     const Log& of(NodeId node) const;
-    /// The log that the last record of kinds() changed, before that record.
+    /// Returns the previous state of the log that the last relevant record changed.
     const PreviousState& before() const { return m_before; }
     bool holds(NodeId node, trace::TxnRef txn, const trace::Tables& tables) const;
-    /// The transaction with that zxid among the first Log::sound ones of the node's log; 0: there is none.
+    /// Returns the transaction with this zxid in the valid prefix of the node's log, or a null reference.
     trace::TxnRef find(NodeId node, Zxid zxid, const trace::Tables& tables) const;
 
 private:
     std::map<NodeId, Log> m_logs;
     PreviousState m_before;
-    std::uint64_t m_seen = 0;  ///< seq of the last record of kinds()
+    std::uint64_t m_seen = 0;  ///< sequence number of the last relevant record
 };
 
 }  // namespace qs::check

@@ -1,5 +1,4 @@
-// The versions of znodes that each server of the AP store has on disk, from the records of the disks: the ghost state
-// of the checks of the AP store.
+// Ghost state for the AP store checkers: the znode versions on each server's disk, built from the disk records.
 #pragma once
 
 #include <map>
@@ -28,13 +27,13 @@ public:
             return {timeMs, zxid.counter(), zxid.epoch().value};
         }
     };
-    /// By time stamp, the newest last. More than one are siblings.
+    /// Sorted by timestamp, newest last. Multiple entries are siblings.
     using Versions = std::vector<Version>;
     struct Server {
-        std::map<std::string, Versions, std::less<>> znodes;  ///< by path; none is empty
-        std::map<std::string, Version, std::less<>> purged;   ///< deletions that the server has forgotten
+        std::map<std::string, Versions, std::less<>> znodes;  ///< by path; no entry is empty
+        std::map<std::string, Version, std::less<>> purged;   ///< tombstones that the server has purged
         std::uint64_t digest = 0;                             ///< sum of the hashes in `znodes`
-        std::uint64_t live = 0;                               ///< the same without deletions
+        std::uint64_t live = 0;                               ///< the same sum without tombstones
     };
 
     static Version versionOf(trace::TxnRef txn, const trace::Tables& tables);
@@ -44,14 +43,14 @@ public:
     void observe(const trace::Record& r, const trace::Tables& tables);
 
     const Server& of(NodeId node) const;
-    /// The versions of the znode that the server has on disk; may be empty.
+    /// Returns the znode's versions on the server's disk, which may be none.
     const Versions& versions(NodeId node, std::string_view path) const;
-    /// The newest of them; null: none.
+    /// Returns the newest version, or null if there is none.
     const Version* find(NodeId node, std::string_view path) const;
-    /// The deletion of the znode that the server has forgotten; null: none.
+    /// Returns the znode's tombstone that the server has purged, or null if there is none.
     const Version* purged(NodeId node, std::string_view path) const;
 
-    /// Whether a server has this version of the znode.
+    /// Returns true if any server has this version of the znode.
     bool isAnywhere(std::string_view path, Zxid version) const;
 
 private:

@@ -50,16 +50,17 @@ private:
         Role state = Role::Looking;
     };
     struct Node {
-        /// Newest vote of each peer while it was LOOKING, received in this election. A peer may also be in `settled`.
+        /// The latest vote received in this election from each LOOKING peer. A peer may also appear in `settled`.
         std::map<NodeId, ReceivedVote> looking;
-        std::map<NodeId, ReceivedVote>
-            settled;                       ///< last vote of each peer while it had a leader, received in this election
-        std::set<std::uint32_t> joinable;  ///< rounds in votes of peers with a leader, received in this election
+        /// The latest vote received in this election from each peer that has a leader.
+        std::map<NodeId, ReceivedVote> settled;
+        std::set<std::uint32_t> joinable;        ///< rounds of the votes in `settled`
         std::set<std::uint32_t> joinableBefore;  ///< `joinable` of the previous election
         ReceivedVote own;
         std::uint32_t round = 0;
-        bool hasVoted = false;                              ///< the node has voted in this election
-        VirtualTime leaderDeadline = VirtualTime::never();  ///< time limit for the elected node to lead; never(): none
+        bool hasVoted = false;  ///< the node has voted in this election
+        /// Deadline for the elected node to start leading, or never()
+        VirtualTime leaderDeadline = VirtualTime::never();
         bool frozen = false;
         bool slow = false;
         bool wrongClock = false;
@@ -120,8 +121,8 @@ private:
         }
     }
 
-    /// Judges a node that has begun to lead. It needs a quorum of votes that name it with the same epoch; votes of
-    /// LOOKING peers and of peers that already have a leader count together.
+    /// Checks a node that has started to lead. It needs a quorum of votes for it with the same epoch. Votes from
+    /// LOOKING peers and from peers that already have a leader both count.
     void onWon(const trace::Record& r, const Node& node) {
         evaluated(true);
         NodeSet best;
@@ -152,8 +153,8 @@ private:
         violated(r, makeText<Phrase::WaitsForLeaderTooLong>(r.node, m_limits.initTimeout()));
     }
 
-    /// Notes faults that exempt a node from the time limit initLimit: the node is frozen or slow, has a wrong clock, or
-    /// its timers are held. When the node is killed, its votes and a freeze are forgotten; the other faults stay.
+    /// Tracks the faults that exempt a node from initLimit: being frozen or slow, clock drift, or held timers. A crash
+    /// clears the node's votes and its freeze, but not the other faults.
     void trackFaults(const trace::Record& r, Node& node) {
         if (trace::as<trace::NodeFrozen>(r)) node.frozen = true;
         if (trace::as<trace::NodeThawed>(r)) node.frozen = false;
@@ -172,7 +173,7 @@ private:
     Membership m_membership;
     TimeLimits m_limits;
     std::map<NodeId, Node> m_nodes;
-    std::map<std::uint64_t, ReceivedVote> m_inFlight;  ///< votes in flight, by the seq of their MessageSent record
+    std::map<std::uint64_t, ReceivedVote> m_inFlight;  ///< keyed by the sequence number of the MessageSent record
 };
 
 }  // namespace

@@ -10,7 +10,7 @@ namespace qs::check {
 
 namespace {
 
-/// Derives the ephemerals of each session from the committed transactions, without the engine's tree.
+/// Derives each session's ephemeral znodes from the committed transactions, independently of the engine's tree.
 class EphemeralsEndWithSession : public TreeChecker {
 public:
     explicit EphemeralsEndWithSession(SharedTree tree)

@@ -11,10 +11,9 @@ namespace qs::check {
 
 namespace {
 
-/// Finds leaks like CVE-2024-23944, where events tell a client the paths of znodes that the client may not read. The
-/// client needs READ on the znode that the event names, by the ACL before the change or by the ACL after it. An event
-/// about a znode that existed neither before nor after the change is not judged: setWatches sends such events for
-/// znodes that are gone.
+/// Detects leaks like CVE-2024-23944, in which watch events reveal the paths of znodes that the client may not read.
+/// The client needs READ permission on the event's znode, either before or after the change. Events for a znode that
+/// existed neither before nor after the change are skipped, because setWatches sends such events for deleted znodes.
 class EventsNeedRead : public TreeChecker {
 public:
     explicit EventsNeedRead(SharedTree tree)
@@ -57,7 +56,7 @@ private:
     }
 
     ConnectionIdentities m_identities;
-    std::map<NodeId, Zxid> m_lastApplied;  ///< zxid of the last transaction in the tree of each node
+    std::map<NodeId, Zxid> m_lastApplied;
     ReadOnlyServers m_readOnly;
 };
 

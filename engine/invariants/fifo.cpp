@@ -10,8 +10,8 @@ namespace qs::check {
 
 namespace {
 
-/// Judges quorum connections only. On the election channel a newer vote replaces an older one, and loss and repetition
-/// are legal.
+/// Checks only quorum connections. On the election channel, a newer vote replaces an older one, and loss and
+/// duplication are legal.
 class Fifo : public Checker {
 public:
     Fifo()
@@ -39,8 +39,7 @@ public:
     }
 
 private:
-    using Direction =
-        std::pair<std::uint32_t, NodeId>;  ///< one direction of a connection: the connection and the sender
+    using Direction = std::pair<std::uint32_t, NodeId>;  ///< a connection and the sending node
 
     void onReceived(const trace::Record& r, const trace::MessageReceived& e) {
         evaluated(true);
@@ -69,7 +68,7 @@ private:
     void onDropped(const trace::Record& r, const trace::MessageDropped& e) {
         const auto known = m_connections.find(e.sent);
         if (known == m_connections.end()) return;
-        // The record's node is the sender only for Lost. Otherwise the sender is unknown, and both lanes are searched.
+        // The record's node is the sender only for Lost. Otherwise the sender is unknown, so search both directions.
         if (e.reason == trace::DropReason::Lost) {
             m_lost.insert({known->second, r.node});
             removeMessage({known->second, r.node}, e.sent);
@@ -92,11 +91,11 @@ private:
         }
     }
 
-    std::map<Direction, std::deque<std::uint64_t>> m_directions;  ///< messages in flight, in the order of sending
+    std::map<Direction, std::deque<std::uint64_t>> m_directions;  ///< messages in flight, in send order
     std::map<std::uint64_t, std::uint32_t> m_connections;         ///< connection of each message in flight
-    std::set<std::pair<std::uint32_t, NodeId>> m_closed;  ///< closed ends of connections, by connection and node
-    std::set<Direction> m_lost;                           ///< lanes that lost a message
-    std::set<std::uint64_t> m_copies;                     ///< messages that repeat an earlier one and have not arrived
+    std::set<std::pair<std::uint32_t, NodeId>> m_closed;          ///< closed endpoints, as (connection, node)
+    std::set<Direction> m_lost;                                   ///< directions that lost a message
+    std::set<std::uint64_t> m_copies;                             ///< duplicates that are still in flight
 };
 
 }  // namespace

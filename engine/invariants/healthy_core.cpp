@@ -15,7 +15,7 @@ bool HealthyCore::observe(const trace::Record& r, const trace::Tables& tables) {
     return isFault;
 }
 
-/// True if the command disturbs the ensemble. All commands do, except those of outside clients and `client ...`.
+/// Returns true if the command counts as a fault. All commands do, except `client ...` and those of external clients.
 bool HealthyCore::onCommand(const trace::CommandIssued& command, const trace::Tables& tables) {
     return command.source != trace::CommandSource::ExternalClient && !tables.text(command.text).starts_with("client ");
 }
@@ -86,7 +86,7 @@ NodeSet HealthyCore::reachableFrom(NodeId node) const {
     return out;
 }
 
-/// True if all nodes of `core` reach each other and no other node can send to any of them.
+/// Returns true if all nodes in `core` can reach each other and no other node can send to them.
 bool HealthyCore::isClosed(NodeSet core) const {
     for (const NodeId inside : core.nodes()) {
         if (core.intersect(reachableFrom(inside)) != core) return false;

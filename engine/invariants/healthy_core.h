@@ -1,5 +1,5 @@
-// Finds the part of an ensemble that no current fault affects, from the records of the faults alone. The liveness check
-// judges only this core. Source: verification.md Z-23.
+// Determines the part of an ensemble that no active fault affects, using only the fault records. The liveness checker
+// considers only this core. Source: verification.md Z-23.
 #pragma once
 
 #include <map>
@@ -14,17 +14,16 @@ class HealthyCore {
 public:
     explicit HealthyCore(const Membership& membership) : m_membership(membership) {}
 
-    /// Applies one record; returns true if it disturbs the ensemble. The time limits of the liveness check begin with
-    /// the last disturbance.
+    /// Applies one record, and returns true if it injects or clears a fault. The liveness deadlines are measured from
+    /// the last such record.
     bool observe(const trace::Record& record, const trace::Tables& tables);
-    /// Time of the last disturbance; a clog counts until its planned end, even if a command ends it earlier.
+    /// Returns the time of the last fault. A clog counts until its scheduled end, even if a command clears it earlier.
     VirtualTime quietSince() const { return m_quietSince; }
 
-    /// The core: nodes, among them a quorum of voters, that run at full speed with working disks, clocks and timers,
-    /// reach each other without delay, and receive no message from any other node. Empty: the ensemble has no such
-    /// core.
+    /// Returns the core, or an empty set if there is none. The core contains a quorum of voters. Its nodes are healthy,
+    /// reach each other without delay, and receive no messages from any other node.
     NodeSet nodes() const;
-    /// Whether the node runs at full speed with a working disk, clock and timers.
+    /// Returns true if the node runs at full speed with a working disk, clock and timers.
     bool isHealthy(NodeId node) const { return of(node).isHealthy(); }
 
 private:

@@ -9,9 +9,9 @@ namespace qs::check {
 
 namespace {
 
-/// A leader counts as synchronised from its synchronisation phase on, a follower from its ack of NEWLEADER, both until
-/// they are LOOKING again or killed. Two prospective leaders may have the same epoch, so only nodes with the same epoch
-/// and the same leader are compared.
+/// A leader counts as synchronized from its synchronization phase, and a follower from its NEWLEADER ack, until it is
+/// LOOKING again or crashes. Two prospective leaders can have the same epoch, so only nodes with the same epoch and
+/// leader are compared.
 class HistoryConsistency : public LogChecker {
 public:
     explicit HistoryConsistency(const Membership& membership)
@@ -65,7 +65,7 @@ private:
     }
 
     Membership m_membership;
-    std::map<NodeId, std::pair<Epoch, NodeId>> m_synced;  ///< epoch and leader of each synchronised node
+    std::map<NodeId, std::pair<Epoch, NodeId>> m_synced;  ///< epoch and leader of each synchronized node
 };
 
 }  // namespace

@@ -1,5 +1,5 @@
-// The identities that each client connection has proved, and what an ACL permits them. Ghost state for the checks,
-// built from the trace, which holds a hash of each identity and not the identity itself.
+// Ghost state: the authenticated identities of each client connection, and ACL evaluation for them. The trace contains
+// only a hash of each identity.
 #pragma once
 
 #include <map>
@@ -12,7 +12,7 @@
 
 namespace qs::check {
 
-using IdentityHashes = std::vector<std::uint64_t>;  ///< tree::identityHash of each proved identity
+using IdentityHashes = std::vector<std::uint64_t>;  ///< values of tree::identityHash()
 
 class ConnectionIdentities {
 public:
@@ -26,10 +26,10 @@ private:
     std::map<ConnectionId, IdentityHashes> m_hashes;
 };
 
-/// Whether `acl` grants `perm` to a client with the identities `who`. nullopt: that depends on the address of the
-/// client, which the trace does not hold. An empty ACL grants everything.
+/// Returns whether `acl` grants `perm` to a client with these identities, or nullopt if that depends on the client's
+/// address, which is not in the trace. An empty ACL grants everything.
 std::optional<bool> permits(const tree::AclList& acl, tree::Perm perm, const IdentityHashes& identities);
-/// True if a client may lack a permission: `acl` is not the open ACL, which grants everything to everyone.
+/// Returns true unless `acl` is the open ACL, which grants everything to everyone.
 inline bool isRestricted(const tree::AclList& acl) {
     return acl != tree::openAcl() && *acl != *tree::openAcl();
 }

@@ -7,8 +7,8 @@ namespace qs::check {
 
 namespace {
 
-/// Equal TxnRefs mean equal contents, so the check also finds a transaction whose zxid was proposed with another
-/// content.
+/// Equal TxnRefs imply equal contents, so this also detects a transaction whose zxid was proposed with different
+/// contents.
 class Integrity : public Checker {
 public:
     Integrity()

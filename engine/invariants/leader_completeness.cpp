@@ -8,7 +8,7 @@ namespace qs::check {
 
 namespace {
 
-/// Compares each epoch with its neighbours only; that suffices, because the prefix relation is transitive.
+/// Compares only adjacent epochs, which is sufficient because the prefix relation is transitive.
 class LeaderCompleteness : public Checker {
 public:
     LeaderCompleteness()
@@ -31,7 +31,7 @@ private:
         if (later != m_initial.end()) verify(r, e.txn, *later, tables);
         const auto earlier = m_initial.lower_bound(e.epoch);
         if (earlier != m_initial.begin()) verify(r, std::prev(earlier)->second, {e.epoch, e.txn}, tables);
-        // Something is committed in this very epoch only if its number comes again, after the loss of a disk.
+        // This epoch can already have commits only if its number is reused after a disk loss.
         const auto committed = m_committed.upper_bound(e.epoch);
         if (committed != m_committed.begin()) verify(r, std::prev(committed)->second, {e.epoch, e.txn}, tables);
         m_initial.try_emplace(e.epoch, e.txn);

@@ -12,9 +12,9 @@ namespace qs::check {
 
 namespace {
 
-/// The zxid in a reply gives the place of the write in the order of all writes, so the check need not search for an
-/// order. The check uses the times at which the server receives a call and sends the reply. These times lie within the
-/// interval that the client sees, so they order more pairs of writes than the client's times would.
+/// The zxid in a reply gives the write's position in the total order, so no search is needed. The checker uses the
+/// times at which the server receives a request and sends the reply. This interval lies within the one that the client
+/// observes, so it constrains more pairs of writes.
 class LinearizableWrites : public TreeChecker {
 public:
     explicit LinearizableWrites(SharedTree tree)
@@ -46,7 +46,7 @@ public:
 
 private:
     struct Call {
-        Zxid completed;  ///< highest zxid of the writes that were answered before the call
+        Zxid completed;  ///< highest zxid of the writes that completed before the call
         Zxid proposed;   ///< highest zxid proposed before the call
     };
 
@@ -58,7 +58,7 @@ private:
             violated(r, makeText<Phrase::WriteOrderedBeforeCompleted>(what, response.session, response.zxid,
                                                                       before.completed));
         }
-        // A later leader may have proposed already what a server that follows an earlier one does not know.
+        // A server that follows an old leader may be unaware of a newer leader's proposals.
         if (response.zxid <= before.proposed && response.zxid.epoch() == before.proposed.epoch())
             violated(r, makeText<Phrase::WriteProposedBeforeInvoked>(what, response.session, response.zxid));
         m_completed = std::max(m_completed, response.zxid);
@@ -94,8 +94,8 @@ private:
         return response.content == expected.value();
     }
 
-    std::map<std::pair<ConnectionId, std::int32_t>, Call> m_calls;  ///< calls without an answer
-    Zxid m_completed;                                               ///< highest zxid of all answered writes
+    std::map<std::pair<ConnectionId, std::int32_t>, Call> m_calls;  ///< outstanding calls
+    Zxid m_completed;                                               ///< highest zxid of any completed write
     Zxid m_proposed;                                                ///< highest zxid proposed by any leader
     ReadOnlyServers m_readOnly;
 };

@@ -11,13 +11,13 @@ namespace qs::check {
 
 namespace {
 
-/// Judges the undisturbed core (healthy_core.h) at deadlines after the last disturbance. At the first deadline, after
-/// TimeLimits::electionBound(), all nodes of the core must serve in one epoch. Further deadlines follow every
-/// syncLimit. At each of them, no node may have stopped serving since the previous deadline, and every node must have
-/// applied all transactions that the leader had applied at the previous deadline, and answered all requests that it had
-/// received by the previous deadline. If the core serves with equal data and without an open request before the first
-/// deadline, the check counts as evaluated at once. If messages or disks take so long that initLimit or syncLimit
-/// cannot be kept, nothing is promised.
+/// Checks the healthy core (healthy_core.h) at deadlines after the last fault. At the first deadline,
+/// TimeLimits::electionBound(), all nodes in the core must be serving in the same epoch. Further deadlines follow every
+/// syncLimit. At each one, every node must have kept serving, applied everything that the leader had applied at the
+/// previous deadline, and responded to all requests received by then.
+///
+/// If the core converges with no outstanding requests before the first deadline, the invariant counts as evaluated
+/// immediately. Nothing is guaranteed if messages or disks are too slow for initLimit or syncLimit.
 class Liveness : public Checker {
 public:
     Liveness(const Membership& membership, const TimeLimits& limits)
@@ -52,7 +52,7 @@ private:
         bool leads = false;
         Epoch epoch;
         trace::TxnRef applied;
-        std::map<ConnectionId, std::deque<VirtualTime>> pending;  ///< times of the requests without a reply
+        std::map<ConnectionId, std::deque<VirtualTime>> pending;  ///< arrival times of the outstanding requests
     };
 
     /// Updates the state of the record's node. Returns false if the record cannot have made isSettled() true.
@@ -85,7 +85,7 @@ private:
         }
         return true;
     }
-    /// Measures how long one message at a time is under way within the core.
+    /// Measures message latency within the core, sampling one message at a time.
     void measureLatency(const trace::Record& r) {
         if (const auto* sent = trace::as<trace::MessageSent>(r)) {
             if (m_measured != 0 || sent->channel != trace::Channel::Quorum || r.at < m_faults.quietSince()) return;
@@ -100,8 +100,8 @@ private:
             if (dropped->sent == m_measured) m_measured = 0;
         }
     }
-    /// Measures how long the disks of the core take, from the record that caused a write until the write is durable.
-    /// For a cause that is no longer remembered, the oldest time that is takes its place.
+    /// Measures the core's disk latency, from the record that caused a write until the write is durable. If the cause
+    /// is no longer buffered, the oldest buffered time is used.
     void measureDisk(const trace::Record& r) {
         m_times.resize(TimeBufferSize);
         m_times[r.seq % TimeBufferSize] = r.at;
@@ -109,9 +109,9 @@ private:
         const VirtualTime begun = m_times[(r.seq - r.cause < TimeBufferSize ? r.cause : r.seq + 1) % TimeBufferSize];
         if (begun >= m_faults.quietSince()) m_maxWriteLatency = std::max(m_maxWriteLatency, r.at - begun);
     }
-    /// Whether the time limits leave room for the messages and writes that they are for. A follower needs eight
-    /// messages, one after the other, to join a leader, and both write twice meanwhile. A ping waits for up to half a
-    /// tick, and then it and its answer are under way. A request needs four messages and a write.
+    /// Returns true if the timeouts are long enough for the measured latencies. Joining a leader takes eight sequential
+    /// messages and two writes on each side. A ping waits up to half a tick and then makes a round trip. A request
+    /// takes four messages and a write.
     bool canKeepLeader() const {
         const auto duration = [this](std::int64_t hops, std::int64_t writes) {
             return VirtualTime{m_maxLatency.us * hops + m_maxWriteLatency.us * writes};
@@ -127,7 +127,7 @@ private:
         if (it->second.empty()) pending.erase(it);
     }
 
-    /// A client that disconnects after waiting longer than syncLimit for a reply counts as not answered.
+    /// A client that disconnects after waiting longer than syncLimit counts as having received no response.
     void onDisconnected(const trace::Record& r, std::map<ConnectionId, std::deque<VirtualTime>>& pending,
                         ConnectionId connection) {
         const auto it = pending.find(connection);
@@ -146,7 +146,7 @@ private:
         }
         return true;
     }
-    /// The leader, if it is in the core and all nodes of the core serve in its epoch; otherwise null.
+    /// Returns the leader if it is in the core and all core nodes serve in its epoch, or null otherwise.
     const Node* leaderOfCore() const {
         const Node* leader = nullptr;
         for (const NodeId n : m_core.nodes()) {
@@ -179,8 +179,8 @@ private:
             checkElected(r);
         }
     }
-    /// Begins the period up to the next deadline. Without a leader there is no next deadline: the violation is already
-    /// reported.
+    /// Starts the period until the next deadline. Without a leader there is no next deadline, because the violation has
+    /// already been reported.
     void startPeriod(const Node* leader) {
         m_previousDeadline = m_due;
         m_due = leader ? m_due + m_limits.syncTimeout() : VirtualTime::never();
@@ -217,21 +217,22 @@ private:
 
     HealthyCore m_faults;
     TimeLimits m_limits;
-    std::uint64_t m_measured = 0;   ///< seq of the MessageSent record of the message that is measured; 0: none is
-    VirtualTime m_sentAt;           ///< time at which that message was sent
-    VirtualTime m_maxLatency;       ///< longest measured way of a message since the last disturbance
-    VirtualTime m_maxWriteLatency;  ///< longest measured time of a write since the last disturbance
+    std::uint64_t m_measured = 0;   ///< sequence number of the sampled message's MessageSent record, or 0
+    VirtualTime m_sentAt;           ///< when that message was sent
+    VirtualTime m_maxLatency;       ///< since the last fault
+    VirtualTime m_maxWriteLatency;  ///< since the last fault
     static constexpr std::size_t TimeBufferSize = 4096;
-    std::vector<VirtualTime> m_times;  ///< times of the newest records, by seq modulo Remembered
+    std::vector<VirtualTime> m_times;  ///< ring buffer of record times, indexed by sequence number
     std::map<NodeId, Node> m_nodes;
     NodeSet m_core;
     bool m_done = true;
-    bool m_pastFirstDeadline = false;          ///< the first deadline has passed
+    bool m_pastFirstDeadline = false;
     VirtualTime m_due = VirtualTime::never();  ///< next deadline
-    VirtualTime m_previousDeadline;            ///< previous deadline
-    trace::TxnRef m_common;                    ///< last transaction that the leader had applied at m_previousDeadline
-    NodeSet m_stoppedServing;                  ///< nodes that stopped serving since m_previousDeadline
-    /// Nodes where a client has disconnected since m_previousDeadline, after waiting longer than syncLimit for a reply.
+    VirtualTime m_previousDeadline;
+    trace::TxnRef m_common;    ///< the leader's last applied transaction at the previous deadline
+    NodeSet m_stoppedServing;  ///< since the previous deadline
+    /// Nodes from which a client has disconnected since the previous deadline, after waiting longer than syncLimit for
+    /// a reply.
     NodeSet m_gaveUp;
 };
 

@@ -9,8 +9,8 @@ namespace qs::check {
 
 namespace {
 
-/// Takes a TxnLogged record as proof that the log has the transaction. The transaction need not be durable, because a
-/// commit may come before the node's own fsync.
+/// A TxnLogged record is sufficient. The transaction need not be durable, because a commit can arrive before the node's
+/// own fsync completes.
 class LogBeforeApply : public Checker {
 public:
     explicit LogBeforeApply(const Membership& membership)

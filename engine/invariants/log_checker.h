@@ -1,4 +1,4 @@
-// Base class of the checks that use the durable logs. The checks of one Suite share them.
+// Base class for checkers that use the durable logs, which are shared within a Suite.
 #pragma once
 
 #include "engine/invariants/checker.h"
@@ -11,7 +11,7 @@ public:
     void setSharedState(const SharedState& shared) override { m_disks = shared.logs; }
 
 protected:
-    /// `kinds`: the event types that the check reads in addition to those of the durable logs.
+    /// `kinds` lists the event types that the checker observes in addition to those of DurableLogs.
     LogChecker(std::string_view id, std::string_view name, std::string_view description,
                const trace::EventTypeSet& kinds)
         : Checker(id, name, description, kinds | DurableLogs::kinds()) {}

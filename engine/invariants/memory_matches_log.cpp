@@ -11,10 +11,10 @@ namespace qs::check {
 
 namespace {
 
-/// Compares the tree in memory with a replay of the node's log. The replay covers the durable log and then the
-/// transactions that still wait for their fsync, because a commit may come before the node's own fsync. The check
-/// builds no tree: each transaction names the one before it and carries the digest of the tree after it, so a replay
-/// gives the digest of its last transaction.
+/// Compares the in-memory tree with a replay of the node's log. The replay includes transactions that are still waiting
+/// for fsync, because a commit can arrive before the node's own fsync completes. No tree is built: each transaction
+/// refers to its predecessor and carries the digest of the resulting tree, so the replay's result is the digest of its
+/// last transaction.
 class MemoryMatchesLog : public LogChecker {
 public:
     MemoryMatchesLog()
@@ -49,8 +49,8 @@ private:
         }
     }
 
-    /// Digest of the tree after `at`. Error transactions change nothing and carry no digest, so they are skipped.
-    /// nullopt: the tables have forgotten the transaction that has it.
+    /// Returns the tree digest after `at`, skipping error transactions, which change nothing and have no digest.
+    /// Returns nullopt if the transaction has been evicted from the tables.
     static std::optional<std::uint64_t> digestAt(trace::TxnRef at, const trace::Tables& tables) {
         for (; at; at = tables.previous(at)) {
             const tree::TxnPtr& txn = tables.txn(at);

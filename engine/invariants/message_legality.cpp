@@ -16,14 +16,14 @@ using trace::MessageKind;
 using trace::RejectReason;
 using trace::Role;
 
-/// One end of a quorum connection. The kinds of packets that it has sent and received determine which may arrive next.
-/// Source: zookeeper-protocol.md 3.2 to 3.5.
+/// One end of a quorum connection. The packet types sent and received so far determine which may arrive next. Source:
+/// zookeeper-protocol.md 3.2 to 3.5.
 class ConnectionEnd {
 public:
     void add(MessageKind kind, Zxid zxid) { m_seen |= isNewLeaderAck(kind, zxid) ? NewLeaderAck : bit(kind); }
     void markAsLearner() { m_learner = true; }
 
-    /// True if the protocol allows this packet to arrive at this point.
+    /// Returns true if the protocol allows this packet to arrive now.
     bool expects(MessageKind kind, Zxid zxid) const {
         switch (kind) {
             case MessageKind::FollowerInfo:
@@ -60,7 +60,7 @@ public:
             case MessageKind::Revalidate:
                 return saw(MessageKind::UpToDate);
             case MessageKind::Notification:
-            case MessageKind::Prepare:  // these come on no connection
+            case MessageKind::Prepare:  // These are not sent on quorum connections.
             case MessageKind::Promise:
             case MessageKind::Reject:
             case MessageKind::Accept:
@@ -90,10 +90,10 @@ private:
     bool m_learner = false;
 };
 
-/// On a quorum connection every packet must be legal, and the receiver must not refuse it. Two refusals are allowed
-/// because they depend on the content: a LEADERINFO with an epoch below the accepted one, and a TRUNC that the
-/// receiver's log contradicts. On the election channel a LOOKING node must refuse a vote whose sender or candidate is
-/// no voter. A node with a leader must answer the vote of a LOOKING node, and refuse any other vote.
+/// On a quorum connection, every packet must be legal and the receiver must accept it. Two content-dependent rejections
+/// are allowed: a LEADERINFO with an epoch below acceptedEpoch, and a TRUNC that contradicts the receiver's log. On the
+/// election channel, a LOOKING node must reject a vote whose sender or candidate is not a voter. A node that has a
+/// leader must reply to votes from LOOKING nodes and reject all others.
 class MessageLegality : public Checker {
 public:
     explicit MessageLegality(const Membership& membership)
@@ -129,9 +129,9 @@ private:
     enum class Outcome {
         Handled,
         Refused,
-        Illegal,  ///< no correct sender sends the packet, so its arrival is a violation even if it is refused
+        Illegal,  ///< a correct node never sends this packet, so it is a violation even if rejected
         Replied,
-        Unchecked,  ///< the message is not judged
+        Unchecked,
     };
     struct Sent {
         std::uint32_t connection = 0;
@@ -141,7 +141,7 @@ private:
     };
     struct Node {
         Role role = Role::Looking;
-        std::uint64_t handling = 0;  ///< seq of the MessageReceived record that the node is handling; 0: none
+        std::uint64_t handling = 0;  ///< sequence number of the MessageReceived record being handled, or 0
         NodeId from;
         MessageKind kind{};
         Outcome expected = Outcome::Handled;
@@ -164,7 +164,7 @@ private:
 
     void onReceived(const trace::Record& r, const trace::MessageReceived& e) {
         const auto sent = m_sent.find(e.sent);
-        if (sent == m_sent.end()) return;  // Z-22 reports a message that was not sent or that arrives twice
+        if (sent == m_sent.end()) return;  // Z-22 reports messages that were never sent or arrive twice.
         Node& node = m_nodes[r.node.value];
         node.handling = r.seq;
         node.from = e.from;
@@ -192,7 +192,7 @@ private:
         return isExpected ? Outcome::Handled : Outcome::Illegal;
     }
 
-    /// Stops judging a connection that lost a message while it was open: such a loss is outside the fault model.
+    /// Stops checking a connection that lost a message while open, which is outside the fault model.
     void onDropped(const trace::MessageDropped& e) {
         const auto sent = m_sent.find(e.sent);
         if (sent == m_sent.end()) return;
@@ -201,21 +201,21 @@ private:
         m_sent.erase(sent);
     }
 
-    /// Stops judging a connection that repeated a message: this is outside the fault model, as a loss is.
+    /// Stops checking a connection that duplicated a message, which is also outside the fault model.
     void onRepeated(const trace::MessageDuplicated& e) {
         const auto copy = m_sent.find(e.copy);
         if (copy != m_sent.end() && copy->second.connection != 0) m_lossy.insert(copy->second.connection);
     }
 
-    /// Whether the content of a message can be impossible although it is in turn: a TRUNC below the receiver's
-    /// snapshot, or a message that tells the id of another ensemble (zab/ensemble_id.h).
+    /// Returns true if an expected message of this kind can still be rejected for its contents: a TRUNC below the
+    /// receiver's snapshot, or a message with a foreign ensemble ID (zab/ensemble_id.h).
     static bool mayBeInvalid(MessageKind kind) {
         constexpr std::array Kinds{MessageKind::Trunc,        MessageKind::Diff,         MessageKind::Snap,
                                    MessageKind::Notification, MessageKind::FollowerInfo, MessageKind::ObserverInfo};
         return std::ranges::find(Kinds, kind) != Kinds.end();
     }
 
-    /// Judges the message that the node has finished handling.
+    /// Checks the message that the node has finished handling.
     void checkHandled(const trace::Record& r, Node& node) {
         node.handling = 0;
         evaluated(node.expected != Outcome::Unchecked);
@@ -247,7 +247,7 @@ private:
     std::vector<Node> m_nodes;  ///< state of the nodes, indexed by NodeId::value
     std::map<std::uint64_t, Sent> m_sent;
     std::map<std::pair<std::uint32_t, NodeId>, ConnectionEnd> m_ends;
-    std::set<std::uint32_t> m_lossy;  ///< connections that lost or repeated a message
+    std::set<std::uint32_t> m_lossy;  ///< connections that lost or duplicated a message
 };
 
 }  // namespace

@@ -12,10 +12,10 @@ namespace qs::check {
 
 namespace {
 
-/// Judges the events that setWatches replays; events lost on a live connection are left to S-11. No event is due for an
-/// exists watch on a znode created and deleted while the client was away, for a persistent watch, and for a znode that
-/// the client may not read. ZooKeeper 3.8.6 does send an event in the last case (verification.md 2, notes on S-14 and
-/// S-16).
+/// Checks the events that setWatches replays. Events lost on a live connection are covered by S-11. No event is
+/// required for an exists watch on a znode that was created and deleted while the client was disconnected, for a
+/// persistent watch, or for a znode that the client may not read. ZooKeeper 3.8.6 does send an event in the last case
+/// (verification.md 2, notes on S-14 and S-16).
 class NoEventLost : public TreeChecker {
 public:
     explicit NoEventLost(SharedTree tree)
@@ -82,7 +82,8 @@ private:
         }
     }
 
-    /// True if the watch must fire at once. `node`: current state of the znode; null: it does not exist.
+    /// Returns true if the watch must fire immediately. `node` is the znode's current state, or null if it does not
+    /// exist.
     static bool mustFire(const trace::WatchRestored& watch, const CommittedTree::Node* node) {
         switch (watch.kind) {
             case tree::WatchKind::DataWatch:

@@ -22,7 +22,7 @@ public:
         if (!e || e->what != trace::DurableKind::Txn) return;
         evaluated(before > 0);
         const DurableLogs::Log& log = m_disks->of(r.node);
-        if (!wasValid || log.validLength == log.txns.size()) return;  // one hole is reported once
+        if (!wasValid || log.validLength == log.txns.size()) return;  // Report each gap only once.
         const Zxid last = before > 0 ? tables.zxid(log.txns[before - 1]) : Zxid{};
         violated(r, makeText<Phrase::LogGap>(r.node, e->zxid, last, tables.zxid(tables.previous(e->txn))));
     }

@@ -1,5 +1,5 @@
-// Finds how far back a server may still answer: the lowest zxid at which a server with clients stands. Ghost state of a
-// Suite, which lets the committed tree forget what lies before.
+// Ghost state: the lowest last-applied zxid of any serving server. No response can reflect an older state, so the Suite
+// prunes the committed tree up to this zxid.
 #pragma once
 
 #include <algorithm>
@@ -27,7 +27,7 @@ public:
             m_nodes[r.node].serves = false;
         }
     }
-    /// 0 if nobody serves.
+    /// Returns 0 if no server is serving.
     Zxid zxid() const {
         std::optional<Zxid> out;
         for (const auto& [id, node] : m_nodes)
@@ -37,7 +37,7 @@ public:
 
 private:
     struct Node {
-        Zxid zxid;  ///< last transaction in the tree of the node
+        Zxid zxid;  ///< last applied transaction
         bool serves = false;
     };
     std::map<NodeId, Node> m_nodes;

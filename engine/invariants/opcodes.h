@@ -1,4 +1,4 @@
-// The client opcodes that checks tell apart. Source: ZooKeeper 3.8.6 ZooDefs.OpCode.
+// The client opcodes that the checkers distinguish. Source: ZooKeeper 3.8.6 ZooDefs.OpCode.
 #pragma once
 
 #include <cstdint>
@@ -28,7 +28,7 @@ inline constexpr std::int32_t SetWatches2 = 105;
 inline bool creates(std::int32_t code) {
     return code == Create || code == Create2 || code == CreateContainer || code == CreateTtl;
 }
-/// True for requests that become a transaction, even if the leader refuses them.
+/// Returns true for requests that become a transaction, even if the leader rejects them.
 inline bool writes(std::int32_t code) {
     return creates(code) || code == Delete || code == SetData || code == SetAcl || code == Multi || code == Reconfig ||
            code == DeleteContainer || code == CloseSession;

@@ -6,7 +6,7 @@ namespace qs::check {
 
 namespace {
 
-/// Base class of the checks that compare the messages of an acceptor with its votes.
+/// Base class for checkers that compare an acceptor's messages with its durable state.
 class AcceptorChecker : public Checker {
 protected:
     AcceptorChecker(std::string_view id, std::string_view name, std::string_view description, const PaxosRules& rules)
@@ -30,7 +30,8 @@ public:
         const auto* promised = trace::as<trace::BallotPromised>(r);
         const auto* sent = trace::as<trace::MessageSent>(r);
         const bool sendsPromise = sent && sent->kind == trace::MessageKind::Promise;
-        const Ballot durable = std::max(before, m_votes.of(r.node).lastAccepted());  // an acceptance is a promise, too
+        // Accepting a ballot implies promising it.
+        const Ballot durable = std::max(before, m_votes.of(r.node).lastAccepted());
         if (promised || sendsPromise) evaluated(static_cast<bool>(before));
         if (promised && promised->ballot < before)
             violated(r, makeText<Phrase::PromisedLowerBallot>(m_rules.nameOf(r.node), promised->ballot, before));
@@ -70,8 +71,8 @@ public:
     }
 };
 
-/// A promise may be under way while its acceptor accepts in the same ballot or in a higher one, so only proposals below
-/// the ballot count.
+/// An acceptor may accept the same or a higher ballot while its promise is in flight, so only proposals below the
+/// promised ballot count.
 class AccuratePromises : public AcceptorChecker {
 public:
     explicit AccuratePromises(const PaxosRules& rules)
@@ -101,7 +102,8 @@ public:
     }
 };
 
-/// Promises from before the start that found the damage may still be repeated; those of higher ballots are new.
+/// Promises made before the restart that detected the corruption may still be resent. Promises for higher ballots are
+/// new.
 class LostStateReported : public AcceptorChecker {
 public:
     explicit LostStateReported(const PaxosRules& rules)

@@ -9,12 +9,12 @@ namespace {
 
 using Value = trace::TextRef;
 
-/// The values that a quorum has accepted on disk, from the records of the acceptors alone.
+/// Tracks the values that a quorum has durably accepted, using only the acceptors' records.
 class ChosenValues {
 public:
     explicit ChosenValues(const PaxosRules& rules) : m_rules(rules) {}
 
-    /// Returns true if the proposal is chosen by this acceptance.
+    /// Records an acceptance, and returns true if it causes the proposal to be chosen.
     bool recordAcceptance(NodeId acceptor, const trace::ValueAccepted& accepted) {
         NodeSet& acceptors = m_acceptors[accepted.ballot];
         const bool before = m_rules.isQuorum(acceptors);
@@ -74,7 +74,7 @@ private:
     std::set<Value> m_offered;
 };
 
-/// A node may forget what it has learned, and learn it again.
+/// A node may forget a learned value and learn it again.
 class LearnerSafety : public Checker {
 public:
     explicit LearnerSafety(const PaxosRules& rules)

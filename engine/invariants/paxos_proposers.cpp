@@ -34,7 +34,7 @@ private:
     std::map<Ballot, trace::TextRef> m_values;
 };
 
-/// A real majority counts, also where the variant `half` is on.
+/// Requires a true majority, even with the `half` variant.
 class ProposalsAreSafe : public Checker {
 public:
     explicit ProposalsAreSafe(const trace::EnsembleSettings& setting)
@@ -54,8 +54,8 @@ public:
     }
 
 private:
-    /// Names the acceptor whose vote the proposer had to follow. Without a quorum of promises it may not propose at
-    /// all.
+    /// Returns a message that names the acceptor whose value the proposer should have adopted, or that reports a
+    /// missing quorum of promises.
     Text describeViolation(NodeId proposer, const trace::ValueProposed& proposed, const trace::Tables& tables) const {
         const std::string name = m_rules.nameOf(proposer);
         const std::string& value = tables.text(proposed.value);
@@ -71,7 +71,7 @@ private:
         return makeText<Phrase::ProposalIgnoresAccepted>(name, value, proposed.ballot, m_rules.nameOf(voter),
                                                          tables.text(highest.second));
     }
-    /// Whether some quorum has promised the ballot, and the highest proposal that it reports has this value.
+    /// Returns true if some quorum has promised the ballot and the highest proposal that it reports has this value.
     bool isSafe(const trace::ValueProposed& proposed) const {
         std::map<Ballot, trace::TextRef> reports{{Ballot{}, proposed.value}};
         for (const auto& [node, acceptor] : m_votes.all())
@@ -81,7 +81,7 @@ private:
                    m_membership.isQuorum(promisedUpTo(report.first, proposed.ballot));
         });
     }
-    /// The acceptors that have promised the ballot and report no proposal above `highest`.
+    /// Returns the acceptors that have promised the ballot and report no proposal above `highest`.
     NodeSet promisedUpTo(Ballot highest, Ballot ballot) const {
         NodeSet out;
         for (const auto& [node, acceptor] : m_votes.all()) {
@@ -96,8 +96,8 @@ private:
     PaxosVotes m_votes;
 };
 
-/// Waits for a proposer that has a value and does not know yet what is chosen, while no other proposer does the same
-/// and no fault disturbs it and a quorum. Two proposers may obstruct each other for ever.
+/// Applies while exactly one proposer has a value and has not learned the result, and no fault affects that proposer or
+/// a quorum. Two competing proposers can livelock forever.
 class SoleProposerProgress : public Checker {
 public:
     explicit SoleProposerProgress(const trace::EnsembleSettings& setting)
@@ -107,7 +107,7 @@ public:
           m_rules(setting.paxos),
           m_faults(setting.membership),
           m_membership(setting.membership) {
-        // Every acceptor may reject a ballot once; each ballot may first have to repeat a lost message.
+        // Each acceptor may reject one ballot, and each ballot may need to resend a lost message.
         const std::int64_t ballots = setting.membership.voters.size() + 2;
         m_timeout.us = ballots * (4 * setting.limits.tick.us + 3 * setting.limits.connectTimeout.us);
     }
@@ -152,11 +152,11 @@ private:
     HealthyCore m_faults;
     Membership m_membership;
     VirtualTime m_timeout;
-    NodeSet m_waiting;       ///< proposers that have a value and do not know what is chosen
-    NodeSet m_learned;       ///< nodes that know what is chosen
-    NodeSet m_faulty;        ///< acceptors that cannot read what they have accepted
-    VirtualTime m_since;     ///< time of the last disturbance, change of m_waiting, or ballot of another proposer
-    bool m_checked = false;  ///< since then
+    NodeSet m_waiting;       ///< proposers that have a value but have not learned the result
+    NodeSet m_learned;       ///< nodes that have learned the chosen value
+    NodeSet m_faulty;        ///< acceptors that cannot read their accepted proposal
+    VirtualTime m_since;     ///< time of the last fault, change to m_waiting, or competing ballot
+    bool m_checked = false;  ///< since m_since
 };
 
 }  // namespace

@@ -1,5 +1,5 @@
-// The votes of all acceptors, from the records of their disks: the ghost state of the checks of Paxos. It survives
-// restarts, whatever an acceptor forgets.
+// Ghost state for the Paxos checkers: every acceptor's promises and accepted proposals, built from the disk records. It
+// survives restarts, even if the acceptor loses state.
 #pragma once
 
 #include <map>
@@ -13,18 +13,18 @@ namespace qs::check {
 class PaxosVotes {
 public:
     struct Acceptor {
-        Ballot promised;                            ///< highest ballot of its promises
-        std::map<Ballot, trace::TextRef> accepted;  ///< all proposals that it has accepted
-        /// A start found that the accepted proposal cannot be read, and the acceptor has accepted nothing since.
+        Ballot promised;                            ///< highest ballot promised
+        std::map<Ballot, trace::TextRef> accepted;  ///< every proposal ever accepted
+        /// The accepted proposal was unreadable at startup, and nothing has been accepted since.
         bool isFaulty = false;
-        Ballot promisedBefore;  ///< value of `promised` at that start
+        Ballot promisedBefore;  ///< value of `promised` at that startup
 
         Ballot lastAccepted() const { return accepted.empty() ? Ballot{} : accepted.rbegin()->first; }
         bool hasAccepted(Ballot ballot, trace::TextRef value) const {
             const auto it = accepted.find(ballot);
             return it != accepted.end() && it->second == value;
         }
-        /// The proposal that a promise for the ballot has to report; nullopt: none.
+        /// Returns the proposal that a promise for this ballot must report, if any.
         std::optional<std::pair<Ballot, trace::TextRef>> reportFor(Ballot ballot) const {
             const auto above = accepted.lower_bound(ballot);
             return above == accepted.begin() ? std::nullopt : std::optional(std::pair(*std::prev(above)));

@@ -1,5 +1,5 @@
-// Finds the transactions that nodes had on disk before the trace began. Only an ensemble that is older than its trace
-// has such transactions; the checks treat them as proposed and logged earlier.
+// Detects the transactions that nodes had on disk before the trace began. They exist only if the ensemble is older than
+// its trace, and the checkers treat them as already proposed and logged.
 #pragma once
 
 #include "engine/base/membership.h"
@@ -13,12 +13,13 @@ public:
         return trace::EventTypeSet::of<trace::NodeStarted, trace::Persisted, trace::TreeReset>();
     }
 
-    /// The transaction that `r` reports as read from disk by the first start of a node; 0: `r` reports none.
+    /// Returns the transaction if `r` reports one being loaded from disk at a node's first start, or a null reference
+    /// otherwise.
     trace::TxnRef observe(const trace::Record& r) {
         if (const auto* started = trace::as<trace::NodeStarted>(r)) {
             if (started->incarnation == 1) m_reading.insert(r.node);
         } else if (trace::as<trace::TreeReset>(r)) {
-            m_reading.erase(r.node);  // the node has read its whole disk
+            m_reading.erase(r.node);  // The node has finished loading its disk.
         } else if (const auto* durable = trace::as<trace::Persisted>(r)) {
             if (m_reading.contains(r.node) && durable->what == trace::DurableKind::Txn) return durable->txn;
         }

@@ -8,8 +8,8 @@ namespace qs::check {
 
 namespace {
 
-/// Judges each pair of a delivered transaction and a later epoch at most once: as soon as a node has delivered the
-/// transaction and the leader of the epoch has begun to broadcast.
+/// Checks each pair of a delivered transaction and a later epoch at most once, as soon as a node has delivered the
+/// transaction and the epoch's leader has started broadcasting.
 class PrimaryIntegrity : public Checker {
 public:
     PrimaryIntegrity()
@@ -77,7 +77,7 @@ private:
     std::map<Epoch, Primary> m_primaries;
     NodeSet m_serving;
     TxnSet m_delivered;
-    TxnList m_order;  ///< all transactions that any node delivered
+    TxnList m_order;  ///< all transactions that any node has delivered
 };
 
 }  // namespace

@@ -9,7 +9,7 @@ namespace {
 
 using LastApplied = std::map<Epoch, std::uint32_t>;  ///< highest counter that a node has applied, by epoch
 
-/// The transactions in the history that ends with `end`.
+/// Returns the highest counter of each epoch in the history that ends at `end`.
 LastApplied lastAppliedAt(trace::TxnRef end, const trace::Tables& tables) {
     LastApplied out;
     for (trace::TxnRef at = end; at; at = tables.previous(at))

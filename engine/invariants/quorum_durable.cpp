@@ -26,7 +26,7 @@ public:
 private:
     void verify(const trace::Record& r, trace::TxnRef txn, const trace::Tables& tables) {
         evaluated(static_cast<bool>(txn));
-        if (!txn) return;  // an empty history is durable everywhere
+        if (!txn) return;  // An empty history is trivially durable.
         NodeSet durable;
         std::string where;
         for (const NodeId n : m_membership.voters.nodes()) {

@@ -1,4 +1,4 @@
-// A set of whole numbers that takes little memory: numbers that follow each other take as much as a single one.
+// A set of integers that is stored as ranges, so a run of consecutive values takes constant space.
 #pragma once
 
 #include <iterator>
@@ -14,7 +14,7 @@ public:
         const auto after = m_ranges.upper_bound(number);
         return after != m_ranges.begin() && number < std::prev(after)->second;
     }
-    /// Requires: there is a number behind this one.
+    /// `number` must be less than the type's maximum.
     void insert(Number number) {
         if (contains(number)) return;
         Number end = number + 1;
@@ -31,7 +31,7 @@ public:
     }
 
 private:
-    std::map<Number, Number> m_ranges;  ///< the first number of each range, and the one behind its last
+    std::map<Number, Number> m_ranges;  ///< half-open ranges, from begin to end
 };
 
 }  // namespace qs::check

@@ -21,8 +21,8 @@ struct State {
     auto operator<=>(const State&) const = default;
 };
 
-/// The state after `op`; nullopt if a register in the state `before` cannot give the result of `op`. An operation with
-/// an Unknown result is tried only where it changes the state.
+/// Returns the state after `op`, or nullopt if `op` cannot have its result in the state `before`. An operation with an
+/// Unknown result is tried only where it changes the state.
 std::optional<State> applyOp(const State& before, const RegisterOp& op) {
     const bool versionFits = op.version == -1 || op.version == before.version;
     Result result = Result::Ok;
@@ -51,7 +51,7 @@ std::optional<State> applyOp(const State& before, const RegisterOp& op) {
     return result == Result::Ok ? out : before;
 }
 
-/// Linked list of the calls and returns in order of time. The search takes operations out and puts them back.
+/// A linked list of the calls and returns in time order. The search unlinks and relinks operations.
 class Timeline {
 public:
     struct Entry {
@@ -96,7 +96,7 @@ public:
         unlink(m_calls[op]);
         if (m_returns[op] != Head) unlink(m_returns[op]);
     }
-    /// Requires: operations are put back in the reverse order of take().
+    /// Operations must be put back in the reverse order of take().
     void putBack(std::size_t op) {
         if (m_returns[op] != Head) link(m_returns[op]);
         link(m_calls[op]);
@@ -116,7 +116,7 @@ private:
     std::vector<std::size_t> m_next;
     std::vector<std::size_t> m_previous;
     std::vector<std::size_t> m_calls;
-    std::vector<std::size_t> m_returns;  ///< entry of each operation's return; Head: the operation has none
+    std::vector<std::size_t> m_returns;  ///< each operation's return entry, or Head if it has none
     std::size_t m_maxOpen = 0;
 };
 
@@ -133,7 +133,7 @@ public:
         std::size_t entry = m_timeline.next(Timeline::Head);
         while (m_left > 0) {
             if (m_steps-- == 0) return Linearizability::Undecided;
-            QS_CHECK(!m_timeline.atEnd(entry));  // the list still has the return of an operation counted in m_left
+            QS_CHECK(!m_timeline.atEnd(entry));  // An operation counted in m_left still has its return in the list.
             if (!m_timeline[entry].isCall) {
                 if (m_taken.empty()) return Linearizability::Violated;
                 entry = m_timeline.next(backtrack());
@@ -150,8 +150,8 @@ private:
         State before;
     };
 
-    /// Places `op` next in the order. Returns false if its result does not fit the state, or if the search has already
-    /// reached the same state with the same operations placed.
+    /// Linearizes `op` next. Returns false if its result is inconsistent with the state, or if this state and set of
+    /// operations have already been visited.
     bool tryLinearize(std::size_t op) {
         auto next = applyOp(m_state, m_ops[op]);
         if (!next) return false;
@@ -165,7 +165,7 @@ private:
         if (m_ops[op].result != Result::Unknown) --m_left;
         return true;
     }
-    /// Removes the last placed operation from the order; returns the list entry of its call.
+    /// Undoes the last linearized operation, and returns the list entry of its call.
     std::size_t backtrack() {
         const Taken last = std::move(m_taken.back());
         m_taken.pop_back();
@@ -180,7 +180,7 @@ private:
     Timeline m_timeline;
     std::vector<bool> m_done;
     std::uint64_t m_steps;
-    std::size_t m_left = 0;  ///< operations with a known result that are not placed yet
+    std::size_t m_left = 0;  ///< operations with a known result that have not been linearized
     State m_state;
     std::vector<Taken> m_taken;
     std::set<std::pair<std::vector<bool>, State>> m_tried;

@@ -1,8 +1,8 @@
-// Decides whether the history of a register is linearizable: searches for an order of its operations that respects real
-// time and explains every result. The search does not use zxids, so it is a second opinion on the check S-01
-// (verification.md 4d). Each register is judged alone, because linearizability is local. Source: J. Wing, C. Gong,
-// "Testing and verifying concurrent objects", 1993; G. Lowe, "Testing for linearizability", 2017 (remembers the states
-// already tried), as in Porcupine.
+// Decides whether a register's history is linearizable by searching for an order of its operations that respects real
+// time and explains every result. The search does not use zxids, so it is independent of S-01 (verification.md 4d).
+// Each register is checked separately, because linearizability is a local property. Source: J. Wing, C. Gong, "Testing
+// and verifying concurrent objects", 1993; G. Lowe, "Testing for linearizability", 2017 (memoization of visited
+// states), as in Porcupine.
 #pragma once
 
 #include <cstdint>
@@ -14,30 +14,31 @@
 
 namespace qs::check {
 
-/// One operation on a register. A register behaves like a znode: it may be missing, and its version is 0 when created
-/// and grows by 1 with each set.
+/// One operation on a register. A register behaves like a znode: it may be absent, and its version starts at 0 and
+/// increases by 1 with each set.
 struct RegisterOp {
     enum class Kind : std::uint8_t { Create, Set, Delete, Read };
     enum class Result : std::uint8_t { Ok, Exists, Missing, BadVersion, Unknown };
     Kind kind = Kind::Read;
     Result result = Result::Ok;
-    std::string value;          ///< Create, Set: value written; Read: value found
-    std::int32_t version = -1;  ///< Set, Delete: expected version, -1: any; Read: version found, -1: unknown
+    std::string value;  ///< the value written or read
+    /// The expected version for Set and Delete (-1 for any), or the version read (-1 if unknown)
+    std::int32_t version = -1;
     VirtualTime invoked;
-    /// Time of the result. Ignored if the result is Unknown: such an operation takes effect at any time after
-    /// `invoked`, or never.
+    /// When the operation returned. Ignored if the result is Unknown, because such an operation may take effect at any
+    /// time after `invoked`, or never.
     VirtualTime returned = VirtualTime::never();
 };
 
 enum class Linearizability : std::uint8_t { Holds, Violated, Undecided };
 
 struct SearchBudget {
-    std::uint64_t steps = 200'000;  ///< maximum number of steps; a longer search gives Undecided
-    std::size_t concurrent = 200;   ///< maximum number of operations open at once; a history with more gives Undecided
+    std::uint64_t steps = 200'000;  ///< a longer search returns Undecided
+    std::size_t concurrent = 200;   ///< a history with more concurrent operations returns Undecided
 };
 
-/// Judges the operations on one register, given in any order. Two operations are concurrent even if one returns at the
-/// instant when the other is invoked.
+/// Checks the operations on one register, which may be given in any order. An operation that returns at the instant
+/// when another is invoked is concurrent with it.
 Linearizability checkRegister(const std::vector<RegisterOp>& ops, const SearchBudget& budget = {});
 
 /// The histories of many registers, by name.
@@ -47,7 +48,7 @@ public:
     struct Verdict {
         std::uint64_t checked = 0;
         std::uint64_t undecided = 0;
-        std::string firstViolated;  ///< name of the first register whose history is not linearizable; empty: none
+        std::string firstViolated;  ///< the first register whose history is not linearizable, or empty
     };
     Verdict verify(const SearchBudget& budget = {}) const;
 

@@ -12,8 +12,8 @@ namespace qs::check {
 
 namespace {
 
-/// Matches requests to transactions by (session, cxid). If a client uses a cxid again before the first request is
-/// answered, requests with that cxid are not judged.
+/// Matches requests to transactions by (session, cxid). If a client reuses a cxid before the first request has
+/// completed, requests with that cxid are not checked.
 class Reliability : public TreeChecker {
 public:
     explicit Reliability(SharedTree tree)
@@ -32,9 +32,8 @@ public:
         } else if (const auto* response = trace::as<trace::ClientReturn>(r)) {
             if (opcode::writes(response->opcode) && !m_readOnly.contains(r.node)) onResponse(r, *response);
         } else if (const auto* e = trace::as<trace::EpochEstablished>(r)) {
-            // An older epoch may be established late, by acks that were in flight for long; it need not contain
-            // m_lastAcked. That of m_lastAcked itself was established before: after the loss of a disk its number can
-            // come again.
+            // An older epoch may be established late by delayed acks, and need not contain m_lastAcked. The epoch of
+            // m_lastAcked itself can be established again if its number is reused after a disk loss.
             const bool later = m_lastAcked && e->epoch >= m_lastAckedZxid.epoch();
             evaluated(later);
             if (later && !isPrefix(m_lastAcked, e->txn, tables)) {
@@ -46,10 +45,10 @@ public:
 private:
     using Key = std::pair<SessionId, std::int32_t>;
     struct Request {
-        bool open = true;        ///< the request is not answered yet
+        bool open = true;        ///< no response has been sent yet
         bool ambiguous = false;  ///< another request has the same cxid
         bool rejected = false;
-        trace::TxnRef txn;    ///< transaction committed for the request; 0: none
+        trace::TxnRef txn;    ///< the request's committed transaction, if any
         bool effect = false;  ///< the transaction is neither an error nor a failed multi
     };
 
@@ -96,7 +95,7 @@ private:
     }
 
     std::map<Key, Request> m_requests;
-    trace::TxnRef m_lastAcked;  ///< transaction with the highest zxid among those answered ok
+    trace::TxnRef m_lastAcked;  ///< the acknowledged transaction with the highest zxid
     Zxid m_lastAckedZxid;
     ReadOnlyServers m_readOnly;
 };

@@ -1,4 +1,4 @@
-// Compares the tree of each replica with the committed tree, by digest, after each committed transaction that the
+// Compares the digest of each replica's tree with that of the committed tree after each committed transaction that the
 // replica applies.
 #pragma once
 
@@ -13,12 +13,12 @@ public:
     enum class Comparison : std::uint8_t {
         Skipped,  ///< the record is not an Applied, or its transaction is not committed yet
         Same,
-        Diverged,  ///< the tree differs for the first time; until the tree is replaced, update() returns Nothing
+        Diverged,  ///< the first mismatch; update() then returns Skipped until the tree is replaced
     };
     static trace::EventTypeSet kinds() {
         return trace::EventTypeSet::of<trace::TreeReset, trace::NodeStarted, trace::Applied>();
     }
-    /// Judges one record. Sets `step` to the applied transaction, unless the result is Nothing.
+    /// Checks one record. Sets `step` to the applied transaction unless the result is Skipped.
     Comparison update(const trace::Record& record, const trace::Tables& tables, const CommittedTree& tree,
                       const CommittedTree::Step*& step);
 

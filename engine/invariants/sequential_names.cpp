@@ -64,13 +64,13 @@ private:
         const std::errc error = std::from_chars(suffix.data(), suffix.data() + suffix.size(), number).ec;
         return error == std::errc{} && suffix == fmt::format("{:010}", number);
     }
-    /// Compares modulo 2^32, because the numbers overflow from 2147483647 to the lowest negative one.
+    /// Compares modulo 2^32, because the numbers wrap from 2147483647 to -2147483648.
     static bool isAfter(std::int32_t number, std::int32_t last) {
         return static_cast<std::int32_t>(static_cast<std::uint32_t>(number) - static_cast<std::uint32_t>(last)) > 0;
     }
 
-    /// Paths of the creates that are not committed, by session and xid. Empty: the client used the xid again, so
-    /// neither create is judged.
+    /// Paths of uncommitted creates, by session and xid. An empty path means that the client reused the xid, so neither
+    /// create is checked.
     std::map<std::pair<SessionId, std::int32_t>, std::string> m_pending;
     std::map<std::string, Parent> m_parents;
 };

@@ -28,11 +28,11 @@ public:
     }
 
 private:
-    /// The leader sends itself no ack; its durable currentEpoch counts as one.
+    /// The leader does not send itself an ack. Its durable currentEpoch counts as one.
     void onServing(const trace::Record& r, Epoch epoch) {
         evaluated(true);
         NodeSet& acks = m_acks[epoch];
-        const bool leader = !m_served.contains(epoch);  // the leader is the first node that serves in an epoch
+        const bool leader = !m_served.contains(epoch);  // The leader is the first node to serve in an epoch.
         if (leader && m_disks->of(r.node).currentEpoch == epoch) acks.insert(r.node);
         m_served.insert(epoch);
         if (m_membership.isQuorum(acks)) return;

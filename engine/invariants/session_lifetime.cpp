@@ -39,7 +39,7 @@ private:
 
     CommittedOrder m_order;
     std::set<SessionId> m_open;
-    RangeSet<std::int64_t> m_closed;  ///< each server numbers its sessions one after the other
+    RangeSet<std::int64_t> m_closed;  ///< compact, because each server assigns consecutive session IDs
 };
 
 }  // namespace

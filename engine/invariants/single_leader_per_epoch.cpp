@@ -23,7 +23,8 @@ public:
     }
 
 private:
-    std::map<Epoch, std::pair<NodeId, std::uint64_t>> m_leaders;  ///< first leader, and seq of its EpochEstablished
+    /// The first leader and the sequence number of its EpochEstablished record.
+    std::map<Epoch, std::pair<NodeId, std::uint64_t>> m_leaders;
 };
 
 }  // namespace

@@ -8,8 +8,8 @@ namespace qs::check {
 
 namespace {
 
-/// The client itself says what it has seen when it connects. So the check knows which answers were lost on the way, and
-/// also judges clients of other programs.
+/// Uses the last zxid that the client reports when it connects. This accounts for responses that were lost in transit,
+/// and also works for external clients.
 class SingleSystemImage : public Checker {
 public:
     SingleSystemImage()
@@ -33,7 +33,7 @@ public:
             return;
         }
         const auto* e = trace::as<trace::ClientReturn>(r);
-        if (!e || e->zxid == Zxid{} || e->zxid == Zxid{UINT64_MAX}) return;  // a reply that names no state
+        if (!e || e->zxid == Zxid{} || e->zxid == Zxid{UINT64_MAX}) return;  // The reply has no zxid.
         const auto it = m_seen.find(e->session);
         if (it == m_seen.end() || it->second.connection != e->connection) return;
         Seen& seen = it->second;
@@ -46,10 +46,10 @@ public:
     }
 
 private:
-    /// Newest state that the client of a connected session has seen.
+    /// The latest state that a connected session's client has seen.
     struct Seen {
         NodeId server;
-        ConnectionId connection;  ///< newest connection of the session; its client reads no other
+        ConnectionId connection;  ///< the session's latest connection; the client ignores older ones
         Zxid zxid;                ///< highest zxid that the client has seen
         bool moved = false;       ///< the next reply is the first one on a new connection
     };

@@ -1,5 +1,5 @@
-// Checks of the AP store that compare the answers of a server with its disk, and with those of the others,
-//
+// AP store checkers that compare a server's responses with its own and other servers' disks: and
+//
 #include <algorithm>
 #include <set>
 
@@ -54,10 +54,10 @@ private:
     }
 
     DurableVersions m_versions;
-    std::set<Request> m_written;  ///< writes on the disk of their server, and not answered yet
+    std::set<Request> m_written;  ///< writes that are durable on their server but not yet acknowledged
 };
 
-/// Znodes with others below them are left out: they may exist without a version of their own.
+/// Skips znodes that have children, because they can exist without a version of their own.
 class LatestLocalRead : public Checker {
 public:
     LatestLocalRead()
@@ -82,7 +82,7 @@ public:
     }
 
 private:
-    /// Siblings are shown together, the newest first, a line each. `shown`: not empty, and none is a deletion.
+    /// Siblings are returned together, one per line, newest first. `shown` must be nonempty and contain no tombstones.
     static std::uint64_t contentOf(const DurableVersions::Versions& shown, const trace::Tables& tables) {
         const tree::Txn& version = *tables.txn(shown.back().txn);
         tree::Data data = tree::dataOf(version.body);
@@ -119,7 +119,7 @@ private:
     }
 
     DurableVersions m_versions;
-    std::map<ConnectionId, std::map<std::int32_t, trace::TextRef>> m_pending;  ///< paths of the reads without an answer
+    std::map<ConnectionId, std::map<std::int32_t, trace::TextRef>> m_pending;  ///< paths of outstanding reads
 };
 
 class Availability : public Checker {
@@ -145,7 +145,7 @@ public:
     }
 
 private:
-    /// The time limits of a server that something disturbs begin anew.
+    /// The timeout restarts whenever the server is affected by a fault.
     void verify(const trace::Record& r) {
         const auto open = m_open.find(r.node);
         if (open == m_open.end()) return;
@@ -163,7 +163,8 @@ private:
 
     HealthyCore m_faults;
     VirtualTime m_timeout;
-    std::map<NodeId, std::map<std::pair<ConnectionId, std::int32_t>, VirtualTime>> m_open;  ///< requests, by their time
+    /// Arrival times of outstanding requests.
+    std::map<NodeId, std::map<std::pair<ConnectionId, std::int32_t>, VirtualTime>> m_open;
     std::map<NodeId, VirtualTime> m_healthySince;
 };
 
@@ -207,12 +208,13 @@ private:
     };
     struct PendingRead {
         std::string path;
-        std::map<NodeId, DurableVersions::Version> newest;  ///< when the read began, of the servers that had one
+        /// Each server's newest version when the read began, if it had one.
+        std::map<NodeId, DurableVersions::Version> newest;
     };
 
     static bool isRead(std::int32_t code) { return code == opcode::GetData || code == opcode::Exists; }
 
-    /// `session`: none: all sessions of the server.
+    /// A null `session` selects all of the server's sessions.
     void forget(NodeId server, SessionId session) {
         std::erase_if(m_written, [&](const auto& w) {
             const auto& [node, of, xid] = w.first;
@@ -228,7 +230,7 @@ private:
                 pending.newest.emplace(server, *version);
     }
 
-    /// A disk that is lost takes its part with it, which is no fault of the servers.
+    /// A lost disk counts toward the quorum, because the servers are not at fault for losing the write.
     void checkWrite(const trace::Record& r, const trace::ClientReturn& response) {
         const auto written = m_written.extract({r.node, response.session, response.xid});
         evaluated(!written.empty() && response.error == tree::ErrorCode::Ok);
@@ -265,9 +267,10 @@ private:
     StoreRules m_rules;
     std::vector<NodeId> m_servers;
     DurableVersions m_versions;
-    NodeSet m_lost;                                                            ///< servers whose disks were lost
-    std::map<std::tuple<NodeId, SessionId, std::int32_t>, Written> m_written;  ///< own writes that are not answered yet
-    std::map<ConnectionId, std::map<std::int32_t, PendingRead>> m_pending;     ///< reads without an answer, by xid
+    NodeSet m_lost;  ///< servers whose disks were lost
+    /// Locally coordinated writes that are not yet acknowledged.
+    std::map<std::tuple<NodeId, SessionId, std::int32_t>, Written> m_written;
+    std::map<ConnectionId, std::map<std::int32_t, PendingRead>> m_pending;  ///< outstanding reads, by xid
 };
 
 class NoLostUpdates : public Checker {
@@ -280,7 +283,7 @@ public:
           m_keepsSiblings(setting.store.keepsSiblings) {}
 
     void observe(const trace::Record& r, const trace::Tables& tables) override {
-        if (!m_keepsSiblings) return;  // the newest wins
+        if (!m_keepsSiblings) return;  // Last-writer-wins mode.
         const auto* kept = trace::as<trace::VersionStored>(r);
         if (kept) recordWrite(r, *tables.txn(kept->txn));
         const bool replaces = kept && replacesData(r.node, *kept, tables);
@@ -303,7 +306,7 @@ public:
     }
 
 private:
-    /// Whether data goes. A deletion beside other versions may be forgotten at any time.
+    /// Returns true if a version with data is replaced. A tombstone among siblings may be purged at any time.
     bool replacesData(NodeId server, const trace::VersionStored& kept, const trace::Tables& tables) const {
         const DurableVersions::Versions& own = m_versions.versions(server, tree::pathOf(tables.txn(kept.txn)->body));
         const auto gone = std::ranges::find(own, kept.replaced, &DurableVersions::Version::zxid);
@@ -316,7 +319,8 @@ private:
         return out;
     }
 
-    /// Notes what the writer had read. A create and a delete take what their server has for read.
+    /// Records the versions that the writer had read. A create or delete counts as having read everything on its
+    /// server.
     void recordWrite(const trace::Record& r, const tree::Txn& write) {
         const bool isOwn = write.zxid.epoch().value == r.node.value;
         if (!isOwn || m_dependencies.contains(write.zxid)) return;
@@ -325,7 +329,7 @@ private:
         m_dependencies[write.zxid] = isSet ? m_read[{r.node, write.session, path}] : zxidsAt(r.node, path);
     }
 
-    /// Whether the upper write was made with knowledge of the lower one.
+    /// Returns true if the write `later` causally depends on `earlier`.
     bool dependsOn(Zxid later, Zxid earlier) const {
         std::set<Zxid> seen{later};
         for (std::vector<Zxid> next{later}; !next.empty();) {
@@ -341,8 +345,9 @@ private:
 
     bool m_keepsSiblings;
     DurableVersions m_versions;
-    std::map<std::pair<ConnectionId, std::int32_t>, std::string> m_pending;       ///< paths of reads, by xid
-    std::map<std::tuple<NodeId, SessionId, std::string>, std::set<Zxid>> m_read;  ///< what a client has read last
+    std::map<std::pair<ConnectionId, std::int32_t>, std::string> m_pending;  ///< paths of reads, by xid
+    /// The versions that each client last read.
+    std::map<std::tuple<NodeId, SessionId, std::string>, std::set<Zxid>> m_read;
     std::map<Zxid, std::set<Zxid>> m_dependencies;  ///< for each write, the versions that its client had read
 };
 

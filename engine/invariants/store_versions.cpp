@@ -1,4 +1,4 @@
-// Checks of the AP store that compare what its servers have on disk.
+// AP store checkers that compare the servers' disks.
 #include <algorithm>
 
 #include "engine/base/phrases.h"
@@ -58,8 +58,9 @@ private:
     }
 
     DurableVersions m_versions;
-    std::map<std::uint64_t, trace::TxnRef> m_writes;              ///< versions under way, by MessageSent record
-    std::map<std::pair<NodeId, Zxid>, trace::TxnRef> m_received;  ///< versions that a server has not confirmed yet
+    std::map<std::uint64_t, trace::TxnRef> m_writes;  ///< versions in flight, keyed by MessageSent record
+    /// Versions that a server has received but not yet acknowledged.
+    std::map<std::pair<NodeId, Zxid>, trace::TxnRef> m_received;
 };
 
 class NoResurrection : public Checker {
@@ -105,8 +106,8 @@ public:
     }
 
 private:
-    /// Servers compare themselves when their digests differ twice in a row, and then bring some tens of znodes to the
-    /// same version at a time.
+    /// Anti-entropy starts when two servers' digests differ twice in a row, and then repairs a few dozen znodes at a
+    /// time.
     VirtualTime timeout() const {
         constexpr std::int64_t ZnodesPerTick = 32;
         std::size_t maxZnodes = 0;
@@ -133,8 +134,8 @@ private:
     NodeSet m_all;
     HealthyCore m_faults;
     DurableVersions m_versions;
-    VirtualTime m_since;     ///< time of the last disturbance, or of the last write of a client
-    bool m_checked = false;  ///< since then
+    VirtualTime m_since;     ///< time of the last fault or client write
+    bool m_checked = false;  ///< since m_since
 };
 
 }  // namespace

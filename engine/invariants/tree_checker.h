@@ -1,5 +1,5 @@
-// Base class of the checks that use the committed tree. The checks of one Suite share one tree, because building it is
-// most of their work.
+// Base class for checkers that use the committed tree. The tree is shared within a Suite, because building it accounts
+// for most of their work.
 #pragma once
 
 #include "engine/invariants/checker.h"
@@ -12,12 +12,12 @@ public:
     void setSharedState(const SharedState& shared) override { m_tree = shared.tree; }
 
 protected:
-    /// `kinds`: the event types that the check reads in addition to those of the committed tree.
+    /// `kinds` lists the event types that the checker observes in addition to those of CommittedTree.
     TreeChecker(std::string_view id, std::string_view name, std::string_view description, SharedTree tree,
                 const trace::EventTypeSet& kinds)
         : Checker(id, name, description, kinds | CommittedTree::kinds()), m_tree(std::move(tree)) {}
 
-    /// Calls f(step) for each transaction committed by `record` or earlier that this check has not visited yet.
+    /// Calls f(step) for each transaction committed at or before `record` that this checker has not visited yet.
     template <class F>
     void forEachNewCommit(const trace::Record& record, F&& f) {
         m_next = m_tree->forEachFrom(m_next, [&](const CommittedTree::Step& step) {
@@ -26,14 +26,15 @@ protected:
             return isFresh;
         });
     }
-    /// True if the transaction with `zxid` was committed when `record` was written. Counter 0 marks the start of an
-    /// epoch, which has no transaction, and always gives true.
+    /// Returns true if the transaction with `zxid` was committed when `record` was written. Always true for counter 0,
+    /// which marks the start of an epoch and has no transaction.
     bool wasCommittedAt(const trace::Record& record, Zxid zxid) const {
         if (zxid.counter() == 0) return true;
         const CommittedTree::Step* step = m_tree->step(zxid);
         return step && step->record <= record.seq;
     }
-    /// True for /zookeeper and below, where servers change znodes without a transaction (configuration, quota usage).
+    /// Returns true for the /zookeeper subtree, where servers change znodes without a transaction (configuration, quota
+    /// usage).
     static bool isSystem(std::string_view path) { return path == "/zookeeper" || path.starts_with("/zookeeper/"); }
 
     SharedTree m_tree;

@@ -1,5 +1,5 @@
-// Lists and sets of transactions that take little memory: transactions that are numbered one after the other, as those
-// of a leader are, take as much as a single one.
+// Compact lists and sets of transactions. A run of consecutively numbered transactions, such as those of one leader,
+// takes constant space.
 #pragma once
 
 #include <cstddef>
@@ -13,7 +13,7 @@ namespace qs::check {
 
 class TxnList {
 public:
-    /// The history that ends with `end`, oldest transaction first. Takes time linear in its length.
+    /// Returns the history that ends at `end`, oldest transaction first. Runs in linear time.
     static TxnList historyOf(trace::TxnRef end, const trace::Tables& tables);
 
     std::size_t size() const { return m_size; }
@@ -24,21 +24,21 @@ public:
     void push_back(trace::TxnRef txn);
     /// Keeps the first `count` transactions. Requires: count <= size().
     void truncate(std::size_t count);
-    /// Number of transactions before the first one for which `isBefore` is false, among the first `count`. Requires: it
-    /// is false for all behind that one.
+    /// Returns the number of leading transactions, among the first `count`, for which `isBefore` is true. The list must
+    /// be partitioned by `isBefore`.
     template <class Predicate>
     std::size_t countWhile(std::size_t count, Predicate isBefore) const {
         return partitionPoint(count, [&](std::size_t i) { return isBefore((*this)[i]); });
     }
-    /// Place of the transaction in the list; size() if it is not there. Requires: the list is a part of one history,
-    /// whose transactions have ascending numbers.
+    /// Returns the transaction's index, or size() if it is not in the list. The list must be part of one history, so
+    /// that its transaction numbers are ascending.
     std::size_t find(trace::TxnRef txn) const;
 
 private:
-    /// Transactions with ascending numbers.
+    /// Transactions with consecutive numbers.
     struct Run {
-        std::size_t offset = 0;   ///< place of the first one in the list
-        std::uint32_t first = 0;  ///< its TxnRef::index
+        std::size_t offset = 0;   ///< list index of the first transaction
+        std::uint32_t first = 0;  ///< TxnRef::index of the first transaction
     };
     std::vector<Run> m_runs;
     std::size_t m_size = 0;

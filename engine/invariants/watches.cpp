@@ -137,7 +137,7 @@ void WatchTracker::change(NodeId node, Zxid zxid, WatchEventType type, const std
         bool notified = trigger(c, c.data, path) || hasRecursiveWatch(c.data, path);
         if (type == WatchEventType::NodeDeleted) {
             const bool child = trigger(c, c.child, path) || hasRecursiveWatch(c.child, path);
-            notified = notified || child;  // a connection with watches in both tables gets one event
+            notified = notified || child;  // A connection with watches in both tables gets only one event.
         }
         if (notified) expect(c, type, path);
         if (type != WatchEventType::NodeDataChanged && trigger(c, c.child, parent))
@@ -145,8 +145,8 @@ void WatchTracker::change(NodeId node, Zxid zxid, WatchEventType type, const std
     }
 }
 
-/// True if `table` has a one-shot or a persistent watch on exactly this path. Removes a one-shot watch. Recursive
-/// watches are left to hasRecursiveWatch().
+/// Returns true if `table` has a one-shot or persistent watch on exactly this path, and removes a one-shot watch.
+/// Recursive watches are handled by hasRecursiveWatch().
 bool WatchTracker::trigger(Connection& c, Table& table, const std::string& path) {
     const auto it = table.find(path);
     if (it == table.end() || it->second == Mode::Recursive) return false;
@@ -165,7 +165,7 @@ bool WatchTracker::hasRecursiveWatch(const Table& table, std::string_view path) 
     }
 }
 
-// --- The checks ----------------------------------------------------------------------------------------------------
+// --- Checkers
 
 namespace {
 
@@ -175,7 +175,7 @@ bool wasDue(Verdict j) {
     return j == Verdict::Expected || j == Verdict::OutOfOrder;
 }
 
-/// Base class of the checks that evaluate the judgements of a WatchTracker.
+/// Base class for checkers that evaluate the verdicts of a WatchTracker.
 class WatchChecker : public Checker {
 public:
     void observe(const trace::Record& r, const trace::Tables& tables) override {

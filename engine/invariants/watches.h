@@ -1,7 +1,7 @@
-// The events that each connection must get from its watches, derived from the trace and not from the servers' own watch
+// Tracks the watch events that each connection must receive, derived from the trace rather than from the servers' watch
 // tables. WatchSet arms a watch, WatchRemoved disarms it, an applied change makes an event due, and WatchFired shows
-// that the event was sent. Source: ZooKeeper 3.8 programmer's guide, watches; zookeeper-protocol.md 2.6, and
-// zookeeper-protocol.md 9.24 for the single mode that a connection has per path and table.
+// that the event was sent. Source: ZooKeeper 3.8 programmer's guide, watches; zookeeper-protocol.md 2.6, and 9.24 for
+// the single mode that a connection has per path and table.
 #pragma once
 
 #include <map>
@@ -16,21 +16,21 @@ namespace qs::check {
 class WatchTracker {
 public:
     enum class Verdict : std::uint8_t {
-        Irrelevant,     ///< the record is neither an event nor a reply to a client that watches
+        Irrelevant,     ///< neither a watch event nor a reply to a client with watches
         Expected,       ///< an event that was due
-        OutOfOrder,     ///< an event that was due, sent before the event of an earlier transaction
-        Replay,         ///< an event that is not judged: a setWatches is under way, or the path is in m_restricted
-        Duplicate,      ///< a further event of a one-shot watch that has fired already
-        Spurious,       ///< an event without a cause: no watched znode changed
+        OutOfOrder,     ///< an event that was due, but was sent before an earlier transaction's event
+        Replay,         ///< an unchecked event: a setWatches is in progress, or the path has a restricted ACL
+        Duplicate,      ///< a second event from a one-shot watch
+        Spurious,       ///< an event although no watched znode changed
         Response,       ///< a reply while no event is due
-        EarlyResponse,  ///< a reply while an event is due, which must come first
+        EarlyResponse,  ///< a reply that was sent before a due event
     };
     static trace::EventTypeSet kinds() {
         return trace::EventTypeSet::of<trace::WatchSet, trace::WatchRemoved, trace::Applied, trace::ClientCall,
                                        trace::ClientDisconnected, trace::NodeKilled, trace::WatchFired,
                                        trace::ClientReturn>();
     }
-    /// Judges one record. Sets `path` to the path of the event; for EarlyResponse, to that of the event that is due.
+    /// Classifies one record. Sets `path` to the event's path, or for EarlyResponse to the path of the due event.
     Verdict update(const trace::Record& record, const trace::Tables& tables, std::string& path);
 
 private:
@@ -47,8 +47,8 @@ private:
         Table data;
         Table child;
         std::multiset<Event> due;
-        std::multiset<Zxid> dueZxids;  ///< the zxid of each event in `owed`
-        std::set<std::string> spent;   ///< paths whose one-shot watches fired and were not set again
+        std::multiset<Zxid> dueZxids;  ///< the zxid of each event in `due`
+        std::set<std::string> spent;   ///< paths whose one-shot watches have fired and were not set again
         std::uint64_t setWatchesCalls = 0;
     };
 
@@ -63,7 +63,7 @@ private:
     bool wasRestricted(const std::string& path) const { return m_restricted.contains(path); }
 
     std::map<ConnectionId, Connection> m_connections;
-    std::set<std::string> m_restricted;  ///< paths to which a transaction ever gave another ACL than the open one
+    std::set<std::string> m_restricted;  ///< paths that ever had an ACL other than the open one
 };
 
 }  // namespace qs::check

@@ -7,9 +7,8 @@ namespace qs::check {
 
 namespace {
 
-/// Judges the replicas' znodes by the digest of the tree, which covers the versions and zxids of all znodes except
-/// those below /zookeeper. These are exempt from the property, because servers write configuration and quota usage
-/// there without a transaction.
+/// Compares the replicas' znodes using the tree digest, which covers the versions and zxids of all znodes outside
+/// /zookeeper. That subtree is exempt because servers write configuration and quota usage there without a transaction.
 class ZnodeVersions : public TreeChecker {
 public:
     explicit ZnodeVersions(SharedTree tree)

@@ -31,13 +31,14 @@ public:
     }
 
 private:
-    /// Transactions with ascending zxids and numbers. A leader's are one such run.
+    /// Transactions with consecutive zxids and numbers. One leader's transactions form one run.
     struct Run {
         trace::TxnRef first;
         std::uint32_t size = 1;
     };
 
-    /// Notes that `zxid` names `txn`, unless it names another one already. Returns the transaction that it names.
+    /// Associates `zxid` with `txn` unless it is already associated with a transaction. Returns the associated
+    /// transaction.
     trace::TxnRef registerZxid(Zxid zxid, trace::TxnRef txn) {
         const auto after = m_runs.upper_bound(zxid);
         if (after != m_runs.begin()) {
@@ -55,7 +56,7 @@ private:
 
     std::uint32_t m_start;
     std::map<Epoch, std::uint32_t> m_last;
-    std::map<Zxid, Run> m_runs;  ///< by the zxid of the first transaction
+    std::map<Zxid, Run> m_runs;  ///< keyed by the zxid of the first transaction
 };
 
 }  // namespace

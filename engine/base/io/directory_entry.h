@@ -1,5 +1,5 @@
-// A name in an open directory. Operations on it are not affected if another user later renames a directory on the way
-// or replaces it with a symbolic link. Checking a path by name and then using it by name would allow that.
+// A name in an open directory. Operations on it are unaffected if another user later renames a parent directory or
+// replaces it with a symbolic link. This avoids the race between checking a path and using it (TOCTOU).
 #pragma once
 
 #include <filesystem>

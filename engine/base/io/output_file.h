@@ -29,8 +29,8 @@ public:
     /// in the path, or if another user created the file in a shared directory. Devices, pipes, the process's
     /// standard output and inherited descriptors such as /dev/fd/3 are written directly.
     static Result<OutputFile> create(const std::filesystem::path& path, Access access = Access::Default);
-    /// Starts replacing `path` by way of the file `temporary`, a new file in the same directory. Never follows a
-    /// symbolic link. If `mode` is nullopt, the file gets the permissions that the umask allows.
+    /// Starts replacing `path` through `temporary`, a new file in the same directory. Never follows a symbolic link. If
+    /// `mode` is nullopt, the umask determines the permissions.
     static Result<OutputFile> replace(const std::filesystem::path& path, const std::filesystem::path& temporary,
                                       std::optional<mode_t> mode);
 

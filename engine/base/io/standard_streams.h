@@ -1,4 +1,4 @@
-// Keeps the exit code of a program truthful when its standard streams are closed or cannot be written.
+// Keeps a program's exit code accurate when its standard streams are closed or not writable.
 #pragma once
 
 #include <string_view>

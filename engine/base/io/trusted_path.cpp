@@ -65,7 +65,7 @@ std::optional<Error> checkComponents(const fs::path& path, Rule rule) {
         struct stat entry {};
         if (::lstat(next.c_str(), &entry) != 0) {
             if (errno == ENAMETOOLONG) return Error{path.string(), std::strerror(ENAMETOOLONG)};
-            return std::nullopt;  // Whoever uses the path reports this error.
+            return std::nullopt;  // The error is reported when the path is used.
         }
         if (!S_ISLNK(entry.st_mode)) {
             const Rule applicable = remaining.empty() ? rule : std::min(rule, Rule::PrivateOrSticky);

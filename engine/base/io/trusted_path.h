@@ -16,14 +16,13 @@ constexpr int MaxSymbolicLinks = 40;
 /// Returns true if `uid` is this user or root.
 bool isTrustedOwner(uid_t uid);
 
-/// Checks `path`, every directory above it and every symbolic link on the way. Each must belong to this user or to
-/// root, and no other user may have write access to it. A directory above `path` may be shared if it has the sticky
-/// bit, as the temporary directory does. Components that do not exist yet pass. Returns an error that names the first
-/// unsafe component, or nullopt.
+/// Checks `path`, its ancestors and every symbolic link that it traverses. Each must belong to this user or to root,
+/// and must not be writable by other users. An ancestor may be shared if it has the sticky bit, like /tmp. Components
+/// that do not exist yet pass. Returns an error that names the first unsafe component, or nullopt.
 std::optional<Error> checkTrustedPath(const std::filesystem::path& path);
 
-/// Checks only that every symbolic link on the way to `path` belongs to this user or to root. Returns an error that
-/// names the first other link, or nullopt.
+/// Checks only that every symbolic link in `path` belongs to this user or to root. Returns an error that names the
+/// first untrusted link, or nullopt.
 std::optional<Error> checkLinkOwners(const std::filesystem::path& path);
 
 /// Checks that `path` and everything below it belongs to this user, and that none of it is a symbolic link. A path that

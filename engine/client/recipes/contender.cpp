@@ -8,7 +8,7 @@ namespace qs::recipe {
 namespace {
 
 struct Marker {
-    std::string_view text;  ///< stands before the sequence number
+    std::string_view text;  ///< precedes the sequence number
     Contender::Kind kind;
     Contender::Family family;
 };
@@ -17,7 +17,7 @@ constexpr std::array<Marker, 5> Markers{{{"__rlock__", Contender::Kind::Reader, 
                                          {"__lock__", Contender::Kind::Writer, Contender::Family::Kazoo},
                                          {"__WRIT__", Contender::Kind::Writer, Contender::Family::Curator},
                                          {"-lock-", Contender::Kind::Writer, Contender::Family::Curator}}};
-/// Least number of signs of a sequence number, its minus included.
+/// Minimum length of a sequence number, including any minus sign.
 constexpr std::size_t MinSequenceLength = 10;
 
 std::optional<std::int64_t> parseSequence(std::string_view text) {
@@ -38,7 +38,7 @@ std::optional<Contender> parseContender(std::string_view name) {
     }
     const auto last = name.find_last_not_of("0123456789");
     const std::size_t digits = last == std::string_view::npos ? 0 : last + 1;
-    // Behind another separator a minus belongs to the number, else it separates the number itself.
+    // A hyphen that follows another separator is a minus sign. Otherwise it is the separator.
     const bool minus = digits >= 2 && name[digits - 1] == '-' && (name[digits - 2] == '-' || name[digits - 2] == '_');
     const auto number = parseSequence(name.substr(minus ? digits - 1 : digits));
     return number ? std::optional(Contender{*number, Contender::Kind::Unknown}) : std::nullopt;

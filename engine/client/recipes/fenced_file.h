@@ -1,5 +1,5 @@
-// FencedFile: the resource that a lock protects. Its fence compares the token of a write and writes in one step, so
-// that a former holder, who does not know that the lock is lost, cannot overwrite the work of its successor.
+// FencedFile: the shared resource that a lock protects. It atomically checks the fencing token and writes, so a former
+// holder that is unaware of losing the lock cannot overwrite its successor's work.
 // Source: M. Kleppmann, "How to do distributed locking", 2016.
 #pragma once
 
@@ -10,10 +10,10 @@
 namespace qs::recipe {
 
 struct FencedFile {
-    bool hasFence = true;  ///< writes with a token below `highest` are refused
-    Zxid highest;          ///< highest token that a write has shown so far
+    bool hasFence = true;  ///< reject writes with a token below `highest`
+    Zxid highest;          ///< highest token seen so far
 
-    /// Returns false if the fence refuses the write.
+    /// Returns false if the write is rejected because its token is stale.
     bool write(Zxid token) {
         if (hasFence && token < highest) return false;
         highest = std::max(highest, token);

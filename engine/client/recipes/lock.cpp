@@ -13,9 +13,9 @@ using client::Verb;
 
 namespace {
 
-/// Part of the names of the znodes, between the name of the client and the sequence number.
+/// The part of a znode name between the client name and the sequence number.
 constexpr std::string_view Marker = "__lock__";
-/// Part of the names of all znodes that stand in the queue, those of kazoo's readers included.
+/// Appears in the name of every znode in the queue, including kazoo's readers.
 constexpr std::string_view CommonMarker = "lock__";
 
 }  // namespace
@@ -36,7 +36,8 @@ void Lock::begin(Actions& out) {
                 out);
 }
 
-/// After a lost answer the znode may exist or not. The list of the children tells, as it holds the client's name.
+/// After a connection loss, the znode may or may not exist. Its name contains the client name, so listing the children
+/// reveals it.
 void Lock::resume(Actions& out) {
     m_stage == Stage::Deleting ? leaveQueue(out) : list(out);
 }

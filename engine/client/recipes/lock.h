@@ -1,9 +1,9 @@
-// Lock: a client of a distributed lock, or a candidate of a leader election, which is a lock that nobody gives back. It
-// joins the queue with an ephemeral sequential znode, and holds the lock while its znode has the lowest number. Until
-// then it watches the znode before its own or, as a lock with the herd effect does, that of the holder. Source:
-// ZooKeeper 3.8 documentation, "ZooKeeper Recipes and Solutions", Locks and Leader Election. Departs: it watches with
-// getData, as Curator does, because a watch of exists() on a znode that has just gone would stay for ever. Its znodes
-// have the names that kazoo gives, so it and kazoo wait for each other.
+// Lock: a client of a distributed lock, or a candidate in a leader election (a lock that is never released). It joins
+// the queue by creating an ephemeral sequential znode, and holds the lock while that znode has the lowest number. Until
+// then it watches its predecessor, or the holder if the herd effect is enabled.
+// Source: ZooKeeper 3.8 documentation, "ZooKeeper Recipes and Solutions", Locks and Leader Election.
+// Differences: like Curator, it sets the watch with getData, because an exists() watch on a znode that was just deleted
+// would leak. It uses kazoo's znode names, so it interoperates with kazoo's locks.
 #pragma once
 
 #include <string>
@@ -16,42 +16,42 @@ namespace qs::recipe {
 
 class Lock final : public Member {
 public:
-    /// Time between two writes of the holder.
+    /// Interval between the holder's writes.
     static constexpr VirtualTime WriteInterval = VirtualTime::ofMs(1000);
 
-    /// Occupation of the holder: it writes to the file that the lock protects, or only leads.
+    /// What the holder does: write to the shared resource, or just act as leader.
     enum class Work : std::uint8_t { Writes, Leads };
 
-    /// `wakesAll`: see setWakesAll().
+    /// See setWakesAll() for `wakesAll`.
     Lock(std::string client, std::string path, Work work, bool wakesAll);
 
-    /// The holder writes to the file again, if it is `connected`: without a connection it cannot know whether it still
-    /// holds the lock. A client that was refused gives up its place.
+    /// Makes the holder write to the shared resource again if it is `connected`. While disconnected, it cannot know
+    /// whether it still holds the lock. A client whose write was rejected leaves the queue instead.
     void work(bool connected, Actions& out);
-    /// Takes in the outcome of the last WriteFile. After a refusal the client rests, gives up its place and joins the
-    /// queue anew.
+    /// Handles the result of the last WriteFile. After a rejection, the client waits, leaves the queue and rejoins it.
     void onWritten(bool rejected, Actions& out);
-    /// Gives the lock back, and joins the queue anew. Requires: token() is not 0.
+    /// Releases the lock and rejoins the queue. token() must not be 0.
     void release(Actions& out);
-    /// Sets whether the client watches the znode of the holder, so that each release wakes it, or the znode before its
-    /// own.
+    /// If `wakesAll` is true, the client watches the holder's znode, so every release wakes it (the herd effect).
+    /// Otherwise it watches its predecessor.
     void setWakesAll(bool wakesAll, Actions& out);
 
-    /// Czxid of the znode by which the client takes itself for the holder; 0: it does not.
+    /// Returns the fencing token, which is the czxid of the client's znode, or 0 if the client does not believe it
+    /// holds the lock.
     Zxid token() const { return m_token; }
 
 private:
     enum class Stage : std::uint8_t {
-        NoSession,   ///< there is no session
-        Creating,    ///< creates its znode
-        Listing,     ///< reads the queue
-        Confirming,  ///< is the first, and reads the czxid of its znode
+        NoSession,
+        Creating,    ///< creating its znode
+        Listing,     ///< reading the queue
+        Confirming,  ///< first in the queue; reading its znode's czxid
         Holding,
-        Rejected,    ///< the fence has kept out the client, which rests before it gives up its place
-        Watching,    ///< sets the watch
+        Rejected,    ///< a write was fenced off; waiting before leaving the queue
+        Watching,    ///< setting the watch
         Waiting,     ///< the watch is set
-        Unwatching,  ///< removes the watch, to set another one
-        Deleting,    ///< deletes its znode
+        Unwatching,  ///< removing the watch in order to set a different one
+        Deleting,    ///< deleting its znode
     };
 
     void begin(Actions& out) override;
@@ -69,9 +69,9 @@ private:
     Work m_work;
     bool m_wakesAll;
     Stage m_stage = Stage::NoSession;
-    std::string m_ownZnode;        ///< name of the client's znode; empty: it has none, or does not know it yet
-    std::string m_watched;         ///< path of the znode that the client watches
-    bool m_watchesHolder = false;  ///< value of m_wakesAll by which m_watched was chosen
+    std::string m_ownZnode;        ///< name of the client's znode, or empty if none exists or it is not known yet
+    std::string m_watched;         ///< path of the watched znode
+    bool m_watchesHolder = false;  ///< value of m_wakesAll when m_watched was chosen
     Zxid m_token;
 };
 

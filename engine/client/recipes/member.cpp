@@ -11,7 +11,7 @@ using tree::ErrorCode;
 
 namespace {
 
-/// Whether the ensemble forbids the request, as an ACL or a quota does. It would forbid it again.
+/// Returns true if the request was denied, for example by an ACL or a quota, so that a retry would also fail.
 bool isForbidden(const client::Response& response) {
     using enum ErrorCode;
     return !response.connectionLoss && response.error != Ok && response.error != NoNode &&

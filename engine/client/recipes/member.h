@@ -1,8 +1,8 @@
-// Member: a client of a recipe, as a state machine without I/O on top of client::Client. It is what all recipes share:
-// a member has one question at a time, begins anew on each new session, and makes the path of the recipe if it is
-// missing. After a lost answer it waits until its server knows all that was done, and then looks. If a request is
-// forbidden, the member leaves, because its znodes could block others. Source: ZooKeeper 3.8 documentation, "ZooKeeper
-// Recipes and Solutions", Important Notes About Error Handling.
+// Member: the base class of recipe clients, a state machine without I/O on top of client::Client. A member awaits one
+// request at a time, starts over on each new session, and creates the recipe's path if it is missing. After a
+// connection loss, it syncs and then reads the state to find out what happened. If a request is denied, the member
+// closes its session, because its znodes could block other clients.
+// Source: ZooKeeper 3.8 documentation, "ZooKeeper Recipes and Solutions", Important Notes About Error Handling.
 #pragma once
 
 #include <string>
@@ -16,23 +16,24 @@ namespace qs::recipe {
 
 // --- Effects -------------------------------------------------------------------------------------------------------
 
-/// Submits a request to the client. Its answer is an input of the member.
+/// Submits a request to the client. The response is passed back to the member.
 struct SendRequest {
     client::Request request;
 };
-/// Writes to the file that the lock protects. Lock::onWritten() takes the outcome.
+/// Writes to the shared resource. The result is passed to Lock::onWritten().
 struct WriteFile {
     Zxid token;
 };
-/// Asks for a call of Lock::work() after Lock::Pause, unless Lock::token() is another one by then.
+/// Schedules a call to Lock::work() after Lock::Pause. The call is skipped if Lock::token() has changed by then.
 struct ScheduleWork {
     Zxid token;
 };
-/// The client takes itself for the holder, by this token; 0: it knows that it is not the holder any more.
+/// The client believes that it holds the lock with this token. A token of 0 means that it knows it is no longer the
+/// holder.
 struct TokenChanged {
     Zxid token;
 };
-/// The client has learned something; trace::ClientLearned says what.
+/// The client has observed a new value. See trace::ClientLearned.
 struct ValueObserved {
     std::string value;
 };
@@ -41,14 +42,14 @@ using Actions = std::vector<Action>;
 
 class Member {
 public:
-    /// `client`: a name that no other client of this recipe has or had. `path`: the znode that the recipe is about.
+    /// `client` must be unique among all past and present clients of this recipe. `path` is the recipe's znode.
     Member(std::string client, std::string path) : m_client(std::move(client)), m_path(std::move(path)) {}
     virtual ~Member() = default;
 
-    /// Takes in an effect of the client: an answer, an event of a watch, or news of the session. Ignores all others.
-    /// Requires: every request of the client comes from this member.
+    /// Handles a response, watch event or session change, and ignores other effects. All of the client's requests must
+    /// come from this member.
     void step(const client::Effect& effect, Actions& out);
-    /// Ends the session, and with it whatever the member has in the ensemble for that time.
+    /// Closes the session, which deletes the member's ephemeral znodes.
     void leave(Actions& out);
 
 protected:
@@ -57,35 +58,35 @@ protected:
     Member& operator=(const Member&) = default;
     Member& operator=(Member&&) = default;
 
-    /// Begins on a new session, or after createPath().
+    /// Called on a new session and after createPath().
     virtual void begin(Actions& out) = 0;
-    /// Goes on after the loss of the answer to sendRequest(), once the server knows all that was done.
+    /// Called after the response to sendRequest() was lost and the subsequent sync has completed.
     virtual void resume(Actions& out) = 0;
-    /// Takes in the answer to sendRequest(), which is neither lost nor a prohibition.
+    /// Handles the response to sendRequest(). Not called for a connection loss or a denied request.
     virtual void onResponse(const client::Response& response, Actions& out) = 0;
-    /// Takes in the answer to the request with that number of sendAsync(), whatever it is.
+    /// Handles the response to sendAsync(), including any error.
     virtual void onAsyncResponse(const client::Response& /*answer*/, Actions& /*out*/) {}
-    /// Takes in an event that comes while the member waits for no answer.
+    /// Handles a watch event that arrives while no response is awaited.
     virtual void onEvent(const client::WatchEvent& /*event*/, Actions& /*out*/) {}
-    /// The session is over, by expiry or because the member leaves.
+    /// Called when the session expires or the member leaves.
     virtual void onSessionEnded(Actions& /*out*/) {}
 
-    /// Submits a request and waits for its answer.
+    /// Submits a request and awaits its response.
     void sendRequest(client::Request request, Actions& out);
     void sendRequest(client::Verb verb, std::string path, Actions& out, bool watch = false);
-    /// Submits a request without waiting for its answer. Returns its number.
+    /// Submits a request without awaiting its response. Returns the request number.
     std::uint64_t sendAsync(client::Request request, Actions& out);
-    /// Creates the path of the recipe, with its parents, and begins anew.
+    /// Creates the recipe's path, including its parents, and then calls begin().
     void createPath(Actions& out) { createZnode(m_path, out); }
-    /// Waits until the server knows all that was done, and resumes.
+    /// Syncs the server with the leader, and then calls resume().
     void sync(Actions& out);
 
     const std::string& client() const { return m_client; }
     const std::string& path() const { return m_path; }
-    /// Path of the znode below path() with that name.
+    /// Returns the path of the child of path() with this name.
     std::string pathOf(const std::string& name) const { return (m_path == "/" ? "" : m_path) + "/" + name; }
     SessionId session() const { return m_session; }
-    /// Whether there is a session, and no answer is waited for.
+    /// Returns true if there is a session and no response is awaited.
     bool isIdle() const { return m_session && m_pendingOp == PendingOp::None; }
 
 private:
@@ -97,11 +98,11 @@ private:
 
     std::string m_client;
     std::string m_path;
-    SessionId m_session;  ///< none: there is no session, or the member has left
+    SessionId m_session;  ///< null if there is no session or the member has left
     PendingOp m_pendingOp = PendingOp::None;
     std::uint64_t m_submitted = 0;  ///< number of requests so far
-    std::uint64_t m_awaited = 0;    ///< number of the request whose answer is waited for; 0: none
-    std::string m_creatingPath;     ///< CreatePath: the path that is being created
+    std::uint64_t m_awaited = 0;    ///< number of the awaited request, or 0
+    std::string m_creatingPath;     ///< valid during CreatePath
 };
 
 }  // namespace qs::recipe

@@ -29,7 +29,7 @@ void Namer::addName(std::string name, Actions& out) {
     m_names.push_back(std::move(name));
 }
 
-/// The answer tells the new name or, after the loss of that answer, the names of all znodes.
+/// The response contains the new name or, after a connection loss, the list of all children.
 void Namer::onResponse(const client::Response& response, Actions& out) {
     if (response.error == tree::ErrorCode::NoNode) {
         m_requestPending = false;
@@ -43,7 +43,7 @@ void Namer::onResponse(const client::Response& response, Actions& out) {
     requestName(out);
 }
 
-/// Whether the name is this client's, with nothing but the sequence number behind it. The number may have a minus.
+/// Returns true if the name is this client's name followed only by a sequence number, which may be negative.
 bool Namer::isOwn(const std::string& name) const {
     const std::string begin = client() + "-";
     return name.starts_with(begin) && parseContender(name) &&

@@ -1,8 +1,9 @@
-// Namer: a client that takes unique names, each by a sequential znode that stays. The number at the end of the name is
-// unique below the parent, as long as the parent lives: a new parent begins with 0 again. After 2^31 - 1 the numbers go
-// on below zero (Apache ZooKeeper 3.8 answers NodeExists from then on). Source: ZooKeeper 3.8 documentation, "ZooKeeper
-// Programmer's Guide", Sequence Nodes -- Unique Naming. Departs: the name begins with that of the client, as Curator's
-// protection does, so that a client finds the znode whose answer was lost.
+// Namer: a client that obtains unique names by creating persistent sequential znodes. The numeric suffix is unique for
+// the lifetime of the parent; a recreated parent starts at 0 again. After 2^31 - 1 the numbers wrap to negative values
+// (Apache ZooKeeper 3.8 returns NodeExists instead).
+// Source: ZooKeeper 3.8 documentation, "ZooKeeper Programmer's Guide", Sequence Nodes -- Unique Naming.
+// Differences: like Curator's protected mode, the name starts with the client name, so that the client can find its
+// znode after a connection loss.
 #pragma once
 
 #include "engine/client/recipes/member.h"
@@ -13,7 +14,7 @@ class Namer final : public Member {
 public:
     using Member::Member;
 
-    /// Sets the number of names that the client takes in all.
+    /// Sets the total number of names to obtain.
     void setTargetCount(std::size_t count, Actions& out);
 
 private:
@@ -25,8 +26,8 @@ private:
     bool isOwn(const std::string& name) const;
 
     std::size_t m_targetCount = 0;
-    std::vector<std::string> m_names;  ///< names of the znodes, in the order in which the client got them
-    bool m_requestPending = false;     ///< the client has asked for a name, and does not know yet which one it has got
+    std::vector<std::string> m_names;  ///< znode names, in the order they were obtained
+    bool m_requestPending = false;     ///< a name was requested, but the result is not known yet
 };
 
 }  // namespace qs::recipe

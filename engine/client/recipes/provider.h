@@ -1,7 +1,7 @@
-// Provider: a client that is listed in a service registry, by an ephemeral znode with its name. The entry outlives a
-// client that crashes or is cut off, until the session has timed out. Source: ZooKeeper 3.8 documentation, "ZooKeeper
-// Recipes and Solutions", Group Membership. Departs: as Curator's PersistentNode, the client watches its entry, and
-// makes it again if somebody deletes it.
+// Provider: a client that registers itself in a service registry with an ephemeral znode. If the client crashes or is
+// partitioned, the entry remains until its session expires.
+// Source: ZooKeeper 3.8 documentation, "ZooKeeper Recipes and Solutions", Group Membership.
+// Differences: like Curator's PersistentNode, the client watches its entry and recreates it if it is deleted.
 #pragma once
 
 #include "engine/client/recipes/member.h"
@@ -14,9 +14,9 @@ public:
 
 private:
     enum class Stage : std::uint8_t {
-        Registering,  ///< creates its entry
-        Verifying,    ///< reads the entry with a watch, to see whether it is of this session
-        Clearing,     ///< deletes an entry of its last session, which the ensemble has not ended yet
+        Registering,  ///< creating its entry
+        Verifying,    ///< reading and watching the entry, to verify that this session owns it
+        Clearing,     ///< deleting the entry of its previous session, which has not expired yet
     };
 
     void begin(Actions& out) override;

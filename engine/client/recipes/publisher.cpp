@@ -23,7 +23,7 @@ void Publisher::writeValue(Actions& out) {
         sendAsync({.verb = client::Verb::Set, .path = path(), .data = m_value, .version = m_version++}, out);
 }
 
-/// Only the newest value counts: if an older one was not written, the newest one replaces it.
+/// Only the latest value matters, because it supersedes any older value that was not written.
 void Publisher::onAsyncResponse(const client::Response& response, Actions& out) {
     if (response.request != m_pendingWrite) return;
     m_pendingWrite = 0;
@@ -34,9 +34,9 @@ void Publisher::onAsyncResponse(const client::Response& response, Actions& out) 
     if (isIdle()) begin(out);
 }
 
-/// If the answer was lost and the znode has the version that the value was to have, either the value was written, or
-/// somebody else was faster and has not seen it. Both stand. An earlier value of this client does not: the version was
-/// counted from a server that had not seen it.
+/// If the response was lost and the znode has reached the expected version, then either our write succeeded or another
+/// client wrote first. Both outcomes are final. The exception is an earlier value of our own, which means that the
+/// expected version was read from a stale server.
 void Publisher::onResponse(const client::Response& response, Actions& out) {
     if (response.error == tree::ErrorCode::NoNode) return createPath(out);
     const bool isSettled = std::exchange(m_outcomeUnknown, false) && response.stat.version >= m_version &&

@@ -1,6 +1,6 @@
-// Publisher: a client that sets the value of a configuration centre. It says by its version which value it replaces, so
-// it overwrites nothing that it has not seen, and sets no value a second time after a lost answer. It does not wait for
-// one value to be written before it sets the next. Source: ZooKeeper 3.8 documentation, setData with a version.
+// Publisher: a client that publishes configuration values. It uses conditional writes, so it never overwrites a value
+// that it has not seen and never writes a value twice after a connection loss. Writes are pipelined.
+// Source: ZooKeeper 3.8 documentation, setData with a version.
 #pragma once
 
 #include <set>
@@ -14,7 +14,7 @@ class Publisher final : public Member {
 public:
     using Member::Member;
 
-    /// Publishes the value, if it is another one than that of the last call. Empty: none.
+    /// Publishes the value, unless it is empty or the same as in the previous call.
     void publish(const std::string& value, Actions& out);
 
 private:
@@ -26,14 +26,14 @@ private:
     void writeValue(Actions& out);
     void readCurrent(Actions& out) { sendRequest(client::Verb::Get, path(), out); }
 
-    std::string m_value;              ///< newest value to publish; empty: none
-    std::set<std::string> m_earlier;  ///< values before it, since the last one that was written for sure
-    bool m_isPublished = true;        ///< m_value was written, whether or not somebody has replaced it since
-    /// Version of the znode once everything is written that this client has set.
+    std::string m_value;              ///< the latest value to publish, if any
+    std::set<std::string> m_earlier;  ///< earlier values, starting with the last one known to be written
+    bool m_isPublished = true;        ///< m_value was written, even if it has since been overwritten
+    /// The znode's version once all of this client's writes have been applied.
     std::int32_t m_version = 0;
-    bool m_knowsVersion = false;       ///< nobody else has changed the znode, as far as the client knows
-    std::uint64_t m_pendingWrite = 0;  ///< number of the request that sets m_value; 0: it is not under way
-    bool m_outcomeUnknown = false;     ///< the answer to that request was lost
+    bool m_knowsVersion = false;       ///< as far as the client knows, no other client has changed the znode
+    std::uint64_t m_pendingWrite = 0;  ///< number of the in-flight request that writes m_value, or 0
+    bool m_outcomeUnknown = false;     ///< the response to that request was lost
 };
 
 }  // namespace qs::recipe

@@ -8,7 +8,7 @@ namespace qs::recipe {
 
 namespace {
 
-/// The names in order, joined by blanks.
+/// Returns the sorted names, separated by spaces.
 std::string joined(std::vector<std::string> names) {
     std::ranges::sort(names);
     return fmt::format("{}", fmt::join(names, " "));

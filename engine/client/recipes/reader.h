@@ -1,7 +1,8 @@
-// Reader: a client that reads a znode, or the names of its children, and reads again whenever they change. It is the
-// consumer of a service registry and of a configuration centre. A watch tells once that something has changed, and not
-// what: values that come and go before the next read are never seen. Source: ZooKeeper 3.8 documentation, "ZooKeeper
-// Recipes and Solutions", Name Service, Configuration, and Group Membership.
+// Reader: a client that reads a znode's data or children, and reads them again whenever they change. It is the consumer
+// in the service registry and configuration recipes. A watch fires once and does not carry the new value, so
+// intermediate values can be missed.
+// Source: ZooKeeper 3.8 documentation, "ZooKeeper Recipes and Solutions", Name Service, Configuration, and Group
+// Membership.
 #pragma once
 
 #include <optional>
@@ -25,7 +26,7 @@ private:
     void read(Actions& out);
 
     Target m_target;
-    std::optional<std::string> m_known;  ///< what the client has read last; none: it has read nothing so far
+    std::optional<std::string> m_known;  ///< the last value read, if any
 };
 
 }  // namespace qs::recipe

@@ -13,7 +13,7 @@ using command::Recipe;
 
 namespace {
 
-/// Number of clients that look services up. All others offer one.
+/// Number of service consumers. All other clients are providers.
 constexpr int Consumers = 2;
 std::uint32_t defaultClientCount(Recipe recipe) {
     return recipe == Recipe::Registry ? 5 : 4;
@@ -82,7 +82,8 @@ std::ptrdiff_t RecipeClients::countOf(const Group& group) const {
         group.clients, [&](const std::string& each) { return std::holds_alternative<P>(m_clients.at(each).role); });
 }
 
-/// The part that a further client takes. A registry needs two consumers first, and a configuration centre a publisher.
+/// Returns the role for a new client. A registry first needs two consumers, and a configuration group first needs a
+/// publisher.
 RecipeClients::Role RecipeClients::nextRole(Recipe recipe, const std::string& client) const {
     const Group& group = m_groups.at(recipe);
     const std::string unique = client + m_suffix;
@@ -110,7 +111,7 @@ void RecipeClients::start(Recipe recipe, const std::string& client, Effects& out
     applySettings(client, out);
 }
 
-/// Lets the client leave that started last.
+/// Stops the most recently started client.
 void RecipeClients::stopNewest(Recipe recipe, Effects& out) {
     std::vector<std::string>& clients = m_groups.at(recipe).clients;
     const std::string name = clients.back();
@@ -135,7 +136,7 @@ void RecipeClients::remove(const std::string& client, Effects& out) {
 
 void RecipeClients::applySettings(const std::string& client, Effects& out) {
     const auto entry = m_clients.find(client);
-    if (entry == m_clients.end() || entry->second.isFrozen) return;  // a frozen client learns them when it goes on
+    if (entry == m_clients.end() || entry->second.isFrozen) return;  // A frozen client gets them when it is thawed.
     const Group& group = m_groups.at(entry->second.recipe);
     Actions actions;
     std::visit(overload{
@@ -260,7 +261,7 @@ void RecipeClients::release(const std::string& client, Effects& out) {
     applyActions(client, actions, out);
 }
 
-/// Does nothing if the client holds the lock by another token by now.
+/// Does nothing if the client's token has changed in the meantime.
 void RecipeClients::work(const std::string& client, Zxid token, bool isConnected, Effects& out) {
     Lock* lock = lockOf(client);
     if (!lock || lock->token() != token) return;

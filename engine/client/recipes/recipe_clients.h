@@ -1,7 +1,6 @@
-// Crew: the clients of this program that run recipes. Those that run one recipe are a group, with one path and one way
-// to do it. The crew names its clients, gives each its part, and keeps the file that the lock protects. It has no I/O:
-// the driver has the processes and the connections of the clients, which are simulated in the Lab, and real over server
-// processes.
+// Manages the built-in clients that run recipes. The clients of one recipe form a group with a common path and
+// settings. This class names the clients, assigns their roles, and owns the shared resource that the lock protects. It
+// performs no I/O. The driver owns the clients' processes and connections, which may be simulated or real.
 #pragma once
 
 #include <functional>
@@ -23,33 +22,33 @@
 
 namespace qs::recipe {
 
-/// Reason for which a client in that state takes no command; empty: its process runs.
+/// Returns why a client in this state cannot accept commands, or an empty text if it is running.
 Text rejectionReason(trace::ClientProcessState state, const std::string& client);
 
 class RecipeClients {
 public:
-    // --- Effects, to be carried out in their order -----------------------------------------------------------------
+    // --- Effects, which the driver must apply in order
 
-    /// Starts a client, which may use every server.
+    /// Starts a client that may connect to any server.
     struct Start {
         std::string client;
     };
-    /// Submits a request to the client. Whatever the client does then is an input of step().
+    /// Submits a request to the client. The client's resulting effects must be passed to step().
     struct Submit {
         std::string client;
         client::Request request;
     };
-    /// Asks for a call of work() with this token after Lock::Pause.
+    /// Schedules a call to work() with this token after Lock::Pause.
     struct ScheduleWork {
         std::string client;
         Zxid token;
     };
-    /// Kills the process of a client that cannot leave by itself, because it is frozen.
+    /// Kills a client that cannot close its own session because it is frozen.
     struct Kill {
         std::string client;
     };
-    /// Writes the event into the trace, for no node. The event has no texts yet: `text` belongs into its first TextRef
-    /// field, and `more` into the second one.
+    /// Records an event that belongs to no node. The driver must store `text` in the event's first TextRef field and
+    /// `detail` in the second.
     struct RecordEvent {
         trace::Event event;
         std::string text;
@@ -58,55 +57,55 @@ public:
     using Effect = std::variant<Start, Submit, ScheduleWork, Kill, RecordEvent>;
     using Effects = std::vector<Effect>;
 
-    /// `run`: part of the names of znodes that tells these clients from those of an earlier run over the same data.
-    /// Empty: there is none.
+    /// `suffix` is added to znode names to distinguish these clients from those of an earlier run on the same data. It
+    /// may be empty.
     explicit RecipeClients(std::string suffix = {}) : m_suffix(std::move(suffix)) {}
 
     // --- Commands --------------------------------------------------------------------------------------------------
 
-    /// Reason for which the command changes nothing or is impossible; empty: there is none.
+    /// Returns why the command is invalid or would have no effect, or an empty text if it can run.
     Text rejectionReason(const command::RunRecipe& request) const;
-    /// Starts clients that run the recipe, or changes how they run it, and returns the answer to the command.
-    /// `isTaken`: whether another client of the driver has this name. Requires: rejectionReason() has none.
+    /// Starts the recipe's clients or updates their settings, and returns the command's response. `isTaken` returns
+    /// true if another client already has the name. rejectionReason() must be empty.
     Text run(const command::RunRecipe& request, const std::function<bool(const std::string&)>& isTaken, Effects& out);
 
-    /// The client on which the command acts; empty: nobody holds the lock.
+    /// Returns the client that the command targets. Defaults to the lock holder, and is empty if there is none.
     std::string clientOf(const command::ClientAction& act) const {
         return act.client.empty() ? lockHolder() : act.client;
     }
-    /// What the driver knows of a client. Any client can be killed, frozen and thawed.
+    /// The driver's view of a client. Any client can be killed, frozen and thawed.
     struct Process {
         trace::ClientProcessState state{};
         bool hasClosed = false;  ///< the client has closed its session
     };
-    /// Reason for which the command is impossible; empty: there is none. `client`: see clientOf(); `process`: none:
-    /// there is no such client.
+    /// Returns why the command is invalid, or an empty text if it can run. `client` is the result of clientOf().
+    /// `process` is nullopt if there is no such client.
     Text rejectionReason(const command::ClientAction& act, const std::string& client,
                          const std::optional<Process>& process) const;
-    /// The answer to the command, to be asked for before it is carried out.
+    /// Returns the command's response. Call this before executing the command.
     Text responseTo(const command::ClientAction& act, const std::string& client) const;
 
-    // --- Inputs. Those that name a client do nothing if it is not of the crew ----------------------------------------
+    // --- Inputs. These do nothing for a client that is not running a recipe.
 
-    /// Takes in an effect of the client's state machine.
+    /// Handles an effect of the client's state machine.
     void step(const std::string& client, const client::Effect& effect, Effects& out);
-    /// The time of a Rest is over. `isConnected`: client::Client::established().
+    /// Called when a ScheduleWork delay has elapsed. `isConnected` is the result of client::Client::established().
     void work(const std::string& client, Zxid token, bool isConnected, Effects& out);
-    /// Requires: the client takes itself for the holder of a lock or for a leader.
+    /// The client must believe that it holds the lock or is the leader.
     void release(const std::string& client, Effects& out);
     void freeze(const std::string& client);
-    /// The process goes on in the middle of what it did. So a write to the shared file, for which the client had made
-    /// sure that it holds the lock, comes before all that it hears.
+    /// Resumes the process where it was frozen. A pending write to the shared resource, for which the client has
+    /// already checked the lock, therefore happens before the client sees any notification.
     void thaw(const std::string& client, bool isConnected, Effects& out);
-    /// Tells the client how its recipe is run now. To be called when a client that was frozen has heard the rest.
+    /// Applies the recipe's current settings to the client. Call this once a thawed client has processed its backlog.
     void applySettings(const std::string& client, Effects& out);
-    /// The process was killed, or the client has closed its session.
+    /// Call this when the process was killed or the client has closed its session.
     void remove(const std::string& client, Effects& out);
 
-    /// Whether the client runs a recipe.
+    /// Returns true if the client is running a recipe.
     bool has(const std::string& client) const { return m_clients.contains(client); }
-    /// The client that takes itself for the holder of the lock, frozen or not; of several, the one with the newest
-    /// token. Empty: there is none.
+    /// Returns the client that believes it holds the lock, even if it is frozen. If there are several, returns the one
+    /// with the highest token. Returns an empty string if there is none.
     std::string lockHolder() const;
 
 private:
@@ -115,19 +114,19 @@ private:
         Role role;
         command::Recipe recipe{};
         bool isFrozen = false;
-        bool workPending = false;  ///< a write to the shared file came due while the process was frozen
+        bool workPending = false;  ///< a write to the shared resource became due while the process was frozen
 
         Member& member() {
             return std::visit([](auto& each) -> Member& { return each; }, role);
         }
     };
-    /// The settings are as in command::RunRecipe.
+    /// See command::RunRecipe for the settings.
     struct Group {
         std::string path;
-        std::vector<std::string> clients = {};  ///< those that run or are frozen, in the order of their start
+        std::vector<std::string> clients = {};  ///< running and frozen clients, in start order
         bool wakesAll = false;
-        FencedFile file = {};    ///< Lock: what the holder writes to
-        std::string value = {};  ///< Config: the newest value to publish; empty: none
+        FencedFile file = {};    ///< for Lock, the resource that the holder writes to
+        std::string value = {};  ///< for Config, the latest value to publish, if any
         std::uint32_t each = 1;
     };
 
@@ -139,13 +138,13 @@ private:
     void recordGroup(command::Recipe recipe, Effects& out) const;
     void applyActions(const std::string& client, const Actions& actions, Effects& out);
     void writeFile(const std::string& client, Zxid token, Effects& out);
-    /// The client's part in a lock or an election; null: it has another part, or none.
+    /// Returns the client's lock or election state machine, or null if it has neither.
     const Lock* lockOf(const std::string& client) const;
     Lock* lockOf(const std::string& client) { return const_cast<Lock*>(std::as_const(*this).lockOf(client)); }
 
     std::string m_suffix;
     std::map<std::string, Client> m_clients;
-    std::map<command::Recipe, Group> m_groups;  ///< by the recipe that a command has asked for
+    std::map<command::Recipe, Group> m_groups;
 };
 
 }  // namespace qs::recipe

@@ -47,8 +47,8 @@ tree::MultiRequest::Part partOf(const Request& r, std::string path) {
     }
 }
 
-/// The path of the request at the server, which appends a number to that of a sequential znode. "/" must keep its slash
-/// then: the znode would stand beside the chroot.
+/// Returns the request's path on the server. For a sequential create, "/" must keep its trailing slash. Otherwise the
+/// znode would become a sibling of the chroot.
 std::string pathOf(const Request& r, const std::string& chroot) {
     const bool isBelowRoot = r.verb == Verb::Create && r.sequential && r.path == "/";
     return isBelowRoot ? chroot + "/" : withChroot(chroot, r.path);
@@ -98,7 +98,8 @@ codec::Request toWireRequest(const Request& r, const std::string& chroot) {
     return codec::PingRequest{};
 }
 
-/// Error of a reply. For a multi it is the error of the part that failed it; the parts before that one carry Ok.
+/// Returns a reply's error. For a multi, this is the error of the operation that failed; the earlier operations report
+/// Ok.
 tree::ErrorCode errorOf(const codec::ReplyHeader& header, const codec::ReplyBody& body) {
     if (header.error != tree::ErrorCode::Ok) return header.error;
     for (const codec::ReplyBody::Part& part : body.parts) {
@@ -107,12 +108,13 @@ tree::ErrorCode errorOf(const codec::ReplyHeader& header, const codec::ReplyBody
     return tree::ErrorCode::Ok;
 }
 
-/// The fraction parts/whole of a timeout, but at least 1 ms: a timer without a delay would fire forever at one instant.
+/// Returns the fraction parts/whole of a timeout, but at least 1 ms. A zero-delay timer would fire forever without time
+/// advancing.
 VirtualTime fractionOf(std::int32_t timeoutMs, std::int64_t parts, std::int64_t whole) {
     return std::max(VirtualTime{std::int64_t{timeoutMs} * 1000 * parts / whole}, VirtualTime::ofMs(1));
 }
 
-/// Answer to a request that got no reply.
+/// Returns the response for a request that received no reply.
 Response withoutReply(std::uint64_t number, tree::ErrorCode error, NodeId server) {
     Response out;
     out.request = number;
@@ -177,8 +179,7 @@ void Client::onConnected(Effects& out) {
     send(codec::encodeConnectRequest(request), out);
 }
 
-/// Requests that were sent and not answered have an unknown outcome; requests that were not sent wait for the next
-/// connection.
+/// Outstanding requests have an unknown outcome. Unsent requests stay queued for the next connection.
 void Client::onDisconnected(Effects& out) {
     const bool closeWasSent = m_closing && m_queued.empty();
     for (const Pending& p : std::exchange(m_sent, {}))
@@ -189,8 +190,8 @@ void Client::onDisconnected(Effects& out) {
     if (!m_retrySameServer) m_server = (m_server + 1) % m_config.servers.size();
 }
 
-/// Closes the connection to a server that is silent, sends invalid bytes or has reported an expired session. No
-/// Disconnected follows, so the loss of the connection is handled here.
+/// Closes the connection to a server that is unresponsive, sent invalid data or reported an expired session. No
+/// Disconnected input follows, so the disconnect is handled here.
 void Client::drop(Effects& out) {
     out.push_back(Close{});
     onDisconnected(out);
@@ -203,7 +204,7 @@ void Client::send(std::string frame, Effects& out) {
 
 // --- Time ----------------------------------------------------------------------------------------------------------
 
-/// The time at which the connection needs something: a dial, a ping, or its end.
+/// Returns the time of the next connection attempt, ping or timeout.
 VirtualTime Client::connectionDue() const {
     switch (m_stage) {
         case Stage::Waiting:
@@ -220,7 +221,7 @@ VirtualTime Client::connectionDue() const {
     return VirtualTime::never();
 }
 
-/// The time at which the oldest request that waits is withdrawn.
+/// Returns the time at which the oldest queued request will be withdrawn.
 VirtualTime Client::withdrawalDue() const {
     const bool none = m_queued.empty() || m_config.sendTimeout.isNever();
     return none ? VirtualTime::never() : m_queued.front().submittedAt + m_config.sendTimeout;
@@ -283,8 +284,8 @@ void Client::onHandshake(const std::string& payload, Effects& out) {
     flush(out);
 }
 
-/// Ends an expired session, with its watches and the requests that wait for it. A client with a patience keeps those,
-/// and dials again at once, because the patience could be over after a backoff.
+/// Discards an expired session and its watches, and fails the queued requests. A client with a send timeout keeps its
+/// requests and reconnects immediately, because they could time out during the backoff.
 void Client::expire(Effects& out) {
     const bool hadSession = static_cast<bool>(m_session);
     out.push_back(SessionExpired{});
@@ -302,16 +303,16 @@ void Client::expire(Effects& out) {
     if (!m_config.renewExpired) m_stage = Stage::Closed;
 }
 
-/// Sends the client's identities. They come first on a new connection, because every other request may need the
-/// identities.
+/// Resends the client's credentials. They are sent first on a new connection, because any other request may depend on
+/// them.
 void Client::resendAuth(Effects& out) {
     m_pendingAuthResends = m_identities.size();
     for (const codec::AuthRequest& credentials : m_identities)
         send(codec::encodeRequest(codec::XidAuth, credentials), out);
 }
 
-/// Returns true, and counts the reply as arrived, if `header` belongs to the reply to an auth request of
-/// resendAuth(). These replies come before the replies to submitted requests.
+/// Returns true and consumes the reply if it belongs to an auth request from resendAuth(). These replies precede those
+/// to submitted requests.
 bool Client::consumeResentAuthReply(const codec::ReplyHeader& header) {
     if (header.xid != codec::XidAuth || m_pendingAuthResends == 0) return false;
     --m_pendingAuthResends;
@@ -337,7 +338,7 @@ void Client::onSubmit(const Request& request, Effects& out) {
     flush(out);
 }
 
-/// Takes back the requests that have waited too long. They were never sent, so nothing can come of them.
+/// Withdraws the requests that have been queued too long. They were never sent, so they cannot take effect.
 void Client::withdraw(Effects& out) {
     while (withdrawalDue() <= m_now) {
         const Pending p = std::move(m_queued.front());
@@ -407,8 +408,8 @@ void Client::onWatchEvent(const std::string& payload, Effects& out) {
     out.push_back(WatchEvent{event->type, stripChroot(event->path)});
 }
 
-/// Replies come in the order of the requests. After a reply out of order the client cannot match replies to requests,
-/// so it drops the connection.
+/// Replies arrive in request order. After an out-of-order reply, the client can no longer match replies to requests, so
+/// it drops the connection.
 void Client::onReply(const std::string& payload, const codec::ReplyHeader& header, Effects& out) {
     if (m_sent.empty() || m_sent.front().xid != header.xid) {
         drop(out);
@@ -449,9 +450,9 @@ std::string Client::stripChroot(const std::string& path) const {
     return withoutChroot(m_config.chroot, path);
 }
 
-/// Remembers the watch of `request` if the server has registered one: after a successful request, and after an exists
-/// on a missing znode. Forgets the watches that RemoveWatches has removed. The path includes the chroot, because the
-/// watch is sent to a server again after a reconnect.
+/// Remembers the request's watch if the server registered one, which happens on success and for an exists() on a
+/// missing znode. Forgets the watches that RemoveWatches removed. The stored path includes the chroot, because it is
+/// sent to the server again after a reconnect.
 void Client::rememberWatch(const Request& request, tree::ErrorCode error) {
     using enum tree::WatchKind;
     const bool found = error == tree::ErrorCode::Ok;

@@ -1,8 +1,9 @@
-// Client: a ZooKeeper client session as a state machine without I/O. It connects, pings, reconnects to the next server
-// and registers its watches again. When a connection is lost, the unanswered requests sent on it are reported as
-// "outcome unknown", never as failed.
-// Source: ZooKeeper 3.8.6 ClientCnxn; zookeeper-protocol.md 2.1, 2.7. Departs: servers are tried in the order given,
-// and requests that were not sent yet survive a lost connection, because their outcome is not in doubt.
+// Client: a ZooKeeper client session as a state machine without I/O. It connects, pings, fails over to the next server
+// and restores its watches. When a connection is lost, the outstanding requests on it are reported as having an unknown
+// outcome, never as failed.
+// Source: ZooKeeper 3.8.6 ClientCnxn; zookeeper-protocol.md 2.1, 2.7.
+// Differences: servers are tried in the given order, and unsent requests survive a connection loss, because their
+// outcome is not in doubt.
 #pragma once
 
 #include <cstdint>
@@ -24,47 +25,48 @@ using Verb = command::ClientVerb;
 struct Request {
     Verb verb = Verb::Get;
     std::string path = {};
-    std::string data = {};  ///< znode data; for Auth "user:password" of the digest scheme
-    bool hashed = false;    ///< Auth: `data` is "user:hash" (tree::HashedScheme)
+    std::string data = {};  ///< znode data, or for Auth the digest credentials "user:password"
+    bool hashed = false;    ///< for Auth, `data` is "user:hash" (tree::HashedScheme)
     std::int32_t version = -1;
     bool ephemeral = false;
     bool sequential = false;
     bool watch = false;
     bool container = false;
-    std::int64_t ttlMs = 0;           ///< Create: ttl of a TTL znode; 0 for any other
+    std::int64_t ttlMs = 0;           ///< for Create, the TTL, or 0 for a regular znode
     std::vector<tree::Acl> acl = {};  ///< for SetAcl and Create; for Create, empty means the open ACL
-    bool recursive = false;           ///< AddWatch: the watch covers all descendants, too
-    std::vector<Request> parts = {};  ///< Multi: creates, sets, deletes and checks
+    bool recursive = false;           ///< for AddWatch, also watch all descendants
+    std::vector<Request> parts = {};  ///< for Multi, the creates, sets, deletes and checks
 };
 
 struct ClientConfig {
-    std::vector<NodeId> servers;                   ///< servers to try in turn, in this order; not empty
-    std::string chroot = {};                       ///< prefix of every path at the server; empty: none
+    std::vector<NodeId> servers;                   ///< tried round-robin in this order; must not be empty
+    std::string chroot = {};                       ///< optional prefix that is added to every path
     std::int32_t timeoutMs = 6000;                 ///< requested session timeout
     VirtualTime backoff = VirtualTime::ofMs(100);  ///< delay between a lost or failed connection and the next attempt
-    bool readOnly = false;     ///< accepts a read-only server, and stays with it until the connection ends
+    bool readOnly = false;     ///< accepts a read-only server and stays connected to it until the connection closes
     bool renewExpired = true;  ///< opens a new session after one has expired
-    /// Longest time that a request waits to be sent; then it is withdrawn. A request that waits when the session
-    /// expires goes out on the next session. never(): requests are not withdrawn, and an expiry ends those that wait.
+    /// Maximum time that a request may wait to be sent before it is withdrawn. A request that is queued when the
+    /// session expires is sent on the next session. With never(), requests are not withdrawn, and session expiry fails
+    /// the queued ones.
     VirtualTime sendTimeout = VirtualTime::never();
-    /// Behaves as badly as clients of other origin may: counts the xids from 1 on every connection, and dials the
-    /// server that it has lost once more before the next one.
+    /// Mimics badly behaved third-party clients: restarts xids at 1 on every connection, and retries the lost server
+    /// once before moving on to the next.
     bool misbehaving = false;
 };
 
 // --- Inputs --------------------------------------------------------------------------------------------------------
-// A Dial is followed by Connected or Disconnected, and Connected by bytes and at last Disconnected. After the effect
-// Close the driver passes on no further input of that connection.
+// A Dial is followed by Connected or Disconnected. Connected is followed by bytes and finally by Disconnected. After a
+// Close effect, the driver must not deliver any more input from that connection.
 
 struct Connected {};
-/// The connection was closed by the server, was refused, or broke.
+/// The connection was refused, closed by the server, or lost.
 struct Disconnected {};
 struct BytesReceived {
     std::string bytes;
 };
 struct TimerFired {};
-/// Submits a request, which waits until the session is established, at most for ClientConfig::patience. After a request
-/// with Verb::Close, every further one is answered with SessionExpired at once.
+/// Submits a request. It is queued until the session is established, for at most ClientConfig::sendTimeout. After a
+/// Verb::Close request, all further requests fail immediately with SessionExpired.
 struct Submit {
     Request request;
 };
@@ -78,26 +80,26 @@ struct Dial {
 struct SendBytes {
     std::string bytes;
 };
-/// Closes the connection, or gives up the attempt to make one.
+/// Closes the connection or cancels the connection attempt.
 struct Close {};
-/// Arms the only timer of the client, or changes the time at which it fires.
+/// Arms or reschedules the client's single timer.
 struct SetTimer {
     VirtualTime due;
 };
-/// Error codes in the answers to a request whose outcome is unknown, and to a withdrawn one. No server sends them.
+/// Client-side error codes for a request with an unknown outcome and for a withdrawn request. Servers never send them.
 inline constexpr tree::ErrorCode ConnectionLoss{-4};
 inline constexpr tree::ErrorCode OperationTimeout{-7};
 struct Response {
-    std::uint64_t request = 0;                    ///< number of the request: 1, 2 ... in order of Submit
-    tree::ErrorCode error = tree::ErrorCode::Ok;  ///< result; for a multi, the error of the part that failed
+    std::uint64_t request = 0;                    ///< request number, counted from 1 in submission order
+    tree::ErrorCode error = tree::ErrorCode::Ok;  ///< for a multi, the error of the failed operation
     bool connectionLoss = false;                  ///< the connection was lost, so the outcome is unknown
     std::string path;                             ///< path created or synced
-    std::string data;                   ///< data read (empty for null); for getACL the list as text (tree/acl_text.h)
-    std::vector<std::string> children;  ///< names of the children; for a multi, the paths it created, in order
-    Zxid zxid;                          ///< zxid in the reply; 0 without a reply
-    tree::Stat stat;                    ///< stat in the reply; all zero if the reply has none
-    bool withdrawn = false;             ///< the request was never sent, and never will be
-    NodeId server = {};                 ///< server in use, being dialled or next in turn when the request ended
+    std::string data;  ///< the data read (empty for null), or for getACL the ACL as text (tree/acl_text.h)
+    std::vector<std::string> children;  ///< child names, or for a multi the created paths in order
+    Zxid zxid;                          ///< 0 if no reply was received
+    tree::Stat stat;                    ///< all zeros if the reply has no stat
+    bool withdrawn = false;             ///< the request was never sent and never will be
+    NodeId server = {};                 ///< the current or next server at the time the request completed
 };
 struct WatchEvent {
     tree::WatchEventType type{};
@@ -108,31 +110,31 @@ struct SessionEstablished {
     bool resumed = false;
     NodeId server;
     std::int32_t timeoutMs = 0;  ///< negotiated session timeout
-    bool readOnly = false;       ///< the server is read-only, and no other server knows the session
+    bool readOnly = false;       ///< the server is read-only, and the session is local to it
 };
-/// The server has reported that the session expired, and the session's watches are gone. A client that reaches no
-/// server does not learn of the expiry.
+/// A server has reported that the session expired, so its watches are gone. A client that cannot reach any server does
+/// not learn about the expiry.
 struct SessionExpired {};
 using Effect = std::variant<Dial, SendBytes, Close, SetTimer, Response, WatchEvent, SessionEstablished, SessionExpired>;
 using Effects = std::vector<Effect>;
 
 class Client {
 public:
-    /// Requires: at least one server.
+    /// `config` must list at least one server.
     explicit Client(ClientConfig config);
 
-    /// Requires: not started.
+    /// Must be called only once.
     void start(VirtualTime now, Effects& out);
-    /// Handles an input. An input that does not fit the state, such as bytes without a connection, is ignored.
+    /// Handles an input. Inputs that are invalid in the current state, such as bytes without a connection, are ignored.
     void step(const Input& input, VirtualTime now, Effects& out);
 
     SessionId session() const { return m_session; }
-    /// Whether the client takes its session for established. It may not know yet that the connection or the session has
-    /// ended.
+    /// Returns true if the client believes that its session is established. It may not have noticed yet that the
+    /// connection or session has ended.
     bool established() const { return m_stage == Stage::Established; }
-    /// Number of requests that are not answered yet.
+    /// Returns the number of queued and outstanding requests.
     int pending() const { return static_cast<int>(m_queued.size() + m_sent.size()); }
-    /// Whether the client has ended: after a request with Verb::Close, or after an expiry without renewal.
+    /// Returns true after a Verb::Close request, or after the session expired and was not renewed.
     bool closed() const { return m_stage == Stage::Closed; }
 
 private:
@@ -142,7 +144,7 @@ private:
         Request request;
         std::int32_t xid = 0;
         std::int32_t opcode = 0;
-        VirtualTime submittedAt;  ///< time of its Submit
+        VirtualTime submittedAt;  ///< when the request was submitted
     };
 
     void dial(Effects& out);
@@ -173,23 +175,24 @@ private:
     ClientConfig m_config;
     VirtualTime m_now;
     Stage m_stage = Stage::Idle;
-    std::size_t m_server = 0;  ///< index of the server in use or next to be dialled
+    std::size_t m_server = 0;  ///< index of the current or next server
     SessionId m_session;
     std::string m_password;
-    bool m_local = false;      ///< the session belongs to a read-only server, and no other server knows it
-    std::int32_t m_timeoutMs;  ///< session timeout: negotiated, or requested until then. Invariant: positive
-    Zxid m_lastZxid;           ///< largest zxid in a reply of this session
+    bool m_local = false;  ///< the session is local to a read-only server
+    /// Negotiated session timeout, or the requested one before the handshake; always positive.
+    std::int32_t m_timeoutMs;
+    Zxid m_lastZxid;  ///< highest zxid seen in this session
     std::int32_t m_xid = 0;
-    bool m_retrySameServer = false;  ///< rude: the next dial goes to the server of the last one
+    bool m_retrySameServer = false;  ///< used only by a misbehaving client
     std::uint64_t m_number = 0;
-    bool m_closing = false;  ///< a Verb::Close was submitted. Invariant: no request follows it
+    bool m_closing = false;  ///< a Verb::Close was submitted; no request may follow it
     codec::FrameReader m_frames;
-    std::vector<codec::AuthRequest> m_identities;  ///< they outlive connections and sessions
-    std::size_t m_pendingAuthResends = 0;          ///< auth requests of resendAuth() that are not answered yet
-    std::deque<Pending> m_queued;  ///< requests that are not sent yet, oldest first. Invariant: empty while Up
+    std::vector<codec::AuthRequest> m_identities;  ///< retained across connections and sessions
+    std::size_t m_pendingAuthResends = 0;          ///< outstanding requests from resendAuth()
+    std::deque<Pending> m_queued;                  ///< unsent requests, oldest first; always empty while Established
     std::deque<Pending> m_sent;
     WatchRegistry m_watches;
-    VirtualTime m_attempted;  ///< time of the last dial or of the last loss of a connection
+    VirtualTime m_attempted;  ///< time of the last connection attempt or connection loss
     VirtualTime m_lastSent;
     VirtualTime m_lastReceived;
     VirtualTime m_armed = VirtualTime::never();

@@ -11,7 +11,7 @@ namespace qs::client {
 
 namespace {
 
-/// The reply to the client as text: "ok /a zxid 1:5".
+/// Formats a reply, for example "ok /a zxid 1:5".
 std::string resultOf(const NamedResponse& response) {
     std::string out = tree::toString(response.error);
     if (!response.path.empty()) out += " " + response.path;
@@ -60,7 +60,7 @@ ClientConfig configOf(const command::ClientStart& start, std::vector<NodeId> ser
     out.timeoutMs = timeoutMs;
     if (start.sendTimeout.us == 0) return out;
     out.sendTimeout = start.sendTimeout;
-    // Dials twice while a request waits, or more often if it waits for long.
+    // Makes at least two connection attempts while a request is queued.
     out.backoff = std::min(VirtualTime{start.sendTimeout.us / 2}, VirtualTime::ofMs(500));
     return out;
 }

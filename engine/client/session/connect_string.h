@@ -1,5 +1,5 @@
-// The connect string of ZooKeeper's clients: "host:port,host:port/chroot". Source: ZooKeeper 3.8.6 ConnectStringParser,
-// PathUtils. An IPv6 address stands in brackets.
+// Parses a ZooKeeper connect string: "host:port,host:port/chroot". IPv6 addresses are enclosed in brackets. Source:
+// ZooKeeper 3.8.6 ConnectStringParser, PathUtils.
 #pragma once
 
 #include <cstdint>
@@ -17,18 +17,17 @@ struct ServerAddress {
     bool operator==(const ServerAddress&) const = default;
 };
 struct ConnectString {
-    std::vector<ServerAddress> servers;  ///< servers in the order given; at least one
-    std::string chroot;                  ///< root of the client's paths, with no slash at its end; empty: none
+    std::vector<ServerAddress> servers;  ///< in the given order; never empty
+    std::string chroot;                  ///< optional root for the client's paths, without a trailing slash
 };
-/// Errors: no server, an empty host, blanks or a semicolon between servers in place of a comma, a scheme like http://,
-/// a bracket that is not closed, an invalid port, or an invalid path as chroot. Blanks around a server are skipped.
+/// Whitespace around a server is ignored. Returns an error for a missing server or host, servers separated by spaces or
+/// semicolons, a scheme such as http://, an unclosed bracket, an invalid port or an invalid chroot.
 Result<ConnectString> parseConnectString(std::string_view text);
 
-/// Converts a path of the client to the path at the server: adds the chroot in front. "/" becomes the chroot itself. A
-/// text that does not begin with "/" is no path, and stays as it is, so that the server refuses it.
+/// Converts a client path to a server path by prepending the chroot. "/" becomes the chroot itself. A string that does
+/// not start with "/" is returned unchanged, so that the server rejects it.
 std::string withChroot(std::string_view chroot, std::string_view path);
-/// Converts a path at the server to the path of the client: removes the chroot. A path outside the chroot stays as it
-/// is.
+/// Converts a server path to a client path by removing the chroot. A path outside the chroot is returned unchanged.
 std::string withoutChroot(std::string_view chroot, std::string_view path);
 
 }  // namespace qs::client

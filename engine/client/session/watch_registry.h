@@ -1,4 +1,4 @@
-// WatchRegistry: the watches of a client, kept so that they can be registered again on the next server.
+// WatchRegistry: tracks a client's watches so that they can be restored after a reconnect.
 // Source: ZooKeeper 3.8.6 ZKWatchManager.materialize, ClientCnxn.SendThread.primeConnection; zookeeper-protocol.md 2.6.
 #pragma once
 
@@ -12,17 +12,17 @@ namespace qs::client {
 
 class WatchRegistry {
 public:
-    /// Limit for the paths in one setWatches request, in bytes, so that the request fits a frame.
+    /// Maximum total size of the paths in one setWatches request, so that it fits in a frame.
     static constexpr std::size_t MaxPathBytes = std::size_t{128} * 1024;
 
-    /// Adds a watch that a server has registered. An ExistsWatch is on a missing znode.
+    /// Adds a watch that a server has registered. An ExistsWatch is a watch on a missing znode.
     void add(tree::WatchKind kind, const std::string& path);
     /// Removes the one-shot watches that an event has consumed.
     void fired(tree::WatchEventType type, const std::string& path);
-    /// Removes all watches on `path`, as the server has done.
+    /// Removes all watches on `path` after the server has removed them.
     void remove(const std::string& path);
     void clear();
-    /// Requests to send after a reconnect, with the paths in order; empty when there are no watches.
+    /// Returns the setWatches requests to send after a reconnect, with sorted paths. Empty if there are no watches.
     std::vector<codec::SetWatchesRequest> restore(Zxid lastZxid) const;
 
 private:

@@ -1,5 +1,5 @@
-// The messages of one process that wait until a persist is durable. Messages of one connection leave in order, so those
-// behind a waiting message wait too. Every driver of a protocol machine uses this class.
+// Holds outgoing messages until the persist they depend on is durable. Each connection is FIFO, so a held message also
+// blocks the messages behind it. Every driver of a protocol state machine uses this class.
 #pragma once
 
 #include <deque>
@@ -13,10 +13,10 @@ namespace qs::machine {
 template <class Message>
 class Outbox {
 public:
-    /// Id of the last persist that is durable; 0: none is.
+    /// Returns the ID of the last durable persist, or 0 if there is none.
     std::uint64_t persisted() const { return m_persisted; }
 
-    /// Calls `transmit` with `send` if it may leave now; otherwise keeps it.
+    /// Passes `send` to `transmit` if it can be sent now, and queues it otherwise.
     template <class Transmit>
     void send(Send<Message>&& send, const Transmit& transmit) {
         const auto queue = m_waiting.find({send.to, send.connection});
@@ -29,8 +29,8 @@ public:
         }
     }
 
-    /// Every persist up to and including `id` is durable. Calls `transmit` with each message that may leave now, in
-    /// order within each connection. Requires: `transmit` does not use this outbox.
+    /// Marks all persists up to and including `id` as durable, and calls `transmit` for each message that this
+    /// unblocks, in order within each connection. `transmit` must not use this outbox.
     template <class Transmit>
     void onPersisted(std::uint64_t id, const Transmit& transmit) {
         m_persisted = id;
@@ -44,7 +44,7 @@ public:
         }
     }
 
-    /// Drops the messages that wait on a closed connection.
+    /// Drops the messages queued for a closed connection.
     void onClosed(NodeId to, std::uint32_t connection) { m_waiting.erase({to, connection}); }
 
 private:

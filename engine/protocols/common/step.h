@@ -1,6 +1,6 @@
-// Inputs and effects that every protocol machine shares, whatever its protocol. A machine is a value: its step() takes
-// one input and appends effects to a list, in the order of their emission. The driver (sim/ or host/) carries them out.
-// A protocol adds the types of its messages and of its durable operations, and inputs and effects of its own.
+// Inputs and effects shared by all protocol state machines. A state machine is a value type whose step() consumes one
+// input and appends the resulting effects to a list. The driver (sim/ or host/) executes the effects in order. Each
+// protocol adds its own messages, durable operations, inputs and effects.
 #pragma once
 
 #include <cstdint>
@@ -15,19 +15,19 @@ namespace qs::machine {
 
 // --- Inputs --------------------------------------------------------------------------------------------------------
 
-/// A connection to another node is open. The driver numbers connections from 1 and never uses a number twice.
+/// A connection to another node was established. The driver numbers connections from 1 and never reuses a number.
 struct ConnectionUp {
     NodeId peer;
     std::uint32_t connection = 0;
 };
 struct ConnectionDown {
     NodeId peer;
-    std::uint32_t connection = 0;  ///< number of the connection; 0: the dial to `peer` failed
+    std::uint32_t connection = 0;  ///< connection number, or 0 if the attempt to connect to `peer` failed
 };
 template <class Message>
 struct Received {
     NodeId from;
-    std::uint32_t connection = 0;  ///< number of the connection; 0: the message came on none
+    std::uint32_t connection = 0;  ///< connection number, or 0 for a connectionless message
     Message message;
 };
 struct TimerFired {
@@ -46,7 +46,7 @@ struct ClientOpened {
 };
 struct ClientReceived {
     ConnectionId connection;
-    std::string bytes;  ///< empty: the client lives, but its requests wait in the driver
+    std::string bytes;  ///< empty if the client is alive but the driver is holding back its requests
 };
 struct ClientClosed {
     ConnectionId connection;
@@ -54,23 +54,22 @@ struct ClientClosed {
 
 // --- Effects -------------------------------------------------------------------------------------------------------
 
-/// Messages of one connection leave in order. A message with `afterPersist` waits until that persist is durable, and
-/// the messages behind it wait too (outbox.h).
+/// Sends a message. Each connection is FIFO. A message with `afterPersist` is held until that persist is durable and
+/// blocks the messages behind it (see outbox.h).
 template <class Message>
 struct Send {
     NodeId to;
-    std::uint32_t connection = 0;  ///< number of the connection; 0: the message needs none
+    std::uint32_t connection = 0;  ///< connection number, or 0 for a connectionless message
     std::uint64_t afterPersist = 0;
     Message message;
 };
-/// An operation for the disk. Ids count 1, 2, 3 ... from the start of the process; operations become durable in that
-/// order.
+/// A disk operation. IDs start at 1 in each process, and operations become durable in ID order.
 template <class DurableOp>
 struct Persist {
     std::uint64_t id = 0;
     DurableOp op;
 };
-/// Arms or re-arms the one timer of that kind.
+/// Starts or restarts a timer. There is one timer of each kind.
 struct SetTimer {
     TimerKind timer;
     VirtualTime delay;
@@ -78,11 +77,11 @@ struct SetTimer {
 struct CancelTimer {
     TimerKind timer;
 };
-/// Opens a connection to `peer`; answered by ConnectionUp, or ConnectionDown with connection 0.
+/// Opens a connection to `peer`. The driver responds with ConnectionUp, or with ConnectionDown for connection 0.
 struct Dial {
     NodeId peer;
 };
-/// Closes the connection, or abandons the dial to `peer` when connection is 0.
+/// Closes the connection. If `connection` is 0, cancels the attempt to connect to `peer`.
 struct CloseConnection {
     NodeId peer;
     std::uint32_t connection = 0;
@@ -91,13 +90,13 @@ struct Emit {
     trace::EmittedEvent event;
 };
 
-/// Bytes for a client connection, to be sent in the order of these effects.
+/// Sends bytes on a client connection, in effect order.
 struct ClientSend {
     ConnectionId connection;
     std::string bytes;
-    bool isEvent = false;  ///< the bytes are a watch event, which comes whether or not the client's requests wait
+    bool isEvent = false;  ///< true for a watch event, which is sent even while the client's requests are held back
 };
-/// Closes a client connection once everything sent on it before has left.
+/// Closes a client connection after flushing everything queued on it.
 struct ClientClose {
     ConnectionId connection;
 };

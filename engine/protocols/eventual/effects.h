@@ -1,5 +1,5 @@
-// Inputs and effects of a server of the AP store, and its state on disk. Store::step appends the effects of an input to
-// one list, in the order of their emission; the driver carries them out.
+// Inputs, effects and on-disk state of an AP store server. Store::step appends the effects of an input to a list, and
+// the driver executes them in order.
 #pragma once
 
 #include <variant>
@@ -34,7 +34,7 @@ struct SaveVersions {
 };
 struct PurgeTombstones {
     Timestamp upTo;
-    bool fullyReplicated = true;  ///< every server has these deletions, and all versions before them
+    bool fullyReplicated = true;  ///< true if every server has these tombstones and all earlier versions
 };
 using DurableOp = std::variant<SaveVersions, PurgeTombstones>;
 using Persist = machine::Persist<DurableOp>;
@@ -44,17 +44,17 @@ using Effects = std::vector<Effect>;
 
 // --- Disk ----------------------------------------------------------------------------------------------------------
 
-/// State of a server that survives a crash.
+/// The server state that survives a crash.
 struct Durable {
     Versions versions;
-    /// Every server has all versions up to this stamp. So a znode without a version here was deleted, and an older
-    /// version of it that still arrives is out of date.
+    /// Every server has all versions up to this timestamp. If a version this old arrives for a znode that has no local
+    /// version, the znode was deleted and the version is obsolete.
     Timestamp stableUpTo;
-    Timestamp newest;  ///< latest stamp that was ever on this disk
+    Timestamp newest;  ///< latest timestamp ever written to this disk
     std::uint32_t counter =
-        0;  ///< greatest counter in a stamp that was ever on this disk, which need not be the latest
+        0;  ///< highest timestamp counter ever written to this disk; not necessarily that of `newest`
 };
-/// Applies one more operation. Returns the deletions that it forgets.
+/// Applies an operation to `state` and returns the tombstones that it purged.
 std::vector<tree::TxnPtr> apply(const DurableOp& op, Durable& state);
 
 }  // namespace qs::eventual

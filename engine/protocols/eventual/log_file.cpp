@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::string_view LogMagic = "QSSTORE1";
 
-/// Reads values from the front of a view. Once a value lies beyond the end, `ok` is false.
+/// Reads values from the front of a buffer. Reading past the end sets `ok` to false.
 struct ByteReader {
     std::string_view remaining;
     bool ok = true;
@@ -50,9 +50,9 @@ std::string record(const std::string& content) {
     return out + content;
 }
 
-constexpr std::size_t WriteHeaderBytes = 8;  ///< length and seal of a write
+constexpr std::size_t WriteHeaderBytes = 8;  ///< length and checksum of a write
 
-/// The records of the write that begins at that byte; empty: there is none, or it is damaged.
+/// Returns the records of the write at offset `at`, or an empty view if the write is missing or corrupt.
 std::string_view writeAt(std::string_view bytes, std::size_t at) {
     ByteReader in{bytes.substr(at)};
     const auto length = in.number<std::uint32_t>();
@@ -61,7 +61,7 @@ std::string_view writeAt(std::string_view bytes, std::size_t at) {
     return in.ok && !records.empty() && trace::sectionChecksum(records) == checksum ? records : std::string_view();
 }
 
-/// Reads siblings; nullopt: they cannot be read.
+/// Decodes a set of siblings. Returns nullopt if it is malformed.
 std::optional<VersionSet> readSiblings(ByteReader& in) {
     VersionSet out;
     for (auto left = in.number<std::uint16_t>(); left > 0 && in.ok; --left) {
@@ -78,7 +78,7 @@ std::optional<VersionSet> readSiblings(ByteReader& in) {
     return in.ok && !out.seen.empty() && !out.versions.empty() ? std::optional(out) : std::nullopt;
 }
 
-/// Applies the content of one record. Returns false if it cannot be read.
+/// Applies one record. Returns false if it is malformed.
 bool applyRecord(std::string_view content, Durable& state) {
     ByteReader in{content};
     switch (in.number<char>()) {

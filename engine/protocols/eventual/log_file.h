@@ -1,4 +1,4 @@
-// The file in which a server of the AP store keeps its versions: a log, which is written anew from time to time.
+// The on-disk log of an AP store server. The log is compacted periodically.
 //
 //   file    = "QSSTORE1" write+
 //   write   = u32 length of the records, u32 CRC-32 of the records, record+
@@ -10,8 +10,9 @@
 //           | 'S' stamp stamp u32                              Durable::stableUpTo, newest and counter
 //   stamp   = i64 ms, u32 counter, u16 node                    node 256 means none
 //
-// All numbers are little-endian. The first write is the whole state, and replaces the file at once. A crash may spoil
-// the last of the others, which was confirmed to nobody, so the log ends before it. Any other damage is rot.
+// All numbers are little-endian. The first write holds the complete state and replaces the file atomically. A crash can
+// tear the last appended write. That write was never acknowledged, so recovery discards it. Any other damage is treated
+// as corruption.
 #pragma once
 
 #include <string>
@@ -25,16 +26,16 @@ namespace qs::eventual {
 inline constexpr const char* StoreFile = "store.log";
 
 std::string encodeRecord(const DurableOp& op);
-/// The bytes that append these records with one write. Requires: there is a record.
+/// Encodes `records` as a single append. There must be at least one record.
 std::string encodeWrite(const std::string& records);
-/// A whole file with this state.
+/// Encodes a complete log file that contains `state`.
 std::string encodeState(const Durable& state);
 
 struct DecodedLog {
     Durable state;
     std::size_t size = 0;  ///< length of the readable part in bytes
 };
-/// Errors: the file does not begin as such a file does, or has rotted.
+/// Returns an error if the file has the wrong magic number or is corrupt.
 Result<DecodedLog> decodeLog(std::string_view bytes);
 
 }  // namespace qs::eventual

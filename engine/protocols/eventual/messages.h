@@ -1,4 +1,4 @@
-// Messages between the servers of the AP store, as values. They may be lost, repeated, and overtake each other.
+// Messages between AP store servers. They may be lost, duplicated or reordered.
 // Source: DeCandia et al., "Dynamo" (SOSP'07), sections 4.6 and 4.7.
 #pragma once
 
@@ -11,34 +11,34 @@
 
 namespace qs::eventual {
 
-/// What the sender knows of a znode, for a server that may lack some of it. Answered by Kept. Where there are siblings,
-/// a receiver that knows more answers with Write as well.
+/// Replicates the sender's versions of a znode. The receiver replies with WriteAck. If siblings are enabled and the
+/// receiver has additional versions, it also replies with Write.
 struct Write {
     VersionSet versionSet;
-    std::uint64_t inReplyTo = 0;  ///< the question (Read::asks) of the receiver that this answers; 0: none
+    std::uint64_t inReplyTo = 0;  ///< the Read::queryId that this message replies to, or 0
 };
-/// The sender has on disk what has this mark, or more.
+/// Acknowledges that the sender has this revision or a later one on disk.
 struct WriteAck {
     std::string path;
     Revision revision;
     std::uint64_t inReplyTo = 0;
 };
-/// The sender knows so much of the znode. A receiver that knows more answers with Write, and one that knows less with
-/// Read.
+/// Reports the sender's revision of a znode. The receiver replies with Write if it is ahead, or with Read if it is
+/// behind.
 struct Read {
     std::string path;
     Revision revision;
-    /// Number of a question for a client that waits: a receiver that knows the same answers, too, with Kept. 0: none.
+    /// Identifies a quorum read, or is 0. If it is set, a receiver with the same revision also replies, with WriteAck.
     std::uint64_t queryId = 0;
     std::uint64_t inReplyTo = 0;
 };
-/// To all servers, again and again: digest of all versions that the sender has on disk.
+/// Digest of all versions on the sender's disk, broadcast periodically.
 struct Digest {
     std::uint64_t sum = 0;
-    Timestamp stableUpTo;  ///< the sender has forgotten all deletions up to this stamp, which every server had
+    Timestamp stableUpTo;  ///< the sender has purged all tombstones up to this timestamp, which were fully replicated
 };
-/// Versions::partsOf() the path, for a server whose digest differs. The receiver treats the path itself as for Read,
-/// and answers with a List for each part that differs.
+/// The child digests of a path, sent to a server whose digest differs. The receiver handles the path itself like a
+/// Read, and replies with a List for each child that differs.
 struct List {
     std::string path;
     Revision revision;
@@ -46,8 +46,8 @@ struct List {
 };
 using Message = std::variant<Write, WriteAck, Read, Digest, List>;
 
-/// The MessageSent event of `message`, without receiver and time, which the driver adds. Its transaction is the newest
-/// version in a Write, its text the path in the others.
+/// Returns the MessageSent event for `message`. The driver adds the receiver and the time. For a Write, the event's
+/// transaction is the newest version. For other messages, the event's text is the path.
 trace::EmittedEvent describe(const Message& message);
 
 }  // namespace qs::eventual

@@ -13,10 +13,10 @@ using tree::ErrorCode;
 
 namespace {
 
-/// Most messages by which a server answers one digest, list or return of another server. The rest follows later.
+/// Maximum number of messages sent in response to one digest, list or reconnection. The rest is sent later.
 constexpr std::size_t MaxBatchSize = 64;
 
-/// Reason why the request cannot be served without one order of all writes; Phrase::None: it can.
+/// Returns why the request is unsupported without a total order of writes, or Phrase::None if it is supported.
 Phrase unsupportedReason(const codec::Request& request) {
     const auto watched = [](const auto& r) { return r.watch ? Phrase::StoreHasNoWatches : Phrase::None; };
     const auto versioned = [](const auto& r) { return r.version == -1 ? Phrase::None : Phrase::StoreHasNoVersions; };
@@ -59,10 +59,9 @@ Phrase unsupportedReason(const codec::Request& request) {
         request);
 }
 
-/// Greatest number of siblings of a znode. Further writes by clients that have read none of them are refused.
+/// Maximum number of siblings per znode. Beyond this, writes from clients that have read none of them are rejected.
 constexpr std::size_t MaxSiblings = 100;
-/// Number of znodes of which a connection remembers what its client has read. One that is forgotten costs siblings, and
-/// no write.
+/// Maximum number of read contexts per connection. Evicting one can create extra siblings but never loses a write.
 constexpr std::size_t MaxReadContexts = 1000;
 
 bool isPing(const codec::Request& request) {
@@ -159,7 +158,7 @@ std::uint64_t Store::acceptWrite(SessionId session, std::int32_t xid, tree::TxnB
     return persist;
 }
 
-/// Whether the version was deleted long ago, and every server has forgotten that.
+/// Returns true if the version was deleted and its tombstone has already been purged.
 bool Store::isObsolete(const std::string& path, const Timestamp& stamp) const {
     return stamp <= m_disk.stableUpTo && !m_accepted.find(path);
 }
@@ -198,7 +197,7 @@ void Store::receive(NodeId from, const Message& message, Effects& out) {
                message);
 }
 
-/// The same without the versions that all servers had, and that are gone here: they were replaced or deleted since.
+/// Returns `known` without the fully replicated versions that have since been overwritten or deleted locally.
 VersionSet Store::withoutObsolete(const VersionSet& known) const {
     VersionSet out = known;
     const VersionSet* own = m_accepted.find(tree::pathOf(known.newest()->body));
@@ -208,7 +207,7 @@ VersionSet Store::withoutObsolete(const VersionSet& known) const {
     return out;
 }
 
-/// The answer waits for everything that this server is writing, and so for a newer version, too.
+/// The ack waits for all pending disk writes, so it also covers a newer local version.
 void Store::onWrite(NodeId from, const Write& m, Effects& out) {
     const std::string path(tree::pathOf(m.versionSet.newest()->body));
     const Revision theirs = revisionOf(m.versionSet);
@@ -221,9 +220,8 @@ void Store::onWrite(NodeId from, const Write& m, Effects& out) {
         send(from, Write{*m_accepted.find(path)}, out, m_lastPersist);
 }
 
-/// Brings one znode to the newer of two versions: that of this server, and `theirs`. Of siblings each side may have one
-/// that the other lacks, so this server sends what it has. `question`: of a client of the other server, which waits for
-/// an answer in any case; 0: there is none.
+/// Reconciles the local revision of a znode with `theirs`. With siblings, each side may have versions that the other
+/// lacks, so this server always sends its own. A nonzero `queryId` identifies a quorum read, which always gets a reply.
 void Store::reconcile(NodeId with, const std::string& path, const Revision& theirs, std::uint64_t queryId,
                       Effects& out) {
     const Revision own = m_disk.versions.revisionAt(path);
@@ -236,8 +234,8 @@ void Store::reconcile(NodeId with, const std::string& path, const Revision& thei
     }
 }
 
-/// A write that is under way makes digests differ for a moment. So servers are compared only when their digests differ
-/// twice in a row, and the one with the lower number begins.
+/// An in-flight write causes a brief digest mismatch, so servers compare their data only after two consecutive
+/// mismatches. The server with the lower ID starts the comparison.
 void Store::onDigest(NodeId from, const Digest& m, Effects& out) {
     Peer& peer = m_peers.at(from);
     peer.digest = m.sum;
@@ -261,8 +259,8 @@ void Store::sendList(NodeId to, const std::string& path, Effects& out) {
     send(to, List{path, m_disk.versions.revisionAt(path), m_disk.versions.childDigests(path)}, out);
 }
 
-/// A list with more differences than one answer holds goes on behind the last name the next time. So differences that
-/// stay for a while hold up no others: one side may have forgotten deletions that the other still has.
+/// If there are more differences than fit in one batch, the next round resumes after the last name. This keeps
+/// long-lived differences, such as tombstones that only one side has purged, from starving the others.
 void Store::onList(NodeId from, const List& m, Effects& out) {
     reconcile(from, m.path, m.revision, 0, out);
     std::map<std::string, std::uint64_t> theirs;
@@ -288,7 +286,7 @@ void Store::onList(NodeId from, const List& m, Effects& out) {
     }
 }
 
-/// Asks one other server, each time the next one, whether it has a newer version.
+/// Asks one peer, chosen round-robin, whether it has a newer version.
 void Store::readRepair(const std::string& path, Effects& out) {
     if (m_peers.empty()) return;
     const auto peer = std::next(m_peers.begin(), static_cast<std::ptrdiff_t>(m_reads++ % m_peers.size()));
@@ -333,7 +331,7 @@ void Store::retryUnacked(Effects& out) {
     if (waits) scheduleRetry(out);
 }
 
-/// Sends the owed writes that are on disk.
+/// Sends the unacknowledged writes once they are on disk.
 void Store::sendUnacked(NodeId to, Peer& peer, Effects& out) {
     std::size_t sent = 0;
     for (const auto& [path, known] : peer.unacked) {
@@ -342,8 +340,8 @@ void Store::sendUnacked(NodeId to, Peer& peer, Effects& out) {
     }
 }
 
-/// Forgets deletions once every server has them. If all digests are equal, all servers have the same versions on disk,
-/// and each later write has a later stamp than all of them.
+/// Purges tombstones once every server has them. If all digests are equal, all servers have the same versions on disk,
+/// and every future write has a later timestamp.
 void Store::purgeTombstones(Effects& out) {
     const Timestamp oldest = m_disk.versions.oldestTombstone();
     if (!oldest.node || m_purging) return;
@@ -444,8 +442,8 @@ void Store::enqueue(ConnectionId id, codec::ClientFrame frame, Effects& out) {
     processQueue(id, out);
 }
 
-/// Does a write, and leaves other requests as they are. What this server is still writing counts, too. Whether a znode
-/// exists is the opinion of this server alone.
+/// Executes a write request and ignores other requests. Validation uses only local state, including writes that are not
+/// yet durable.
 void Store::write(PendingRequest& request, const Connection& from, Effects& out) {
     const tree::Tree& tree = m_accepted.tree();
     const auto problem = [&](const std::string& path, bool mustExist) {
@@ -456,7 +454,7 @@ void Store::write(PendingRequest& request, const Connection& from, Effects& out)
         if (znode) return ErrorCode::NodeExists;
         return tree.find(tree::parentPath(path)) ? ErrorCode::Ok : ErrorCode::NoNode;
     };
-    // A set replaces what its client has read. A create and a delete say what the client takes for present.
+    // A setData supersedes the versions that the client has read. A create or delete supersedes all local versions.
     const auto readOf = [&](const std::string& path, bool isSet) {
         const VersionSet* known = m_accepted.find(path);
         const auto read = from.readContexts.find(path);
@@ -470,7 +468,7 @@ void Store::write(PendingRequest& request, const Connection& from, Effects& out)
             std::ranges::none_of(known->versions, [&](const tree::TxnPtr& each) { return hasSeen(read, *each); }))
             error = ErrorCode::BadVersion;
         request.error = error;
-        request.persist = m_lastPersist;  // the reason of an error may still be on its way to the disk, too
+        request.persist = m_lastPersist;  // an error may depend on a write that is not yet durable
         if (error != ErrorCode::Ok) return;
         request.persist = acceptWrite(from.session, request.frame.xid, std::move(body), read, out);
         if (QS_MUTANT(AnswersBeforeDisk)) request.persist = 0;
@@ -517,12 +515,12 @@ void Store::read(PendingRequest& request, Effects& out) {
                        if (find(r.path)) request.body.children = tree.children(r.path);
                    },
                    [&](const codec::MalformedRequest&) { request.error = ErrorCode::MarshallingError; },
-                   [](const auto&) {},  // pings, and the end of the session
+                   [](const auto&) {},  // ping and closeSession
                },
                request.frame.request);
 }
 
-/// Remembers what the client has read, for its next write.
+/// Saves the version vector that the client has read as the context for its next write.
 void Store::saveReadContext(Connection& by, const PendingRequest& request) {
     const auto* get = std::get_if<codec::GetDataRequest>(&request.frame.request);
     const VersionSet* known = get && request.error == ErrorCode::Ok ? versions().find(get->path) : nullptr;
@@ -531,7 +529,7 @@ void Store::saveReadContext(Connection& by, const PendingRequest& request) {
     by.readContexts[get->path] = known->seen;
 }
 
-/// Sends the answers that are due, in the order of the requests.
+/// Sends the responses that are ready, in request order.
 void Store::processQueue(ConnectionId id, Effects& out) {
     const auto isAway = [](const auto& peer) { return peer.second.unreachable; };
     const auto unreachable = static_cast<std::size_t>(std::ranges::count_if(m_peers, isAway));
@@ -555,9 +553,9 @@ void Store::processQueue(ConnectionId id, Effects& out) {
     }
 }
 
-// --- Requests that other servers take part in ----------------------------------------------------------------------
+// --- Quorum reads and writes ---
 
-/// Whether as many servers as the rules want have taken part in the request. A read begins to ask them here.
+/// Returns true if the request has reached its quorum. The first call for a read queries the peers.
 bool Store::awaitQuorum(ConnectionId id, PendingRequest& request, Effects& out) {
     if (request.quorumWrite) {
         const auto write = m_quorumWrites.find(request.quorumWriteKey());
@@ -593,7 +591,7 @@ void Store::sendQuorumRead(std::uint64_t number, Effects& out) {
             send(server, Read{quorumRead.path, m_disk.versions.revisionAt(quorumRead.path), number}, out);
 }
 
-/// A version that came with the answer is being written. The client sees it only once it is on disk.
+/// The response may carry a version that is still being written. The client sees it only after it is durable.
 void Store::onReadResponse(NodeId from, std::uint64_t queryId, Effects& out) {
     const auto asked = m_quorumReads.find(queryId);
     if (asked == m_quorumReads.end()) return;
@@ -602,7 +600,7 @@ void Store::onReadResponse(NodeId from, std::uint64_t queryId, Effects& out) {
     processQueue(asked->second.connection, out);
 }
 
-/// The other server has this version of the znode, and with it all earlier ones.
+/// Handles a peer's ack for a version, which also covers all earlier versions of the znode.
 void Store::onWriteAck(NodeId from, const std::string& path, const Timestamp& version, Effects& out) {
     const Timestamp last = QS_MUTANT(AnyConfirmationCounts) ? Timestamp::last() : version;
     std::set<ConnectionId> connections;
@@ -615,10 +613,10 @@ void Store::onWriteAck(NodeId from, const std::string& path, const Timestamp& ve
         processQueue(connection, out);
 }
 
-/// Returns whether a request waits for other servers. One that has waited for too long ends with its connection: of a
-/// write nobody can say then whether it will last.
+/// Returns true if any request is still waiting for a quorum. If a request times out, its connection is closed and the
+/// outcome of a write is unknown.
 bool Store::retryQuorumReads(Effects& out) {
-    constexpr std::int64_t TimeoutTicks = 4;  // ticks, as long as a server of ZooKeeper misses its leader
+    constexpr std::int64_t TimeoutTicks = 4;  // same as a ZooKeeper follower's timeout for its leader
     std::vector<ConnectionId> late;
     bool waits = false;
     for (const auto& [id, connection] : m_connections) {

@@ -1,17 +1,15 @@
-// A server of the AP store: registers under the paths of znodes, without a leader. It answers its clients from its own
-// disk, whomever it reaches, and tells the others afterwards. Of two writes to one znode the later stamp wins. With
-// other StoreRules it answers once other servers have taken part, and one that reaches too few answers nothing; or it
-// keeps both writes (version_set.h) until a client that has read them writes one in their place.
-// Source: DeCandia et al., "Dynamo" (SOSP'07). Departs: time stamps in place of vector clocks, unless siblings are
-// kept; every server holds every znode; what a server keeps for another one counts for nobody; and clients speak the
-// protocol of ZooKeeper.
+// A server of the AP store, a leaderless key-value store keyed by znode path. By default it serves clients from its own
+// disk, replicates asynchronously and resolves conflicts by last-writer-wins. StoreRules can require read and write
+// quorums, in which case a server that cannot reach a quorum does not respond. It can also keep conflicting writes as
+// siblings (version_set.h) until a client reads and overwrites them.
+// Source: DeCandia et al., "Dynamo" (SOSP'07). Differences: timestamps replace vector clocks unless siblings are
+// enabled, every server stores every znode, hints do not count toward a quorum, and clients use the ZooKeeper protocol.
 //
-// Ways by which a write reaches the other servers:
-// - WRITE, repeated until it is answered. For a server that does not answer, the last write of each znode is kept, and
-//   handed over once that server is heard again (hinted handoff).
-// - A read asks one other server in turn for a newer version (read repair).
-// - Servers tell each other the digest of their data. Where it differs, they look for the difference part by part
-//   (anti-entropy).
+// Writes reach other servers in three ways:
+// - WRITE is retried until acknowledged. For an unreachable server, the latest write to each znode is kept and replayed
+//   when the server is reachable again (hinted handoff).
+// - Each read asks one other server, chosen round-robin, for a newer version (read repair).
+// - Servers exchange digests and, on a mismatch, compare their data subtree by subtree (anti-entropy).
 #pragma once
 
 #include <deque>
@@ -30,14 +28,14 @@ struct Config {
     NodeId self;
     NodeSet servers;                                            ///< all servers, this one included
     std::int64_t clockOriginMs = 0;                             ///< wall clock at virtual time 0, in ms since 1970
-    VirtualTime antiEntropyInterval = VirtualTime::ofMs(1000);  ///< time between two digests
-    VirtualTime retryInterval = VirtualTime::ofMs(200);         ///< time until an unanswered WRITE is repeated
-    /// Time after which a server forgets a deletion, by its own clock. 0: once every server has it.
+    VirtualTime antiEntropyInterval = VirtualTime::ofMs(1000);  ///< time between digest broadcasts
+    VirtualTime retryInterval = VirtualTime::ofMs(200);         ///< time before an unacknowledged WRITE is resent
+    /// Age, by the local clock, at which a tombstone is purged. If 0, a tombstone is purged once every server has it.
     VirtualTime tombstoneGrace;
-    bool hintedHandoff = true;                  ///< keep writes for servers that do not answer
-    VirtualTime tick = VirtualTime::ofMs(500);  ///< unit of the session timeouts
-    /// Requires: no number is above that of the servers. The names of children, and errors such as NodeExists, are the
-    /// opinion of one server whatever the rules say.
+    bool hintedHandoff = true;                  ///< keep writes for unreachable servers
+    VirtualTime tick = VirtualTime::ofMs(500);  ///< unit of session timeouts
+    /// The quorum sizes must not exceed the number of servers. Child lists and errors such as NodeExists always reflect
+    /// only the local server's state.
     StoreRules rules = {};
 };
 
@@ -47,33 +45,34 @@ public:
 
     void start(Effects& out);
     void step(const Input& input, VirtualTime now, Effects& out);
-    /// Sets the wall clock. `ms`: its value at virtual time 0, in ms since 1970.
+    /// Sets the wall clock so that it reads `ms` (milliseconds since 1970) at virtual time 0.
     void setClockOrigin(std::int64_t ms) { m_config.clockOriginMs = ms; }
 
     const Config& config() const { return m_config; }
-    /// The versions on disk, which clients can read.
+    /// Returns the versions on disk, which are visible to clients.
     const Versions& versions() const { return m_disk.versions; }
 
 private:
-    /// Another server, as this one knows it.
+    /// Replication state for another server.
     struct Peer {
-        /// The last own write of each znode that the other server has not confirmed.
+        /// The latest local write to each znode that the peer has not acknowledged.
         std::map<std::string, VersionSet> unacked;
-        bool hasAcked = true;      ///< a KEPT has come since the owed writes were last repeated
-        bool unreachable = false;  ///< the other server does not answer, and is sent no writes
+        bool hasAcked = true;      ///< an ack has arrived since the last retry
+        bool unreachable = false;  ///< the peer is not responding, so no writes are sent to it
         std::uint64_t digest = 0;
         Timestamp stableUpTo;
-        bool digestDiffered = false;  ///< its last digest was another than that of this server
+        bool digestDiffered = false;  ///< the peer's last digest differed from the local one
         VirtualTime comparedAt;
-        std::map<std::string, std::string> comparedUpTo;  ///< by path: last name below it that was compared
+        std::map<std::string, std::string> comparedUpTo;  ///< the last child compared under each path
     };
     struct PendingRequest {
         codec::ClientFrame frame;
-        std::uint64_t persist = 0;  ///< the answer to a write waits until this persist is durable; 0: it does not wait
-        std::optional<tree::ErrorCode> error = {};  ///< outcome; none: a read that is still to be done
+        std::uint64_t persist = 0;  ///< persist that must be durable before the response is sent, or 0
+        /// result, or nullopt for a read that has not been executed yet.
+        std::optional<tree::ErrorCode> error = {};
         codec::ReplyBody body = {};
-        std::optional<Timestamp> quorumWrite = {};  ///< a write that other servers must have, too: see m_quorumWrites
-        std::uint64_t quorumRead = 0;               ///< the question of a read to other servers; 0: it has asked none
+        std::optional<Timestamp> quorumWrite = {};  ///< set for a write that needs a quorum; see m_quorumWrites
+        std::uint64_t quorumRead = 0;               ///< ID of the quorum read, or 0 if none was started
 
         std::pair<std::string, Timestamp> quorumWriteKey() const {
             return {std::string(codec::pathOf(frame.request)), *quorumWrite};
@@ -84,28 +83,28 @@ private:
         SessionId session;
         bool open = false;  ///< the session is established
         std::deque<PendingRequest> queue;
-        /// Time since which the first request waits for other servers; never(): it does not.
+        /// When the first request started waiting for a quorum, or never() if it is not waiting.
         VirtualTime waitingSince = VirtualTime::never();
-        /// Where siblings are kept: of some znodes, what their data showed when the client last read them here.
+        /// The version vectors that the client last read on this connection, by path. Used only with siblings.
         std::map<std::string, VersionVector> readContexts;
     };
-    /// An own write that is not answered yet.
+    /// A local write that is waiting for its quorum.
     struct QuorumWrite {
         ConnectionId connection;
-        NodeSet holders;  ///< other servers that have it on disk, or a later version
+        NodeSet holders;  ///< peers that have this version or a later one on disk
     };
-    /// What a read has asked the other servers.
+    /// A read that is waiting for its quorum.
     struct QuorumRead {
         ConnectionId connection;
         std::string path;
         NodeSet responded;
-        std::uint64_t persist = 0;  ///< the versions that came as answers are durable with this persist
+        std::uint64_t persist = 0;  ///< persist that makes the received versions durable
     };
 
     // Storage and replication
     std::uint64_t save(DurableOp op, Effects& out);
     void onPersisted(std::uint64_t id, Effects& out);
-    /// Takes a write of a client that has read so much. Returns the persist that makes it durable.
+    /// Accepts a client write whose causal context is `read`. Returns the persist that makes it durable.
     std::uint64_t acceptWrite(SessionId session, std::int32_t xid, tree::TxnBody body, const VersionVector& read,
                               Effects& out);
     VersionSet withoutObsolete(const VersionSet& known) const;
@@ -147,23 +146,24 @@ private:
 
     Config m_config;
     VirtualTime m_now;
-    Durable m_disk;       ///< what is durable
-    Versions m_accepted;  ///< the same with the versions that are still being written
+    Durable m_disk;       ///< durable state
+    Versions m_accepted;  ///< the versions on disk plus those still being written
     HybridClock m_clock;
     std::uint64_t m_lastPersist = 0;
-    std::uint64_t m_durable = 0;  ///< id of the last persist that is durable
+    std::uint64_t m_durable = 0;  ///< ID of the last durable persist
     std::deque<Persist> m_saving;
-    bool m_purging = false;         ///< a PurgeTombstones is being written
-    bool m_retryScheduled = false;  ///< the timer Repeat runs
+    bool m_purging = false;         ///< a PurgeTombstones operation is being written
+    bool m_retryScheduled = false;  ///< the retry timer is running
     std::map<NodeId, Peer> m_peers;
-    std::size_t m_reads = 0;  ///< number of reads so far, which chooses the server for the next repair
+    std::size_t m_reads = 0;  ///< number of reads so far; selects the peer for the next read repair
     std::map<ConnectionId, Connection> m_connections;
-    std::set<ConnectionId> m_waitForDisk;  ///< connections whose next answer waits for a persist; some may be closed
+    /// Connections whose next response waits for a persist; may include closed ones.
+    std::set<ConnectionId> m_waitForDisk;
     std::int64_t m_nextSession = 0;
-    /// Own writes that wait for other servers, by path and stamp. Empty unless StoreRules::writes is above 1.
+    /// Local writes waiting for a quorum, by path and timestamp. Empty unless StoreRules::writes is greater than 1.
     std::map<std::pair<std::string, Timestamp>, QuorumWrite> m_quorumWrites;
     std::map<std::uint64_t, QuorumRead> m_quorumReads;
-    /// Invariant: no earlier process of this server has used a number above it.
+    /// Invariant: no previous run of this server used a higher ID.
     std::uint64_t m_lastQueryId;
 };
 

@@ -1,7 +1,7 @@
-// Time stamps of the AP store. They put all writes into one order, although no server asks another: a write that was
-// made with the knowledge of another one has the later stamp, and concurrent writes follow their servers' clocks.
-// Source: Kulkarni et al., "Logical Physical Clocks" (2014). Departs: the counter never begins again at 0, so it also
-// numbers the writes.
+// Hybrid logical clock timestamps for the AP store. They totally order all writes without coordination. A write that
+// causally follows another has the later timestamp, and concurrent writes are ordered by their servers' clocks.
+// Source: Kulkarni et al., "Logical Physical Clocks" (2014). Unlike in the paper, the counter is never reset, so it
+// also numbers the writes.
 #pragma once
 
 #include <algorithm>
@@ -16,14 +16,14 @@ namespace qs::eventual {
 
 struct Timestamp {
     std::int64_t timeMs = 0;    ///< milliseconds since 1970
-    std::uint32_t counter = 0;  ///< greater than in each stamp that the server knew
-    NodeId node;                ///< server that took the write from a client; none: no write has this stamp
+    std::uint32_t counter = 0;  ///< greater than every counter that the server had seen
+    NodeId node;                ///< server that accepted the write; unset if the timestamp belongs to no write
     auto operator<=>(const Timestamp&) const = default;
-    /// A stamp after all others.
+    /// Returns a timestamp later than all others.
     static Timestamp last() { return {std::numeric_limits<std::int64_t>::max(), 0, {}}; }
 };
 
-/// The stamp of a version. Its zxid names the server, in place of an epoch, and the counter.
+/// Returns the timestamp of a version. The version's zxid holds the server ID in place of the epoch.
 inline Timestamp timestampOf(const tree::Txn& version) {
     return {version.timeMs, version.zxid.counter(), NodeId{static_cast<std::uint16_t>(version.zxid.epoch().value)}};
 }
@@ -33,12 +33,12 @@ inline Zxid zxidOf(const Timestamp& stamp) {
 
 class HybridClock {
 public:
-    /// No later stamp of this clock will be before `stamp`.
+    /// Advances the clock so that all future timestamps are later than `stamp`.
     void observe(const Timestamp& stamp) {
         m_timeMs = std::max(m_timeMs, stamp.timeMs);
         m_counter = std::max(m_counter, stamp.counter);
     }
-    /// A stamp for the next write of `self`. `wallMs`: time of its wall clock.
+    /// Returns the timestamp for the next write by `self`, whose wall clock reads `wallMs`.
     Timestamp next(std::int64_t wallMs, NodeId self) {
         m_timeMs = QS_MUTANT(ClockIgnoresOthers) ? wallMs : std::max(m_timeMs, wallMs);
         return {m_timeMs, ++m_counter, self};

@@ -31,7 +31,7 @@ tree::TxnPtr VersionSet::newestLive() const {
     return last == versions.rend() ? nullptr : *last;
 }
 
-/// A server that has seen more writes has the greater sum. Different writes with the same sum differ in the hash.
+/// Observing more writes increases the sum. The hash distinguishes different vectors with the same sum.
 Revision revisionOf(const VersionSet& versionSet) {
     constexpr int HashBits = 24;
     std::uint64_t sum = 0;
@@ -43,7 +43,8 @@ Revision revisionOf(const VersionSet& versionSet) {
     return {timestampOf(*versionSet.newest()), versionSet.seen.empty() ? 0 : sum << HashBits | hash >> (64 - HashBits)};
 }
 
-/// A version that only one of the two has stays, unless the other one has seen it: then it was replaced there.
+/// A version present in only one set survives unless the other set's vector covers it, which means that it was
+/// superseded.
 VersionSet merged(const VersionSet& one, const VersionSet& other) {
     if (one.seen.empty() || other.seen.empty())
         return timestampOf(*one.newest()) < timestampOf(*other.newest()) ? other : one;
@@ -59,8 +60,8 @@ VersionSet merged(const VersionSet& one, const VersionSet& other) {
     return out;
 }
 
-/// The write has a place of its own beside `read`. As one more number in that vector it would cover other writes that
-/// this server has taken meanwhile, and that its client has not read.
+/// The write is tracked as a separate dot instead of being added to `read`. Otherwise the vector would also cover
+/// writes that this server accepted in the meantime and that the client has not read.
 VersionSet afterWrite(const VersionSet* before, const tree::TxnPtr& write, const VersionVector& read) {
     const Timestamp stamp = timestampOf(*write);
     VersionSet out;

@@ -1,7 +1,7 @@
-// What a server of the store knows of one znode. Usually that is the newest version alone. Where
-// StoreRules::keepsSiblings holds, it is every version that no client has replaced after reading it, and the writes
-// that the server has seen. Source: Almeida et al., "Scalable and Accurate Causality Tracking for Eventually Consistent
-// Stores" (DAIS'14), with one vector for all versions of a znode.
+// The versions of one znode that a server holds. Normally this is only the newest version. With
+// StoreRules::keepsSiblings, it is every version that no client has read and overwritten, plus a version vector.
+// Source: Almeida et al., "Scalable and Accurate Causality Tracking for Eventually Consistent Stores" (DAIS'14), with
+// one vector for all versions of a znode.
 #pragma once
 
 #include <cstdint>
@@ -18,46 +18,46 @@ inline bool isTombstone(const tree::Txn& version) {
     return std::holds_alternative<tree::DeleteTxn>(version.body);
 }
 
-/// By server: counter of its last write of a znode that was seen. Every earlier one of that server was seen, too.
+/// Maps each server to the counter of its latest observed write to a znode. All earlier writes by that server have been
+/// observed too.
 using VersionVector = std::map<NodeId, std::uint32_t>;
 
 struct VersionSet {
     VersionSet() = default;
-    /// Implicit: without siblings a version is all there is to know.
+    /// Implicit, because without siblings the set is just one version.
     VersionSet(tree::TxnPtr version) : versions{std::move(version)} {}
 
-    /// By stamp, the newest last. Invariant: not empty, and all are of the same znode.
+    /// Sorted by timestamp, newest last. Never empty, and all versions belong to the same znode.
     std::vector<tree::TxnPtr> versions;
-    VersionVector seen;  ///< empty: there are no siblings, and the newest version wins
+    VersionVector seen;  ///< empty if siblings are disabled (last-writer-wins)
 
     const tree::TxnPtr& newest() const { return versions.back(); }
-    /// The newest version that is no deletion; null: the znode is deleted.
+    /// Returns the newest version that is not a tombstone, or null if the znode is deleted.
     tree::TxnPtr newestLive() const;
 };
 using VersionSetPtr = std::shared_ptr<const VersionSet>;
 
-/// The order in which knowledge of a znode grows: what is merged from two parts has a later mark than both, unless one
-/// of them is all of it.
+/// Orders the version sets of a znode. The result of merging two sets has a higher revision than both, unless it equals
+/// one of them.
 struct Revision {
-    Timestamp newest;          ///< stamp of the newest version; Stamp{}: nothing is known
-    std::uint64_t extent = 0;  ///< grows with the writes that were seen; 0: there are no siblings
+    Timestamp newest;          ///< timestamp of the newest version, or Timestamp{} if there is none
+    std::uint64_t extent = 0;  ///< increases with the observed writes; 0 if siblings are disabled
     auto operator<=>(const Revision&) const = default;
 };
 Revision revisionOf(const VersionSet& versionSet);
 
-/// Whether the version is among the writes that were seen.
+/// Returns true if the version vector covers `version`.
 bool hasSeen(const VersionVector& seen, const tree::Txn& version);
 bool contains(const std::vector<tree::TxnPtr>& versions, const tree::Txn& version);
-/// All that one of the two knows.
+/// Returns the union of two version sets, without superseded versions.
 VersionSet merged(const VersionSet& one, const VersionSet& other);
-/// Knowledge after a write of a client, which replaces the versions that the client has read. `before`: null: nothing
-/// was known. Requires: the write has a later stamp than all that is known.
+/// Returns the version set after a client write, which supersedes the versions that the client has read. `before` is
+/// null if the znode had no versions. The write must have a later timestamp than all existing versions.
 VersionSet afterWrite(const VersionSet* before, const tree::TxnPtr& write, const VersionVector& read);
 std::vector<tree::TxnPtr> tombstonesIn(const VersionSet& versionSet, const Timestamp& upTo);
-/// Sum of the hashes of the versions.
+/// Returns the sum of the version hashes.
 std::uint64_t digestOf(const std::vector<tree::TxnPtr>& versions);
-/// What a client reads: the data or, of siblings, those of all, the newest first and each on a line of its own.
-/// Requires: the znode is not deleted.
+/// Returns the data that a client reads. Siblings are listed one per line, newest first. The znode must not be deleted.
 tree::Data dataOf(const VersionSet& versionSet);
 
 }  // namespace qs::eventual

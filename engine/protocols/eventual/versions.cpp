@@ -4,7 +4,7 @@ namespace qs::eventual {
 
 namespace {
 
-/// A change of the tree with the stamp of `version`.
+/// Returns a transaction with the given body and the timestamp of `version`.
 tree::Txn derivedTxn(const tree::Txn& version, tree::TxnBody body) {
     return {version.session, version.cxid, version.zxid, version.timeMs, std::move(body)};
 }
@@ -64,7 +64,7 @@ std::vector<tree::TxnPtr> Versions::purgeTombstones(const Timestamp& upTo) {
 
 // --- Digests -------------------------------------------------------------------------------------------------------
 
-/// Adds to the sums of the path and of all paths above it.
+/// Updates the sums of `path` and all its ancestors.
 void Versions::updateSums(std::string_view path, std::uint64_t digest, int countDelta) {
     for (;; path = tree::parentPath(path)) {
         const Sum* known = m_sums.find(path);
@@ -152,7 +152,7 @@ void Versions::updateTree(const VersionSet& known, const std::string& path) {
     create(path, dataOf(known));
 }
 
-/// Removes the znode, and then those above it, as far as they have neither a version of their own nor children.
+/// Removes the znode and then its ancestors, stopping at the first one that has a live version or children.
 void Versions::removeUnused(const tree::Txn& version, std::string path) {
     while (path != "/" && m_tree.find(path)->childCount == 0) {
         const VersionSet* own = find(path);

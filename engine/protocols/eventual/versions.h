@@ -1,6 +1,5 @@
-// What is known of each znode, and the tree that follows from it: the data of one server of the AP store. It depends on
-// the versions alone, not on the order in which they came. A deletion is a version, too. Copies share what did not
-// change.
+// The data of one AP store server: the versions of each znode, including tombstones, and the tree derived from them.
+// The state does not depend on the order in which versions arrive. Copies share unchanged data.
 #pragma once
 
 #include <cstdint>
@@ -16,39 +15,39 @@ namespace qs::eventual {
 
 class Versions {
 public:
-    /// Takes in versions of a znode: creates, setDatas and deletes. Returns false, and changes nothing, if they are
-    /// known, or newer ones are.
+    /// Merges versions of a znode (create, setData or delete transactions). Returns false and changes nothing if they
+    /// are already present or superseded.
     bool merge(const VersionSet& versions);
-    /// Forgets the deletions up to the stamp, and returns them in the order of their paths.
+    /// Purges the tombstones up to `upTo` and returns them in path order.
     std::vector<tree::TxnPtr> purgeTombstones(const Timestamp& upTo);
 
-    /// What is known of the znode; null: nothing. Valid until the next change.
+    /// Returns the versions of a znode, or null if there are none. The pointer is valid until the next change.
     const VersionSet* find(std::string_view path) const;
-    /// Mark of that; Mark{}: nothing is known.
+    /// Returns the revision of a znode, or Revision{} if it has no versions.
     Revision revisionAt(std::string_view path) const;
-    /// Stamp of the newest version of the znode; Stamp{}: none is known.
+    /// Returns the timestamp of a znode's newest version, or Timestamp{} if it has none.
     Timestamp timestampAt(std::string_view path) const { return revisionAt(path).newest; }
-    /// The znodes that exist. One that has no version itself exists, without data, as long as another below it does.
+    /// Returns the live znodes. A znode without a version exists, with no data, as long as it has a descendant.
     const tree::Tree& tree() const { return m_tree; }
-    /// Stat of a znode, which is the same on all servers with the same versions; all zero if the znode has no version.
-    /// Requires: the znode exists.
+    /// Returns the Stat of an existing znode, or all zeros if it has no version. Servers with the same versions return
+    /// the same Stat.
     tree::Stat statOf(std::string_view path) const;
 
-    /// Number of znodes, those included of which only the deletion is known.
+    /// Returns the number of znodes, including those that have only a tombstone.
     std::size_t size() const { return m_znodes.size(); }
-    /// Sum of the hashes of all versions at and below the path; 0: there is none.
+    /// Returns the sum of the hashes of all versions in the subtree, or 0 if there are none.
     std::uint64_t digest(std::string_view path = "/") const;
-    /// digest() of the whole, as it would be after purgeTombstones(upTo).
+    /// Returns what the root digest would be after purgeTombstones(upTo).
     std::uint64_t digestWithoutTombstones(const Timestamp& upTo) const;
-    /// A name below a path, with the digest() there.
+    /// The name of a child and the digest of its subtree.
     struct ChildDigest {
         std::string name;
         std::uint64_t digest = 0;
     };
     std::vector<ChildDigest> childDigests(std::string_view path) const;
-    /// Stamp of the oldest deletion; Stamp{}: there is none.
+    /// Returns the timestamp of the oldest tombstone, or Timestamp{} if there is none.
     Timestamp oldestTombstone() const;
-    /// Calls f(known) for each znode, in the order of paths.
+    /// Calls `f` with the version set of each znode, in path order.
     template <class F>
     void forEach(F&& f) const {
         m_znodes.forEach([&](std::string_view, const VersionSetPtr& known) { f(*known); });
@@ -57,7 +56,7 @@ public:
 private:
     struct Sum {
         std::uint64_t digest = 0;
-        std::uint32_t count = 0;  ///< number of versions at and below the path. Invariant: above 0
+        std::uint32_t count = 0;  ///< number of versions in the subtree; always positive
     };
 
     void updateSums(std::string_view path, std::uint64_t digest, int countDelta);
@@ -67,7 +66,7 @@ private:
 
     PersistentMap<std::string, VersionSetPtr, tree::PathLess> m_znodes;
     PersistentMap<std::string, Sum, tree::PathLess> m_sums;
-    PersistentMap<std::string, bool, tree::PathLess> m_deleted;  ///< paths with a deletion among the versions
+    PersistentMap<std::string, bool, tree::PathLess> m_deleted;  ///< paths that have a tombstone
     tree::Tree m_tree;
 };
 

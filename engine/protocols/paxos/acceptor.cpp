@@ -11,7 +11,7 @@ Acceptor::Acceptor(const Durable& disk)
     if (QS_MUTANT(VoteForgotten) || QS_MUTANT(AcceptorForgotten)) m_accepted.reset();
 }
 
-/// Phase 1 (b). A repeated PREPARE gets the same answer again, because the first may be lost.
+/// Phase 1(b). A duplicate PREPARE gets the same response again, because the first one may have been lost.
 void Acceptor::onPrepare(Core& core, NodeId proposer, const Prepare& m, Effects& out) {
     const bool isStale = m.ballot < m_promised && !QS_MUTANT(PromisesEveryBallot);
     if (isStale) return core.send(proposer, 0, Reject{m.ballot, m_promised}, out);
@@ -63,7 +63,7 @@ void Acceptor::onChosen(Core& core, const Chosen& m, Effects& out) {
 }
 
 void Acceptor::start(Core& core, Effects& out) const {
-    const bool learns = core.rules().learners.contains(core.config().self);  // the learner tells the trace itself
+    const bool learns = core.rules().learners.contains(core.config().self);  // if so, the learner emits the event
     if (m_chosen && !learns) core.emitEvent(trace::ValueLearned{m_chosen->ballot, {}}, out, m_chosen->value);
 }
 

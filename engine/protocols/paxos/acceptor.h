@@ -1,8 +1,8 @@
-// An acceptor: promises to ignore old ballots, and accepts proposals. A value is chosen when a quorum of acceptors has
-// accepted the same proposal.
-// Source: Lamport, "Paxos Made Simple" (2001), section 2.2, phases 1 (b) and 2 (b). Departs: an acceptance is also the
-// promise to accept nothing lower, as in Lamport's TLA+ specification of Paxos. Without that rule an acceptor could
-// promise a ballot below one in which it has voted, and two values could be chosen.
+// The Paxos acceptor, which promises to ignore lower ballots and accepts proposals. A value is chosen when a quorum of
+// acceptors has accepted the same proposal.
+// Source: Lamport, "Paxos Made Simple" (2001), section 2.2, phases 1(b) and 2(b). As in Lamport's TLA+ specification,
+// accepting a proposal also promises to accept nothing lower. Without this rule, an acceptor could promise a ballot
+// below one it has voted in, and two values could be chosen.
 #pragma once
 
 #include "engine/protocols/paxos/core.h"
@@ -13,7 +13,7 @@ class Acceptor {
 public:
     explicit Acceptor(const Durable& disk);
 
-    /// Tells the trace what this node knows to be chosen.
+    /// Emits a trace event if this node already knows the chosen value.
     void start(Core& core, Effects& out) const;
     void onPrepare(Core& core, NodeId proposer, const Prepare& m, Effects& out);
     void onAccept(Core& core, NodeId proposer, const Accept& m, Effects& out);
@@ -23,17 +23,17 @@ public:
     Ballot promised() const { return m_promised; }
     const std::optional<Proposal>& accepted() const { return m_accepted; }
 
-    /// Appends the state to `out`, for tools that compare states. Requires: all persists are durable.
+    /// Appends the state to `out` for state comparison. All persists must be durable.
     void appendState(StateEncoding& out) const;
 
 private:
     void sendAccepted(Core& core, NodeId proposer, Effects& out);
 
-    Ballot m_promised;                   ///< accepts nothing below. Invariant: never decreases
+    Ballot m_promised;                   ///< lower ballots are rejected; never decreases
     std::optional<Proposal> m_accepted;  ///< accepted proposal with the highest ballot
     bool m_isFaulty;                     ///< the disk lost the accepted proposal; its ballot was at most m_promised
-    std::optional<Proposal> m_chosen;    ///< what a learner has told; the rules above do not depend on it
-    std::uint64_t m_saved = 0;           ///< persist that the answers wait for
+    std::optional<Proposal> m_chosen;    ///< as announced by a learner; does not affect promises or votes
+    std::uint64_t m_saved = 0;           ///< persist that responses must wait for
 };
 
 }  // namespace qs::paxos

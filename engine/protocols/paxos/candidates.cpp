@@ -7,7 +7,7 @@ namespace qs::paxos {
 
 namespace {
 
-/// A proposal that an acceptor reports in a promise, or may come to report. Ballot{}: it reports none.
+/// A proposal that an acceptor has reported or could report in a promise. The ballot is Ballot{} if it reports none.
 struct Report {
     Ballot ballot;
     Candidates values;
@@ -28,7 +28,7 @@ public:
         for (const Ballot ballot : begun)
             m_values.emplace(ballot, valuesOf(ballot));
         Candidates out = valuesOf(std::nullopt);
-        // With a sound protocol, a further ballot can choose whatever the present ones can.
+        // In a correct protocol, a future ballot can choose any value that an existing ballot can.
         for (const auto& [ballot, values] : m_values) {
             if (out.any) break;
             if (!canWin(ballot)) continue;
@@ -40,17 +40,17 @@ public:
     }
 
 private:
-    /// Whether a quorum has accepted in the ballot, or still can.
+    /// Returns true if a quorum has accepted the ballot or still can.
     bool canWin(Ballot ballot) const {
         NodeSet voters;
         for (const auto& [node, history] : m_acceptors)
             if (history.promised <= ballot || history.accepted.contains(ballot)) voters.insert(node);
         return m_rules.isQuorum(voters);
     }
-    /// The values that may be proposed in a ballot; nullopt: in a ballot above all others.
+    /// Returns the values that can be proposed in `ballot`. nullopt represents a ballot higher than all others.
     Candidates valuesOf(std::optional<Ballot> ballot) const {
         if (ballot && m_proposed.contains(*ballot)) return {false, {m_proposed.at(*ballot)}};
-        std::map<NodeId, std::vector<Report>> reports;  // the first of each acceptor is that with the lowest ballot
+        std::map<NodeId, std::vector<Report>> reports;  // each list starts with the lowest ballot
         for (const auto& [node, history] : m_acceptors) {
             auto all = reportsOf(history, ballot);
             if (!all.empty()) reports.emplace(node, std::move(all));
@@ -66,7 +66,8 @@ private:
         return out;
     }
 
-    /// Reports that the acceptor can give in a promise for the ballot; empty: it has promised a higher one.
+    /// Returns what the acceptor could report in a promise for `ballot`, or an empty list if it has promised a higher
+    /// ballot.
     std::vector<Report> reportsOf(const AcceptorHistory& history, std::optional<Ballot> ballot) const {
         const bool hasPromised = ballot && history.promises.contains(*ballot);
         if (ballot && !hasPromised && *ballot <= history.promised) return {};
@@ -75,13 +76,13 @@ private:
         std::vector<Report> out(1);
         if (end != history.accepted.begin()) out[0] = {std::prev(end)->first, {false, {std::prev(end)->second}}};
         if (hasPromised) return out;
-        // Before it promises, it can still accept in the ballots that it has not ruled out.
+        // Before promising, the acceptor can still accept any ballot that it has not ruled out.
         for (auto it = m_values.lower_bound(history.promised); it != m_values.end(); ++it)
             if (it->first > out[0].ballot && (!ballot || it->first < *ballot)) out.push_back({it->first, it->second});
         return out;
     }
 
-    /// Whether a quorum can report proposals of this ballot and below.
+    /// Returns true if some quorum can report only proposals at or below `ballot`.
     bool isHighestOfAQuorum(Ballot ballot, const std::map<NodeId, std::vector<Report>>& reports) const {
         NodeSet below;
         for (const auto& [node, all] : reports)
@@ -92,7 +93,7 @@ private:
     const PaxosRules& m_rules;
     const std::map<NodeId, AcceptorHistory>& m_acceptors;
     const std::map<Ballot, Value>& m_proposed;
-    std::map<Ballot, Candidates> m_values;  ///< values that may be proposed, for each ballot that has begun
+    std::map<Ballot, Candidates> m_values;  ///< values that can be proposed in each started ballot
 };
 
 }  // namespace

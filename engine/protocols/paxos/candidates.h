@@ -1,5 +1,5 @@
-// Computes which values can still be chosen, from what the acceptors have done so far. The answer often shrinks to one
-// value before that value is chosen, and long before anybody knows it.
+// Computes which values can still be chosen, given the acceptors' history. The set often shrinks to one value before
+// that value is chosen, and long before any node learns it.
 #pragma once
 
 #include <map>
@@ -10,21 +10,22 @@
 
 namespace qs::paxos {
 
-/// All that one acceptor has done.
+/// The promises and votes of one acceptor.
 struct AcceptorHistory {
-    Ballot promised;                   ///< accepts nothing below
-    std::set<Ballot> promises;         ///< ballots for which it has answered PREPARE with PROMISE
-    std::map<Ballot, Value> accepted;  ///< values of the proposals that it has accepted
+    Ballot promised;                   ///< lower ballots are rejected
+    std::set<Ballot> promises;         ///< ballots for which the acceptor sent a PROMISE
+    std::map<Ballot, Value> accepted;  ///< accepted values, by ballot
 };
 
 struct Candidates {
-    bool any = false;        ///< every value can still be chosen, also one that nobody has proposed yet
+    bool any = false;        ///< any value can still be chosen, including one that has not been proposed yet
     std::set<Value> values;  ///< empty if `any`
     bool operator==(const Candidates&) const = default;
 };
 
-/// `acceptors`: has an entry for each acceptor. `proposed`: values of the ballots in which an ACCEPT was sent. Assumes
-/// that a proposer may still go on with each ballot that it has begun, and that further ballots may follow.
+/// Returns the values that can still be chosen. `acceptors` must have an entry for each acceptor, and `proposed` holds
+/// the value of each ballot for which an ACCEPT was sent. Assumes that any started ballot may continue and that more
+/// ballots may follow.
 Candidates candidateValues(const PaxosRules& rules, const std::map<NodeId, AcceptorHistory>& acceptors,
                            const std::map<Ballot, Value>& proposed);
 

@@ -23,7 +23,7 @@ void ChosenAnnouncer::onTimer(Core& core, Effects& out) {
     updateTimer(core, out);
 }
 
-/// Each pause is twice as long as the one before, up to a limit: a node that does not answer may be dead for long.
+/// Uses capped exponential backoff, because an unresponsive node may be down for a long time.
 void ChosenAnnouncer::updateTimer(const Core& core, Effects& out) const {
     constexpr unsigned MaxDoublings = 6;
     if (m_lagging.empty())

@@ -1,4 +1,4 @@
-// A teller: tells the chosen proposal to the nodes that may have missed it, until each has shown that it knows.
+// Announces the chosen proposal to nodes that may have missed it, until each one acknowledges.
 #pragma once
 
 #include "engine/protocols/paxos/core.h"
@@ -7,23 +7,24 @@ namespace qs::paxos {
 
 class ChosenAnnouncer {
 public:
-    /// `timer`: the timer that runs while a node lags.
+    /// `timer` runs as long as any node is lagging.
     explicit ChosenAnnouncer(TimerKind timer) : m_timer(timer) {}
 
-    /// Most nodes find out by themselves, so the first CHOSEN leaves after Config::retry.
+    /// Starts announcing. Most nodes learn the value on their own, so the first CHOSEN is delayed by
+    /// Config::retryInterval.
     void startAnnouncing(const Core& core, Proposal chosen, const NodeSet& lagging, Effects& out);
-    /// The node has shown that it knows what is chosen.
+    /// Records that `node` knows the chosen value.
     void onInformed(NodeId node, Effects& out);
-    /// To be called when the timer is over.
+    /// Call this when the timer fires.
     void onTimer(Core& core, Effects& out);
-    /// Sets the timer, or cancels it if no node lags.
+    /// Starts the timer, or cancels it if no node is lagging.
     void updateTimer(const Core& core, Effects& out) const;
 
 private:
     TimerKind m_timer;
     Proposal m_chosen;
     NodeSet m_lagging;
-    unsigned m_attempts = 0;  ///< number of times that the nodes were told
+    unsigned m_attempts = 0;  ///< number of announcements sent
 };
 
 }  // namespace qs::paxos

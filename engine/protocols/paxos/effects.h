@@ -1,5 +1,5 @@
-// Inputs and effects of a Paxos node, and its state on disk. Node::step appends the effects of an input to one list, in
-// the order of their emission; the driver carries them out.
+// Inputs, effects and on-disk state of a Paxos node. Node::step appends the effects of an input to a list, and the
+// driver executes them in order.
 #pragma once
 
 #include <cstdint>
@@ -16,9 +16,9 @@ namespace qs::paxos {
 
 using machine::Persisted;
 using machine::TimerFired;
-/// Messages come on no connection. They may be lost, repeated, and overtake each other.
+/// Messages are connectionless. They may be lost, duplicated or reordered.
 using Received = machine::Received<Message>;
-/// A client hands a value to the proposer of this node.
+/// A client submits a value to this node's proposer.
 struct Propose {
     Value value;
 };
@@ -37,7 +37,7 @@ struct SaveRound {
 struct SavePromise {
     Ballot ballot;
 };
-/// The acceptance is a promise, too: SaveAccepted raises Durable::promised to its ballot.
+/// Accepting also implies a promise, so SaveAccepted raises Durable::promised to the proposal's ballot.
 struct SaveAccepted {
     Proposal proposal;
 };
@@ -52,15 +52,15 @@ using Effects = std::vector<Effect>;
 
 // --- Disk ----------------------------------------------------------------------------------------------------------
 
-/// State of a node that survives a crash.
+/// The node state that survives a crash.
 struct Durable {
-    std::uint32_t round = 0;           ///< last round that the proposer has begun
-    Ballot promised;                   ///< the acceptor accepts nothing below this ballot
+    std::uint32_t round = 0;           ///< last round that the proposer started
+    Ballot promised;                   ///< the acceptor rejects lower ballots
     std::optional<Proposal> accepted;  ///< accepted proposal with the highest ballot
-    bool isFaulty = false;             ///< the disk holds an accepted proposal that cannot be read
-    std::optional<Proposal> chosen;    ///< the acceptor was told that this proposal is chosen
+    bool isFaulty = false;             ///< the accepted proposal on disk is corrupt
+    std::optional<Proposal> chosen;    ///< the chosen proposal, if the acceptor has been notified
 };
-/// The state after one more operation.
+/// Applies an operation to `state`.
 void apply(const DurableOp& op, Durable& state);
 
 }  // namespace qs::paxos

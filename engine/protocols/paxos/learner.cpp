@@ -16,7 +16,7 @@ void Learner::onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effects
     }
     if (!m.proposal) {
         m_withoutVote.insert(acceptor);
-        // Nothing was chosen when the first of these acceptors answered. A later choice is told by those that know it.
+        // Nothing was chosen when the first of these acceptors replied. A later decision will be announced.
         if (m_tallies.empty() && core.rules().isQuorum(m_withoutVote)) out.push_back(CancelTimer{TimerKind::Ask});
         return;
     }
@@ -44,7 +44,8 @@ void Learner::learn(Core& core, const Proposal& proposal, const NodeSet& informe
 
 void Learner::onAskTimer(Core& core, Effects& out) {
     if (m_learned) return m_announcer.onTimer(core, out);
-    // The acceptors of a chosen proposal may have gone on to later ballots, or be down. A new ballot tells then.
+    // The acceptors of a chosen proposal may be down or have moved on to later ballots. In that case, a new ballot
+    // reveals the value.
     const std::vector<NodeId> proposers = core.rules().proposers.nodes();
     if (m_askCount > 0 && !proposers.empty()) core.send(proposers[m_askCount % proposers.size()], 0, Ask{true}, out);
     ++m_askCount;

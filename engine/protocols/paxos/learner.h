@@ -1,5 +1,5 @@
-// A learner: finds out which value is chosen. It counts the acceptors of each proposal, never equal values of different
-// ballots: those may belong to acceptors that later accept something else.
+// The Paxos learner, which determines the chosen value. It counts votes per ballot and never adds up equal values from
+// different ballots, because those acceptors may later accept something else.
 // Source: Lamport, "Paxos Made Simple" (2001), section 2.3.
 #pragma once
 
@@ -11,15 +11,15 @@ namespace qs::paxos {
 
 class Learner {
 public:
-    /// `again`: the node ran before, so acceptors may have told it things that it has forgotten.
+    /// `isRestart` is true if the node has run before, in which case it may have lost earlier votes.
     void start(Core& core, bool isRestart, Effects& out);
     void onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effects& out);
     void onChosen(Core& core, NodeId from, const Chosen& m, Effects& out);
-    /// Asks the acceptors if the value is unknown, and else tells it to the nodes that lag. A learner that has heard
-    /// nothing since the first start of its node does not ask: others tell it.
+    /// Queries the acceptors if the value is unknown, and otherwise announces it to lagging nodes. A learner that has
+    /// received nothing since its node first started does not query, but waits for an announcement.
     void onAskTimer(Core& core, Effects& out);
 
-    /// The chosen proposal; nullopt: unknown.
+    /// Returns the chosen proposal, or nullopt if it is not known yet.
     const std::optional<Proposal>& learned() const { return m_learned; }
 
 private:
@@ -28,15 +28,15 @@ private:
         NodeSet acceptors;
     };
 
-    /// `informed`: nodes that need not be told.
+    /// `informed` lists the nodes that need no announcement.
     void learn(Core& core, const Proposal& proposal, const NodeSet& informed, Effects& out);
 
     std::map<Ballot, Tally> m_tallies;  ///< empty once the value is known
-    NodeSet m_withoutVote;              ///< acceptors that have answered ASK and had accepted nothing
-    std::uint32_t m_askCount = 0;       ///< number of times that the acceptors were asked
+    NodeSet m_withoutVote;              ///< acceptors that replied to ASK with no accepted proposal
+    std::uint32_t m_askCount = 0;       ///< number of times the acceptors were queried
     std::optional<Proposal> m_learned;
-    /// Tells all acceptors that have not accepted m_learned, nor a later proposal, which has the same value; and all
-    /// learners.
+    /// Announces the value to all learners, and to the acceptors that have accepted neither m_learned nor a later
+    /// proposal (which would have the same value).
     ChosenAnnouncer m_announcer{TimerKind::Ask};
 };
 

@@ -1,6 +1,6 @@
-// Messages between proposers, acceptors and learners, as values.
-// Source: Lamport, "Paxos Made Simple" (2001), sections 2.2 and 2.3. REJECT is the hint to the proposer that
-// section 2.2 recommends. ASK and CHOSEN bring nodes up to date that missed messages.
+// Messages between proposers, acceptors and learners.
+// Source: Lamport, "Paxos Made Simple" (2001), sections 2.2 and 2.3. REJECT is the optimization recommended in section
+// 2.2. ASK and CHOSEN let nodes catch up after missing messages.
 #pragma once
 
 #include <optional>
@@ -14,27 +14,27 @@
 namespace qs::paxos {
 
 using Value = std::string;
-inline constexpr std::size_t MaxValueBytes = 100;  ///< in bytes
+inline constexpr std::size_t MaxValueBytes = 100;
 
-/// A value with its number. All proposals with the same ballot have the same value.
+/// A ballot and its value. All proposals with the same ballot have the same value.
 struct Proposal {
     Ballot ballot;
     Value value;
     bool operator==(const Proposal&) const = default;
 };
 
-/// Proposer to acceptors: asks for the promise to accept nothing below `ballot`.
+/// Proposer to acceptors: requests a promise to reject all ballots below `ballot`.
 struct Prepare {
     Ballot ballot;
 };
-/// Acceptor to proposer: answers PREPARE.
+/// Acceptor to proposer: the response to PREPARE.
 struct Promise {
     Ballot ballot;
-    std::optional<Proposal> accepted;  ///< accepted proposal with the highest ballot; nullopt: none
-    /// The acceptor cannot read what it has accepted. Such a promise does not count for a quorum.
+    std::optional<Proposal> accepted;  ///< accepted proposal with the highest ballot, if any
+    /// The acceptor's stored proposal is corrupt. Such a promise does not count toward a quorum.
     bool isFaulty = false;
 };
-/// Acceptor to proposer: the message with `ballot` comes too late, because the acceptor has promised a higher one.
+/// Acceptor to proposer: `ballot` is rejected because the acceptor has promised a higher one.
 struct Reject {
     Ballot ballot;
     Ballot promised;
@@ -45,28 +45,28 @@ struct Accept {
 };
 /// Acceptor to all learners and to the proposer: the acceptor has accepted the proposal.
 struct Accepted {
-    std::optional<Proposal> proposal;  ///< nullopt, in an answer to ASK: the acceptor has accepted none
+    std::optional<Proposal> proposal;  ///< nullopt in a response to ASK if nothing has been accepted
 };
-/// To nodes that may have missed it: the proposal is chosen. They answer with the same message.
+/// Announces the chosen proposal to nodes that may have missed it. They acknowledge with the same message.
 struct Chosen {
     Proposal proposal;
-    bool isResponse = false;  ///< the receiver has asked, or has told the sender: it does not answer again
+    bool isResponse = false;  ///< this is a response to ASK or CHOSEN and must not be acknowledged
 };
 /// Learner to acceptors: asks what they have accepted.
 struct Ask {
-    bool newBallot = false;  ///< to a proposer: asks for a ballot, whose ACCEPTED will tell what is chosen
+    bool newBallot = false;  ///< sent to a proposer to request a new ballot, which reveals the chosen value
 };
 
 using Message = std::variant<Prepare, Promise, Reject, Accept, Accepted, Chosen, Ask>;
 
-/// The MessageSent event of `message`, without receiver and time, which the driver adds. Its text is the value.
+/// Returns the MessageSent event for `message`, with the value as its text. The driver adds the receiver and the time.
 trace::EmittedEvent describe(const Message& message);
 
-/// The message that a MessageSent event tells of: the inverse of describe(). `value`: the text of the event. The event
-/// lacks Chosen::isResponse. Requires: the event tells of a message of Paxos.
+/// The inverse of describe(), except that Chosen::isResponse is not restored. `value` is the event's text. The event
+/// must describe a Paxos message.
 Message messageOf(const trace::MessageSent& sent, const Value& value);
 
-/// Appends the content of `message`, for tools that compare states.
+/// Appends the contents of `message` to `out` for state comparison.
 void appendState(const Message& message, StateEncoding& out);
 void appendState(const Proposal& proposal, StateEncoding& out);
 void appendState(const std::optional<Proposal>& proposal, StateEncoding& out);

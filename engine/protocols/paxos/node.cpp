@@ -35,7 +35,7 @@ void Node::drainLoopback(Effects& out) {
         dispatch(m_core.config().self, *message, out);
 }
 
-/// Hands the message to each role that it concerns. A message for a role that this node does not play has no effect.
+/// Dispatches a message to the roles that handle it. Messages for roles that this node lacks are ignored.
 void Node::dispatch(NodeId from, const Message& message, Effects& out) {
     const bool hadLearned = m_learner && m_learner->learned();
     std::visit(overload{

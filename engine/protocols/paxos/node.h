@@ -1,4 +1,4 @@
-// A Paxos node: a value that holds the roles which the node plays. One node may play all three.
+// A Paxos node. It is a value type that holds any combination of the three roles.
 // Source: Lamport, "Paxos Made Simple" (2001), section 2.1: "a single process may act as more than one agent".
 #pragma once
 
@@ -12,9 +12,9 @@ class Node {
 public:
     Node(const Config& config, const Durable& disk);
 
-    /// `again`: the node ran before.
+    /// `isRestart` is true if the node has run before.
     void start(bool isRestart, Effects& out);
-    /// Requires for Propose: the node is a proposer.
+    /// Only a proposer may receive a Propose input.
     void step(const Input& input, Effects& out);
 
     const Config& config() const { return m_core.config(); }

@@ -15,8 +15,8 @@ void Proposer::propose(Core& core, Value value, Effects& out) {
 }
 
 void Proposer::onAsk(Core& core, Effects& out) {
-    // A ballot whose quorum of promises reports nothing ends here, for the proposer has no value. Later promises may
-    // report more.
+    // If a quorum of promises reported no value and the proposer has none, the ballot is stuck. A new ballot's promises
+    // may report one.
     const bool hasNoValue = m_phase == Phase::Prepare && core.rules().isQuorum(m_responders);
     if (m_phase == Phase::Idle || hasNoValue) startBallot(core, out);
 }
@@ -44,8 +44,8 @@ void Proposer::onPromise(Core& core, NodeId acceptor, const Promise& m, Effects&
     sendAcceptIfReady(core, out);
 }
 
-/// Phase 2 (a). The value is that of the highest-numbered proposal in the promises. Only if they report none may the
-/// proposer choose.
+/// Phase 2(a). Proposes the value of the highest-numbered proposal in the promises. The proposer can use its own value
+/// only if they report none.
 void Proposer::sendAcceptIfReady(Core& core, Effects& out) {
     if (!core.rules().isQuorum(m_responders)) return;
     if (!m_highest && !m_ownValue) {
@@ -62,9 +62,9 @@ void Proposer::sendAcceptIfReady(Core& core, Effects& out) {
     send(core, out);
 }
 
-/// The acceptor has promised a higher ballot, so this one is abandoned. The next is above both. A ballot that only a
-/// learner has asked for has no next: the other proposer's ballot will tell as well. Nor has one of a proposer that
-/// knows what is chosen.
+/// Abandons the ballot, because the acceptor has promised a higher one, and retries with a ballot above both. There is
+/// no retry if the chosen value is known, or if the ballot was started only for a learner, since the competing ballot
+/// will reveal the value.
 void Proposer::onReject(Core& core, NodeId acceptor, const Reject& m, Effects& out) {
     if ((m_phase != Phase::Prepare && m_phase != Phase::Accept) || m.ballot != m_ballot) return;
     core.emitEvent(trace::BallotAbandoned{m_ballot, m.promised, acceptor}, out);
@@ -87,14 +87,16 @@ void Proposer::onAccepted(Core& core, NodeId acceptor, const Accepted& m, Effect
     m_responders.insert(acceptor);
     if (!core.rules().isQuorum(m_responders)) return;
     m_hasLearned = true;
-    if (!core.rules().learners.contains(core.config().self)) {  // else the learner tells, both the trace and the others
+    // Otherwise the learner emits the event and announces the value.
+    if (!core.rules().learners.contains(core.config().self)) {
         core.emitEvent(trace::ValueLearned{m_ballot, {}}, out, m_value);
         m_announcer.startAnnouncing(core, {m_ballot, m_value}, core.rules().learners, out);
     }
     becomeIdle(core, out);
 }
 
-/// During a ballot the timer is that of the ballot. A node that answers then is told once more afterwards.
+/// The timer belongs to the ballot while one is active, so a node that acknowledges during a ballot is notified again
+/// afterward.
 void Proposer::onInformed(NodeId node, Effects& out) {
     if (m_phase == Phase::Idle) m_announcer.onInformed(node, out);
 }
@@ -105,7 +107,7 @@ void Proposer::stop(Core& core, Effects& out) {
     if (m_phase != Phase::Idle) becomeIdle(core, out);
 }
 
-/// Leaves the timer to what there may still be to tell.
+/// Hands the timer over to any pending announcements.
 void Proposer::becomeIdle(const Core& core, Effects& out) {
     m_phase = Phase::Idle;
     m_ownValue.reset();

@@ -25,7 +25,7 @@ void putSector(std::string& out, std::string content) {
     out += content;
 }
 
-/// The content of a sector without its letter; nullopt: it cannot be read.
+/// Returns the content of a sector without its tag letter, or nullopt if it is corrupt.
 std::optional<std::string_view> sector(std::string_view bytes, std::size_t number, char letter) {
     if (bytes.size() != 3 * SectorBytes) return std::nullopt;
     std::string_view out = bytes.substr(number * SectorBytes, SectorBytes);
@@ -44,7 +44,7 @@ std::string encode(char letter, const std::optional<Proposal>& proposal, bool is
     return out + proposal->value;
 }
 
-/// Reads what encode() wrote. Returns false if it cannot be read.
+/// Decodes the output of encode(). Returns false if it is corrupt.
 bool decode(std::optional<std::string_view> in, std::optional<Proposal>& out) {
     if (!in) return false;
     const auto held = static_cast<SlotState>(get<std::uint8_t>(*in));
@@ -76,7 +76,7 @@ Result<Durable> decodeState(std::string_view bytes) {
     out.round = get<std::uint32_t>(*promise);
     out.promised.value = get<std::uint64_t>(*promise);
     out.isFaulty = !decode(sector(bytes, 1, 'A'), out.accepted);
-    decode(sector(bytes, 2, 'C'), out.chosen);  // a node that has forgotten what is chosen may be told again
+    decode(sector(bytes, 2, 'C'), out.chosen);  // if this is lost, the node can learn the value again
     return out;
 }
 

@@ -1,5 +1,5 @@
-// The file in which a Paxos node keeps its durable state. Each part is sealed and has a sector of its own, so that rot
-// in one part does not touch another. The file is always written as a whole, beside the old one.
+// The durable state file of a Paxos node. Each part has its own checksummed sector, so corruption in one part does not
+// affect the others. The file is always replaced as a whole.
 //
 //   file   = sector 'P' round promised                    u8, u32, u64
 //            sector 'A' held [ballot value]               u8, u8: 0 = none, 1 = proposal, 2 = corrupt proposal
@@ -20,10 +20,10 @@ namespace qs::paxos {
 
 inline constexpr const char* StateFile = "paxos.state";
 
-/// Requires: no value is longer than MaxValueBytes.
+/// No value may be longer than MaxValueBytes.
 std::string encodeState(const Durable& state);
-/// An accepted proposal that cannot be read makes Durable::isFaulty true. Errors: the round or the promise cannot be
-/// read; a node without them must not start, since it could break its promise.
+/// Sets Durable::isFaulty if the accepted proposal is corrupt. Returns an error if the round or the promise is corrupt.
+/// The node must not start in that case, because it could violate its promise.
 Result<Durable> decodeState(std::string_view bytes);
 
 }  // namespace qs::paxos

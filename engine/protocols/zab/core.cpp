@@ -109,8 +109,8 @@ tree::Tree Core::baseTree() const {
 
 // --- The ensemble --------------------------------------------------------------------------------------------------
 
-/// Writes the configuration in force to /zookeeper/config. If reconfiguration is enabled, a configuration there that is
-/// at least as late stays.
+/// Writes the active configuration to /zookeeper/config. If reconfiguration is enabled, a stored configuration that is
+/// at least as new is kept.
 void Core::writeConfigZnode(tree::Tree& tree) const {
     if (!m_active) return;
     const tree::Znode* znode = tree.find(tree::ConfigPath);
@@ -183,8 +183,8 @@ EnsemblePtr Core::loggedEnsemble(std::uint64_t below) const {
 
 namespace {
 
-/// Number of places in the commitLogCount that the transaction fills. A long one fills many, so that the history in
-/// memory has a limit in bytes, too.
+/// Returns the number of commit log slots that the transaction uses. Large transactions use several, which also bounds
+/// the size of the in-memory history in bytes.
 std::size_t slotCount(const tree::Txn& txn) {
     constexpr std::size_t SlotBytes = std::size_t{64} << 10U;
     return 1 + tree::heapSize(txn.body) / SlotBytes;
@@ -227,7 +227,7 @@ void Core::fastForward(Zxid zxid, bool committed, Effects& out) {
         std::ranges::stable_sort(due, {}, [](const tree::TxnPtr& txn) { return txn->zxid.counter(); });
     }
     const std::size_t window = config.commitLogCount;
-    std::size_t recent = due.size();  // index of the first of the last transactions that fill the window
+    std::size_t recent = due.size();  // start of the newest transactions that fill the commit log
     for (std::size_t usedSlots = 0; recent > 0 && usedSlots < window;)
         usedSlots += slotCount(*due[--recent]);
     for (std::size_t i = 0; i < due.size(); ++i) {
@@ -237,7 +237,7 @@ void Core::fastForward(Zxid zxid, bool committed, Effects& out) {
         historyMatch.compare(txn->treeDigest, m_tree.digest());
         emitEvent(out, trace::Applied{{}, txn->zxid, m_tree.digest()}, txn);
         m_slotsSinceCheckpoint += slotCount(*txn);
-        // Only the last two marks of this loop are kept, so earlier ones are not taken.
+        // Only the last two checkpoints of this loop would be kept, so skip the earlier ones.
         if (committed && (i + 1 == recent || (i >= recent && m_slotsSinceCheckpoint >= window))) checkpoint(txn);
     }
 }
@@ -266,7 +266,7 @@ void Core::repairCurrentEpoch(Effects& out) {
     if (logged > m_currentEpoch && logged <= m_acceptedEpoch && !m_preStandaloneEnd) saveCurrentEpoch(logged, out);
 }
 
-// --- Questions -----------------------------------------------------------------------------------------------------
+// --- Queries ---
 
 tree::Tree Core::treeWithLogApplied() const {
     tree::Tree out = m_tree;

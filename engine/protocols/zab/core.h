@@ -16,33 +16,34 @@ namespace qs::zab {
 
 struct Config {
     NodeId self;
-    Membership membership;  ///< members of the ensemble; equal to those of `ensemble`, unless `ensemble` is null
+    Membership membership;  ///< ensemble members; must match `ensemble` unless that is null
     VirtualTime tick = VirtualTime::ofMs(500);
-    int initLimit = 10;  ///< limit for discovery and synchronisation, in ticks
-    int syncLimit = 4;   ///< longest silence of a leader or learner, in ticks
+    int initLimit = 10;  ///< timeout for discovery and synchronization, in ticks
+    int syncLimit = 4;   ///< heartbeat timeout between leader and learner, in ticks
     VirtualTime finalizeWait = VirtualTime::ofMs(200);
     VirtualTime minNotificationInterval = VirtualTime::ofMs(200);
     VirtualTime maxNotificationInterval = VirtualTime::ofMs(60000);
-    std::size_t commitLogCount = 500;  ///< committed proposals that a leader keeps at hand for DIFF (commitLogCount)
+    std::size_t commitLogCount = 500;  ///< number of committed proposals that a leader keeps in memory for a DIFF
     std::uint32_t startCounter = 0;    ///< the first transaction of each epoch has the counter startCounter + 1
-    EnsemblePtr ensemble;  ///< configuration in force at start; null: none, and /zookeeper/config is left as it is
-    std::int64_t ensembleTextMs = 0;             ///< mtime of /zookeeper/config, in ms since 1970
-    bool reconfigEnabled = false;                ///< reconfigurations are possible, unless `ensemble` is null
+    EnsemblePtr ensemble;              ///< initial configuration; if null, /zookeeper/config is left unchanged
+    std::int64_t ensembleTextMs = 0;   ///< mtime of /zookeeper/config, in ms since 1970
+    bool reconfigEnabled = false;      ///< allow dynamic reconfiguration; ignored if `ensemble` is null
     bool acksEarly = QS_MUTANT(AckBeforeFsync);  ///< see ProtocolVariant::EarlyAck; only the simulator sets it
 
-    /// After several rounds in a row without service, the peer pauses before the next election. Servers do, because
-    /// they would keep their computer busy for nothing; simulated replicas do not.
+    /// Back off before the next election after several consecutive failed rounds. Real servers enable this to avoid
+    /// wasting CPU time. Simulated replicas do not.
     bool electionBackoff = false;
 
-    /// Id that this peer proposes if it leads an ensemble without one. 0: it takes no part in agreeing on an id, and
-    /// keeps the one that it has. Servers draw it at random; simulated replicas and standalone servers have 0.
+    /// The ensemble ID that this peer proposes if it leads an ensemble that has none. If 0, the peer keeps its current
+    /// ID and does not take part in ID agreement. Ensemble servers pick it at random. Simulated replicas and standalone
+    /// servers use 0.
     std::uint64_t newEnsembleId = 0;
 
     VirtualTime initTimeout() const { return VirtualTime{tick.us * initLimit}; }
     VirtualTime syncTimeout() const { return VirtualTime{tick.us * syncLimit}; }
 };
 
-/// The end of a history. Of two histories, the one with the greater end wins an election.
+/// The last position of a history. The history with the greater end wins an election.
 struct HistoryEnd {
     Epoch currentEpoch;
     Zxid lastZxid;
@@ -54,11 +55,11 @@ struct DurableState {
     Epoch acceptedEpoch;
     Epoch currentEpoch;
     History history;
-    /// Zxid of the snapshot that recovery read: the disk holds every transaction after it. It lies below the base of
-    /// `history` if recovery kept only the newest transactions in memory. nullopt: the base of `history`.
+    /// Zxid of the snapshot loaded during recovery. All later transactions are on disk. It is below the base of
+    /// `history` if recovery kept only the newest transactions in memory. nullopt means the base of `history`.
     std::optional<Zxid> reloadableFrom;
-    /// For a member of an ensemble that has run alone since it was last a member: where its history ended before. All
-    /// transactions after that were acknowledged by this server alone. nullopt: there are none.
+    /// If this ensemble member has since run in standalone mode, the end of its history before it did. All later
+    /// transactions were acknowledged by this server only. nullopt if there are none.
     std::optional<HistoryEnd> preStandaloneEnd = {};
     EnsembleId id = {};
 };
@@ -74,42 +75,42 @@ public:
     Epoch acceptedEpoch() const { return m_acceptedEpoch; }
     Epoch currentEpoch() const { return m_currentEpoch; }
     const History& history() const { return m_history; }
-    /// The tree at the last transaction applied.
+    /// Returns the tree as of the last applied transaction.
     const tree::Tree& tree() const { return m_tree; }
-    /// The last transaction applied; null: none.
+    /// Returns the last applied transaction, or null if there is none.
     const tree::TxnPtr& applied() const { return m_applied; }
     Zxid appliedZxid() const { return m_applied ? m_applied->zxid : Zxid{}; }
 
-    /// Membership of the configuration in force, which is the last one known to be committed.
+    /// Returns the membership of the active configuration, which is the last one known to be committed.
     const Membership& membership() const { return m_active ? m_active->membership : config.membership; }
     const EnsemblePtr& ensemble() const { return m_active; }
-    /// A configuration later than ensemble() that is logged or announced by a leader, but not known to be committed;
-    /// null: none. While there is one, isQuorum() demands a quorum of both configurations.
+    /// Returns a newer configuration that has been logged or announced but is not known to be committed, or null if
+    /// there is none. While one exists, isQuorum() requires a quorum in both configurations.
     const EnsemblePtr& proposedEnsemble() const { return m_proposed; }
-    /// Voters of the configuration in force and of the proposed one together.
+    /// Returns the voters of both the active and the proposed configuration.
     NodeSet voters() const;
     bool isQuorum(const NodeSet& nodes) const;
     bool isActiveQuorum(const NodeSet& nodes) const;
-    /// Whether `nodes` suffice to commit the transaction `zxid`. A transaction below the version of the proposed
-    /// configuration needs only a quorum of the configuration in force.
+    /// Returns true if `nodes` are enough to commit `zxid`. A transaction that precedes the proposed configuration
+    /// needs a quorum only in the active configuration.
     bool isQuorumFor(Zxid zxid, const NodeSet& nodes) const;
     bool isObserver() const { return membership().observers.contains(config.self); }
     bool isVoter() const { return membership().voters.contains(config.self); }
     bool canReconfigure() const { return config.reconfigEnabled && m_active; }
-    /// The proposed configuration, else the one in force; null if reconfiguration is disabled.
-    EnsemblePtr latestEnsemble() const;
-    /// Sets the proposed configuration to the latest of `ensemble` (may be null) and the logged configurations; to null
-    /// if the configuration in force is at least as late. Emits EnsembleChanged if the proposed configuration changes.
-    void proposeEnsemble(const EnsemblePtr& ensemble, Effects& out);
-    /// Puts the committed configuration `ensemble` into force, also in /zookeeper/config, and emits EnsembleChanged.
-    /// Does nothing if `ensemble` is null or not later than the configuration in force, or if reconfiguration is
+    /// Returns the proposed configuration if there is one, otherwise the active one. Returns null if reconfiguration is
     /// disabled.
+    EnsemblePtr latestEnsemble() const;
+    /// Sets the proposed configuration to the newest of `ensemble` (which may be null) and the logged configurations,
+    /// or clears it if the active configuration is at least as new. Emits EnsembleChanged on a change.
+    void proposeEnsemble(const EnsemblePtr& ensemble, Effects& out);
+    /// Activates the committed configuration `ensemble`, updates /zookeeper/config and emits EnsembleChanged. Does
+    /// nothing if `ensemble` is null or not newer than the active configuration, or if reconfiguration is disabled.
     void activateEnsemble(const EnsemblePtr& ensemble, Effects& out);
-    /// Puts the last logged configuration but one into force: a leader proposes a configuration only after the one
-    /// before it is committed.
+    /// Activates the second-to-last logged configuration. It must be committed, because a leader proposes a
+    /// configuration only after committing the previous one.
     void activateKnownCommitted(Effects& out);
-    /// The configuration that the logged transaction `zxid` introduces; null: the log in memory has no such
-    /// transaction, or it is no reconfiguration.
+    /// Returns the configuration introduced by transaction `zxid`, or null if that transaction is not in the in-memory
+    /// log or is not a reconfiguration.
     EnsemblePtr ensembleAt(Zxid zxid) const;
 
     /// Functions that change the durable state. Each returns the id of the Persist effect that it emits.
@@ -118,7 +119,7 @@ public:
     std::uint64_t installSnapshot(const SnapshotPtr& snapshot, Effects& out);
     std::uint64_t saveAcceptedEpoch(Epoch epoch, Effects& out);
     std::uint64_t saveCurrentEpoch(Epoch epoch, Effects& out);
-    /// Does nothing, and returns 0, if the peer has an agreed id already, or takes no part in agreeing on one.
+    /// Does nothing and returns 0 if the peer already has an agreed ID or does not take part in ID agreement.
     std::uint64_t saveId(const EnsembleId& id, Effects& out);
 
     std::uint64_t lastPersist() const { return m_lastPersist; }
@@ -127,96 +128,94 @@ public:
     bool isDurable(std::uint64_t persist) const { return persist <= m_durable; }
     void onPersisted(std::uint64_t id) { m_durable = id; }
 
-    /// Whether neither log nor snapshot holds a transaction. Servers with such disks may found an ensemble before those
-    /// with data are up, so the id on a blank disk binds it to no ensemble.
+    /// Returns true if the log and the snapshot contain no transactions. Empty servers can form an ensemble before the
+    /// servers with data are up, so the ID on an empty disk does not bind it to any ensemble.
     bool hasNoData() const { return m_history.lastZxid() == Zxid{}; }
     const EnsembleId& id() const { return m_id; }
-    /// The id for FOLLOWERINFO; nullopt: this peer takes no part in agreeing on one.
+    /// Returns the ID to send in FOLLOWERINFO, or nullopt if this peer does not take part in ID agreement.
     std::optional<EnsembleId> advertisedId() const {
         if (config.newEnsembleId == 0) return std::nullopt;
         return EnsembleId{m_id.value, m_id.proposedIn, m_id.agreed && !hasNoData()};
     }
-    /// The agreed id of the ensemble to which this peer's data belongs; 0: it fits every ensemble.
+    /// Returns the agreed ID of the ensemble that this peer's data belongs to, or 0 if the peer can join any ensemble.
     std::uint64_t agreedId() const { return hasNoData() ? 0 : m_id.agreedValue(); }
-    /// Whether `other`, the agreedId() of a peer, shows that it belongs to another ensemble.
+    /// Returns true if `other`, the agreedId() of another peer, identifies a different ensemble.
     bool isForeignId(std::uint64_t other) const { return areDifferentEnsembles(agreedId(), other); }
-    /// Lets a blank disk join the ensemble with this id. To be called before it gets any data of that ensemble.
+    /// Adopts the ensemble ID if the disk is empty. Call this before receiving any data from that ensemble.
     void join(const EnsembleId& id, Effects& out);
 
     /// See DurableState::preStandaloneEnd.
     const std::optional<HistoryEnd>& preStandaloneEnd() const { return m_preStandaloneEnd; }
-    /// The end of the history that a quorum may have acknowledged.
+    /// Returns the end of the history, excluding transactions written in standalone mode.
     HistoryEnd endInEnsemble() const {
         return m_preStandaloneEnd.value_or(HistoryEnd{m_currentEpoch, m_history.lastZxid()});
     }
-    /// A quorum has nothing newer than endInEnsemble(), so what this server wrote alone becomes the ensemble's. Other
-    /// servers that ran alone can have other transactions with the same zxids. So the history becomes a snapshot with a
-    /// zxid of the ensemble: `zxid`, the first of this leader's epoch.
+    /// Makes the writes from standalone mode part of the ensemble's history. Call this only if a quorum has nothing
+    /// newer than endInEnsemble(). Other standalone servers may have used the same zxids, so the history is replaced by
+    /// a snapshot at `zxid`, the first zxid of this leader's epoch.
     void adoptStandaloneWrites(Zxid zxid, Effects& out);
 
-    /// Applies the history up to and including `zxid` without Delivered effects. A leader calls this before it
-    /// synchronizes its learners, and a learner right before it begins to serve. `committed`: a quorum has the
-    /// transactions, so they need not stay in memory for a truncation.
+    /// Applies the history up to and including `zxid` without emitting Delivered effects. A leader calls this before
+    /// synchronizing its learners, and a learner just before it starts serving. If `committed` is true, a quorum has
+    /// the transactions, so they need not be kept in memory for truncation.
     void fastForward(Zxid zxid, bool committed, Effects& out);
-    /// Applies `txn` to the tree and emits Delivered. Requires: `txn` is nextToApply().
+    /// Applies `txn`, which must be nextToApply(), to the tree and emits Delivered.
     void deliver(const tree::TxnPtr& txn, Effects& out);
-    /// Does a share of the work of the next deliver() in advance, on a copy of the tree: up to `changes` parts or
-    /// ephemerals. Nothing else changes. Requires: there is a nextToApply().
+    /// Precomputes part of the next deliver() on a copy of the tree, processing up to `changes` multi operations or
+    /// ephemerals. It has no other effect. nextToApply() must not be null.
     void applyAhead(std::size_t changes);
-    /// Whether applyAhead() has done all the work for this transaction.
+    /// Returns true if applyAhead() has finished all the work for `txn`.
     bool isAppliedAhead(const tree::TxnPtr& txn) const { return m_ahead && m_ahead->txn() == txn && m_ahead->isDone(); }
-    /// The transaction right after applied() in the history; null at the end.
+    /// Returns the transaction that follows applied(), or null at the end of the history.
     tree::TxnPtr nextToApply() const;
-    /// Raises currentEpoch to the epoch of the last logged transaction. A crash between the writes of history and
-    /// currentEpoch leaves currentEpoch behind (ZOOKEEPER-2354). Does nothing if this server wrote the end of the
-    /// history alone: no ensemble has established that epoch.
+    /// Raises currentEpoch to the epoch of the last logged transaction. A crash between writing the history and writing
+    /// currentEpoch leaves currentEpoch behind (ZOOKEEPER-2354). Does nothing if the history ends with standalone
+    /// writes, because no ensemble established that epoch.
     void repairCurrentEpoch(Effects& out);
-    /// Whether the disk holds the history after `zxid` although memory holds only a later part of it. After a restart
-    /// that reads the whole log, the replica can truncate to `zxid`.
+    /// Returns true if the history after `zxid` is on disk but only partly in memory. The replica can then truncate to
+    /// `zxid` after a restart that loads the whole log.
     bool canReload(Zxid zxid) const { return m_reloadableFrom <= zxid && zxid < m_history.base().zxid(); }
     SnapshotPtr snapshotNow() const;
-    /// Number of transactions that are logged and not applied yet.
+    /// Returns the number of transactions that are logged but not yet applied.
     std::size_t unappliedCount() const { return m_history.log().size() - m_history.indexAfter(appliedZxid()); }
     /// A copy of the tree with every logged transaction applied, committed or not.
     tree::Tree treeWithLogApplied() const;
 
-    /// Appends everything that decides the further behaviour to `out`, for tools that compare states (StateEncoding).
-    /// Persist ids are written relative to the last durable one, and trees as digests. Leaves out constant
-    /// configuration, the id of the ensemble, the state of checkpoint(), differences between trees, m_reloadableFrom
-    /// and m_preStandaloneEnd.
+    /// Appends everything that determines future behavior to `out` for state comparison. Persist IDs are relative to
+    /// the last durable one, and trees are written as digests. Omits the constant configuration, the ensemble ID,
+    /// checkpoint state, digest mismatches, m_reloadableFrom and m_preStandaloneEnd.
     void appendState(StateEncoding& out) const;
-    /// Number of persists that must still become durable until `persist` is; 0: it is durable.
+    /// Returns how many persists must still complete before `persist` is durable, or 0 if it already is.
     std::uint64_t persistLag(std::uint64_t persist) const { return persist > m_durable ? persist - m_durable : 0; }
 
 private:
     friend class MutantState;
 
     std::uint64_t persist(DurableOp op, Effects& out);
-    /// The last configuration below version `below` in the log, else the one in the base snapshot; null: neither has
-    /// one.
+    /// Returns the last configuration with a version below `below`, from the log or else from the base snapshot.
+    /// Returns null if there is none.
     EnsemblePtr loggedEnsemble(std::uint64_t below = UINT64_MAX) const;
     void writeConfigZnode(tree::Tree& tree) const;
-    /// The tree of the base snapshot, after writeConfigZnode().
+    /// Returns the tree of the base snapshot with /zookeeper/config updated.
     tree::Tree baseTree() const;
     void reloadTree(Effects& out);
-    /// Takes a snapshot, the mark, and makes the previous mark the base of the history. Called every commitLogCount
-    /// transactions, so that the history in memory contains at least that many for a DIFF, and at most about twice as
-    /// many. The log on disk stays as it is.
+    /// Takes an in-memory checkpoint and makes the previous one the base of the history. Called every commitLogCount
+    /// transactions, so memory holds between one and about two times that many for a DIFF. The log on disk is not
+    /// affected.
     void checkpoint(const tree::TxnPtr& applied);
 
     Epoch m_acceptedEpoch;
     Epoch m_currentEpoch;
     History m_history;
     EnsemblePtr m_active;
-    EnsemblePtr m_proposed;  ///< proposed configuration. Invariant: null, or later than m_active
+    EnsemblePtr m_proposed;  ///< null, or newer than m_active
     tree::Tree m_tree;
-    std::optional<tree::Tree::IncrementalApply>
-        m_ahead;  ///< see applyAhead(). Invariant: it has begun with m_tree as it is
+    std::optional<tree::Tree::IncrementalApply> m_ahead;  ///< see applyAhead(); always based on the current m_tree
     tree::TxnPtr m_applied;
-    SnapshotPtr m_checkpoint;                ///< snapshot that becomes the next base of the history; null: none yet
-    std::size_t m_slotsSinceCheckpoint = 0;  ///< places of commitLogCount that were filled since the last mark
+    SnapshotPtr m_checkpoint;                ///< the next base of the history, or null if there is none yet
+    std::size_t m_slotsSinceCheckpoint = 0;  ///< commit log slots used since the last checkpoint
     /// Lowest zxid to which a leader may truncate the history. It is below the base of m_history if recovery kept only
-    /// a part of the log in memory. A truncation below the base takes a restart, see canReload().
+    /// part of the log in memory. Truncating below the base requires a restart; see canReload().
     Zxid m_reloadableFrom;
     std::optional<HistoryEnd> m_preStandaloneEnd;
     EnsembleId m_id;

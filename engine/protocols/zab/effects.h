@@ -1,6 +1,6 @@
-// Inputs and effects of a ZAB peer. Peer::step appends the effects of an input to one list, in the order of their
-// emission. The driver (sim/ or host/) carries out those of engine/protocols/common. The replica (node/) handles the
-// upcalls, but passes RestartReplica and EnsembleChanged on to the driver.
+// Inputs and effects of a ZAB peer. Peer::step appends the effects of an input to a list, in order. The driver (sim/ or
+// host/) executes the effects defined in engine/protocols/common. The replica (node/) handles the upcalls, but forwards
+// RestartReplica and EnsembleChanged to the driver.
 #pragma once
 
 #include <cstdint>
@@ -18,19 +18,19 @@ using machine::ConnectionDown;
 using machine::ConnectionUp;
 using machine::Persisted;
 using machine::TimerFired;
-/// Notifications come on no connection.
+/// Election notifications are connectionless.
 using Received = machine::Received<PeerMessage>;
-/// The peer's election port refuses connections or does not answer, so an election need not wait for its vote. Only
-/// host/ reports this. In the simulator an election waits for finalizeWait, unless all voters agree.
+/// The peer's election port refuses connections or does not respond, so an election need not wait for its vote. Only
+/// host/ reports this. In the simulator, an election waits for finalizeWait unless all voters agree.
 struct Unreachable {
     NodeId peer;
 };
-/// Asks the leader to broadcast `txn`. Requires: Peer::proposes(), and the zxid is Leader::nextZxid().
+/// Asks the leader to broadcast `txn`. Peer::canPropose() must be true, and the zxid must be Leader::nextZxid().
 struct Propose {
     tree::TxnPtr txn;
 };
-/// A REQUEST, PING, REVALIDATE or SYNC from the replica to its leader or, if it leads, to one learner. Dropped if there
-/// is no connection, or if the learner is not synchronised.
+/// Sends a REQUEST, PING, REVALIDATE or SYNC to the leader or, on the leader, to one learner. The packet is dropped if
+/// there is no connection or the learner is not synchronized.
 struct SendPacket {
     NodeId to;
     QuorumPacket packet;
@@ -56,8 +56,8 @@ struct TruncateLog {
 /// Replaces the snapshot and the log on disk.
 struct SaveSnapshot {
     SnapshotPtr snapshot;
-    bool hasDiverged =
-        false;  ///< the disk held other data than the leader (history_match.h): a server keeps a copy of its files
+    /// The local data diverged from the leader's (history_match.h), so a server backs up its files.
+    bool hasDiverged = false;
 };
 struct SaveAcceptedEpoch {
     Epoch epoch;
@@ -74,8 +74,8 @@ using Persist = machine::Persist<DurableOp>;
 
 // --- Upcalls to the replica ----------------------------------------------------------------------------------------
 
-/// `txn` was applied to the tree while serving. `state` is the tree right after it: one step may deliver several
-/// transactions, and the replica answers clients from the state right after the transaction that it is handling.
+/// `txn` was applied to the tree while serving. `state` is the tree immediately afterward. One step can deliver several
+/// transactions, and the replica must respond to clients from the state of the one it is handling.
 struct Delivered {
     tree::TxnPtr txn;
     tree::Outcome outcome;
@@ -87,23 +87,23 @@ struct ServiceUp {
 };
 /// Client connections must be closed.
 struct ServiceDown {};
-/// The driver must restart the replica with another history from its disk.
+/// The driver must restart the replica with a different history from disk.
 struct RestartReplica {
     enum class Source : std::uint8_t {
-        /// The leader asks for a truncation below the part of the history that is in memory; the disk holds the earlier
-        /// part (storage::Keep). Never emitted if the driver always reads the whole history.
+        /// The leader requested a truncation below the in-memory history, and the earlier part is on disk. Never
+        /// emitted if the driver always loads the whole history.
         WholeHistory,
-        /// The ensemble has gone on without what this server wrote alone: the server must start with the history that
-        /// it had before. Only emitted if DurableState::preStandaloneEnd is set.
+        /// The ensemble has moved on without this server's standalone writes, so the server must restart with its
+        /// earlier history. Emitted only if DurableState::preStandaloneEnd is set.
         PreStandaloneHistory,
     };
     Source source{};
 };
-/// The configuration in force or the proposed one has changed. The driver adapts its connections and saves both in
-/// files (engine/server/files/ensemble_files.h). Only emitted with Config::reconfigEnabled.
+/// The active or the proposed configuration has changed. The driver updates its connections and saves both
+/// configurations (engine/server/files/ensemble_files.h). Emitted only with Config::reconfigEnabled.
 struct EnsembleChanged {
     EnsemblePtr active;
-    EnsemblePtr proposed;  ///< null: there is no proposed configuration
+    EnsemblePtr proposed;  ///< null if no configuration is proposed
 };
 /// A packet for the replica: REQUEST and REVALIDATE at the leader, PING everywhere, SYNC and REVALIDATE at a learner.
 struct PacketForReplica {
@@ -119,8 +119,8 @@ inline void emitEvent(Effects& out, trace::Event event, tree::TxnPtr txn = nullp
     out.push_back(Emit{{event, std::move(txn), std::move(text)}});
 }
 
-/// Records in the trace that the peer refuses `message`, and why. Check Z-21 (engine/invariants/message_legality.cpp)
-/// expects this record of every refusal.
+/// Records in the trace that the peer rejected `message`, and why. Invariant Z-21
+/// (engine/invariants/message_legality.cpp) expects every rejection to be recorded.
 void reject(NodeId from, const PeerMessage& message, trace::RejectReason reason, Effects& out);
 
 }  // namespace qs::zab

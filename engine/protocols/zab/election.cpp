@@ -11,8 +11,8 @@ using trace::TimerKind;
 
 namespace {
 
-/// Longest interval between the notifications of a server that is no voter. Voters send it nothing but answers, so
-/// ZooKeeper's limit of 60 s could keep it out of the ensemble for that long.
+/// Maximum notification interval for a non-voter. Voters only ever reply to it, so ZooKeeper's 60 s limit could keep it
+/// out of the ensemble for that long.
 constexpr VirtualTime NonVoterPollInterval = VirtualTime::ofMs(2000);
 
 }  // namespace
@@ -24,8 +24,8 @@ bool isBetterVote(const Vote& a, const Vote& b) {
     return a.leader > b.leader;
 }
 
-/// Whether vote `a` replaces vote `b`. A vote for a candidate of weight 0 never replaces another vote, and is itself
-/// replaced by any vote for a candidate with a weight.
+/// Returns true if vote `a` supersedes vote `b`. A candidate with weight 0 never wins and loses to any candidate with a
+/// nonzero weight.
 bool Election::prefers(const Core& core, const Vote& a, const Vote& b) {
     const Membership& membership = core.membership();
     if (!a.leader || membership.weightOf(a.leader) == 0) return false;
@@ -70,8 +70,8 @@ Notification Election::notification(const Core& core) const {
 bool Election::isVote(const Core& core, NodeId from, const Notification& n) {
     const NodeSet voters = core.voters();
     if (!voters.contains(from)) return false;
-    // A server that becomes a voter only by the proposed configuration may still observe, or look for a leader without
-    // naming a candidate. Its notification counts all the same.
+    // A server that is a voter only in the proposed configuration may still be OBSERVING, or LOOKING without a
+    // candidate. Its notification still counts.
     const bool joins = !core.membership().voters.contains(from);
     if (n.state == Role::Observing && !joins) return false;
     if (!n.vote.leader) return joins && n.state == Role::Looking;
@@ -79,7 +79,7 @@ bool Election::isVote(const Core& core, NodeId from, const Notification& n) {
 }
 
 void Election::onNotification(const Core& core, NodeId from, const Notification& n, Effects& out) {
-    if (m_winner) return;  // an earlier notification of the same step ended the election
+    if (m_winner) return;  // an earlier notification in this step ended the election
     m_unreachable.erase(from);
     if (n.state == Role::Looking) {
         onLookingVote(core, from, n, out);
@@ -89,8 +89,7 @@ void Election::onNotification(const Core& core, NodeId from, const Notification&
 }
 
 void Election::onLookingVote(const Core& core, NodeId from, const Notification& n, Effects& out) {
-    // While the peer had a leader, it answered our notifications without recording our vote, so it needs the vote
-    // again.
+    // While the peer had a leader, it replied to our notifications without recording our vote, so resend the vote.
     const bool missedOurs = m_settled.erase(from) > 0;
     if (n.round < m_round) {
         out.push_back(Send{from, 0, 0, notification(core)});
@@ -110,9 +109,9 @@ void Election::onLookingVote(const Core& core, NodeId from, const Notification& 
     checkQuorum(core, out);
 }
 
-/// Handles the vote of a peer that has a leader or leads. The vote wins if a quorum agrees with it and
-/// leaderConfirmed() holds for its candidate. A quorum of the configuration in force is enough: the leader may not know
-/// a proposed configuration that reached only this server.
+/// Handles the vote of a peer that is not LOOKING. The vote wins if a quorum agrees and leaderConfirmed() holds for its
+/// candidate. A quorum of the active configuration is enough, because the leader may not know a proposed configuration
+/// that reached only this server.
 void Election::onSettledVote(const Core& core, NodeId from, const Notification& n, Effects& out) {
     m_settled[from] = {n.vote, n.round, n.state};
     if (n.round == m_round) {
@@ -129,8 +128,8 @@ void Election::onSettledVote(const Core& core, NodeId from, const Notification& 
     }
 }
 
-/// Voters whose entry agrees with `vote`. The entry of a LOOKING peer must be equal in every field and in the round,
-/// that of any other peer only in leader and epoch.
+/// Returns the voters that agree with `vote`. A LOOKING peer must match in every field and in the round. Other peers
+/// need to match only in leader and epoch.
 NodeSet Election::agreeing(const Votes& votes, const Vote& vote, std::uint32_t round) {
     NodeSet out;
     for (const auto& [node, entry] : votes) {

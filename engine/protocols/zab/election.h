@@ -14,32 +14,32 @@ bool isBetterVote(const Vote& a, const Vote& b);
 
 class Election {
 public:
-    /// `round` is the round of this process's last election, 0 for none. start() adds one. A later round heard from a
-    /// LOOKING voter replaces it, and so does the round in which an established leader was elected.
+    /// `round` is the round of this process's last election, or 0 if there was none. start() increments it. It is
+    /// replaced by a later round received from a LOOKING voter, or by the round in which an established leader was
+    /// elected.
     explicit Election(std::uint32_t round) : m_round(round) {}
 
-    /// Whether `n` counts in an election: a voter sent it and votes for a voter. Voters of a proposed configuration
-    /// count too, even while they name no candidate.
+    /// Returns true if `n` counts in an election, meaning that both the sender and the candidate are voters. Voters of
+    /// a proposed configuration also count, even without a candidate.
     static bool isVote(const Core& core, NodeId from, const Notification& n);
 
-    /// `successor`: the candidate for which this server votes instead of itself, see Leader::successor().
+    /// If `successor` is set, this server votes for it instead of itself. See Leader::successor().
     void start(const Core& core, const std::optional<Vote>& successor, Effects& out);
-    /// The notification that tells other servers the current vote.
+    /// Returns a notification that carries the current vote.
     Notification notification(const Core& core) const;
-    /// Handles a notification of another server. Requires: isVote().
+    /// Handles a notification from another server. isVote() must be true for it.
     void onNotification(const Core& core, NodeId from, const Notification& n, Effects& out);
     /// Stops waiting for the vote of `peer` until a notification from it arrives.
     void onUnreachable(const Core& core, NodeId peer, Effects& out);
     void onTimer(const Core& core, trace::TimerKind timer, Effects& out);
 
-    /// The vote that won; nullopt until the election is over.
+    /// Returns the winning vote, or nullopt while the election is in progress.
     const std::optional<Vote>& winner() const { return m_winner; }
     const Vote& vote() const { return m_vote; }
     std::uint32_t round() const { return m_round; }
 
-    /// Appends the state to `out`, for tools that compare states (StateEncoding). Leaves out the resend interval, which
-    /// affects only timing, and the successor, which only a reconfiguration names. Rounds are written as they are,
-    /// because peers compare them.
+    /// Appends the state to `out` for state comparison. Omits the resend interval, which affects only timing, and the
+    /// successor, which is set only by a reconfiguration. Rounds are not normalized, because peers compare them.
     void appendState(StateEncoding& out) const;
 
 private:
@@ -66,8 +66,8 @@ private:
     std::uint32_t m_round = 0;
     std::optional<Vote> m_successor;
     Vote m_vote;
-    Votes m_received;  ///< this round's votes, with this server's own if it is a voter
-    Votes m_settled;   ///< last votes of peers that have a leader or lead, of any round
+    Votes m_received;  ///< votes of this round, including this server's if it is a voter
+    Votes m_settled;   ///< latest votes of peers that are not LOOKING, from any round
     NodeSet m_unreachable;
     VirtualTime m_interval;
     bool m_waiting = false;  ///< the FinalizeWait timer is running

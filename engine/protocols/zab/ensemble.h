@@ -15,7 +15,7 @@ namespace qs::zab {
 struct Ensemble {
     explicit Ensemble(config::ServerList servers);
 
-    /// The same configuration with another version.
+    /// Returns a copy with a different version.
     Ensemble withVersion(std::uint64_t version) const;
 
     std::uint64_t version() const { return list.version; }
@@ -25,9 +25,9 @@ struct Ensemble {
 };
 using EnsemblePtr = std::shared_ptr<const Ensemble>;
 
-/// Parses a configuration text (zookeeper-protocol.md 4.4). Null: the text is invalid.
+/// Parses a configuration (zookeeper-protocol.md 4.4). Returns null if the text is invalid.
 EnsemblePtr parseEnsemble(std::string_view text);
-/// The configuration that `txn` introduces. Null: `txn` is no reconfiguration, or its text is invalid.
+/// Returns the configuration introduced by `txn`, or null if `txn` is not a valid reconfiguration.
 EnsemblePtr parseEnsemble(const tree::Txn& txn);
 
 }  // namespace qs::zab

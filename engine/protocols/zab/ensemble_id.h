@@ -1,8 +1,9 @@
-// Id of the ensemble to which a disk belongs: a random number on which its replicas agree once. It shows a disk of
-// another ensemble, whose later epochs would otherwise win an election against what this ensemble has acknowledged.
-// Source: L. Lamport, Paxos Made Simple, 2.2, with epochs as ballots. A leader hears the ids of a quorum that promises
-// its epoch. It proposes the agreed one, else the one proposed in the latest epoch, else a new one. The id is agreed
-// once a quorum has it on disk. Apache's servers have no id, which fits every ensemble, and count in no such quorum.
+// The ensemble ID is a random number that the replicas agree on once. It detects a disk from another ensemble, whose
+// higher epochs could otherwise win an election and overwrite acknowledged writes.
+// Source: L. Lamport, Paxos Made Simple, 2.2, with epochs as ballots. A leader collects the IDs of the quorum that
+// promises its epoch. It proposes the agreed ID if there is one, otherwise the most recently proposed ID, otherwise a
+// new one. The ID is agreed once a quorum has persisted it. Apache ZooKeeper servers have no ID, so they can join any
+// ensemble but do not count toward this quorum.
 #pragma once
 
 #include <cstdint>
@@ -11,20 +12,20 @@
 
 namespace qs::zab {
 
-/// The id as one replica knows it.
+/// One replica's view of the ensemble ID.
 struct EnsembleId {
-    std::uint64_t value = 0;  ///< 0: none
+    std::uint64_t value = 0;  ///< 0 if there is no ID
     Epoch proposedIn;         ///< epoch of the last leader that proposed `value` to this replica
-    bool agreed = false;      ///< a quorum has `value` on disk. Invariant: an agreed id never changes
+    bool agreed = false;      ///< a quorum has persisted `value`; an agreed ID never changes
 
     bool operator==(const EnsembleId&) const = default;
-    /// The value if it is agreed, else 0.
+    /// Returns the value if it is agreed, otherwise 0.
     std::uint64_t agreedValue() const { return agreed ? value : 0; }
 };
 
-/// The id that a leader has to propose if it knows of both.
+/// Returns the ID that takes precedence when a leader knows both.
 const EnsembleId& preferredId(const EnsembleId& a, const EnsembleId& b);
-/// Whether two values of agreedValue() show that their replicas belong to different ensembles.
+/// Returns true if two agreedValue() results identify different ensembles.
 bool areDifferentEnsembles(std::uint64_t a, std::uint64_t b);
 
 }  // namespace qs::zab

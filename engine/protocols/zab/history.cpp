@@ -7,7 +7,7 @@ History::History() : m_base(std::make_shared<const Snapshot>()) {}
 std::size_t History::indexAfter(Zxid zxid) const {
     std::size_t low = 0;
     std::size_t high = m_log.size();
-    // Within an epoch zxids count up by one, so the distance from the last one is a good guess.
+    // Zxids are consecutive within an epoch, so the distance from the last one is a good first guess.
     const std::uint64_t behind = lastZxid().value - zxid.value;
     if (behind < high && m_log[high - 1 - behind]->zxid == zxid) return high - behind;
     while (low < high) {

@@ -18,23 +18,22 @@ namespace {
 using SentByLeader =
     trace::Family<LeaderInfo, Diff, Trunc, Snap, SnapData, NewLeader, UpToDate, Proposal, Commit, Inform, Sync>;
 
-/// A snapshot is sent in pieces, so that a simulated connection can break half way through.
+/// Snapshots are sent in pieces so that a simulated connection can fail in mid-transfer.
 constexpr std::size_t ZnodesPerPiece = 100;
 constexpr std::size_t MinPieces = 2;
 constexpr std::size_t MaxPieces = 16;
-/// Number of half ticks after which a leader steps down if the new configuration leaves it out: it stays for half a
-/// tick to a whole one. The other servers usually elect a leader in less time, and ZooKeeper's leader also leaves
-/// within a tick.
+/// Number of half ticks before a leader removed by a reconfiguration steps down, which gives a delay of half a tick to
+/// one tick. The other servers usually elect a leader sooner, and ZooKeeper's leader also steps down within a tick.
 constexpr int StepDownHalfTicks = 2;
 
-/// Whether the learner belongs to the ensemble. With reconfiguration enabled other servers may follow too, but their
-/// accepted epochs do not count.
+/// Returns true if the learner belongs to the ensemble. With reconfiguration enabled, non-members may follow too, but
+/// their accepted epochs are ignored.
 bool isMember(const Core& core, NodeId learner) {
     return !core.canReconfigure() || core.voters().unite(core.membership().observers).contains(learner);
 }
 
-/// Whether the learner counts in a quorum. It does if it follows, or if it still observes but is a voter in the
-/// proposed configuration.
+/// Returns true if the learner counts toward a quorum: it is a follower, or an observer that is a voter in the proposed
+/// configuration.
 bool countsTowardQuorum(const Core& core, NodeId learner, bool observer) {
     return !observer || (core.voters().contains(learner) && !core.membership().voters.contains(learner));
 }
@@ -46,8 +45,8 @@ bool canRemainLeader(const Core& core, const Ensemble& ensemble) {
     return !now.contains(self) || now.at(self).quorum == ensemble.list.servers.at(self).quorum;
 }
 
-/// Returns the leader under the new configuration. If this node must step down, that is another voter that has logged
-/// the reconfiguration, provided that there is one.
+/// Returns the leader for the new configuration. If this node must step down, picks another voter that has logged the
+/// reconfiguration, if there is one.
 NodeId designatedLeader(const Core& core, const Ensemble& ensemble, const NodeSet& acks) {
     if (canRemainLeader(core, ensemble)) return core.config.self;
     NodeSet others = acks.intersect(ensemble.membership.voters);
@@ -123,13 +122,13 @@ void Leader::onPacket(Core& core, NodeId from, std::uint32_t connection, const Q
                    [&](const Request& m) { passUp(m); },
                    [&](const Ping& m) { passUp(m); },
                    [&](const Revalidate& m) { passUp(m); },
-                   // isExpected() refuses these.
+                   // Already rejected by isExpected().
                    [](const trace::InFamily<SentByLeader> auto&) {},
                },
                packet);
 }
 
-/// Whether a learner may send `packet` at its present stage. Packets that only a leader sends are never in turn.
+/// Returns true if a learner may send `packet` in its current stage. Leader-only packets are never expected.
 bool Leader::isExpected(const LearnerState& learner, const QuorumPacket& packet) const {
     const auto at = [&](LearnerStage stage) { return learner.stage == stage; };
     const bool synced = at(LearnerStage::Synced);
@@ -153,12 +152,12 @@ bool Leader::isExpected(const LearnerState& learner, const QuorumPacket& packet)
 
 void Leader::onLearnerInfo(Core& core, NodeId from, const LearnerInfo& m, Effects& out) {
     const bool isAhead = core.canReconfigure() && m.configVersion > core.ensemble()->version();
-    // No ensemble has so many elections while one of its servers is away, and the numbers must not run out.
+    // No real ensemble holds this many elections while one server is down. The limit prevents epoch exhaustion.
     constexpr std::uint64_t MaxMissedEpochs = 1'000'000;
     const bool isImplausible = m.acceptedEpoch.value > core.acceptedEpoch().value + MaxMissedEpochs;
     if (isAhead || isImplausible || (m.id && areDifferentEnsembles(m_id.agreedValue(), m.id->agreedValue()))) {
-        // The learner knows a committed configuration that this leader missed, belongs to another ensemble, or names an
-        // impossible epoch, so it must not follow. This leader goes on: only a quorum decides whether it leads.
+        // Reject a learner that has a newer committed configuration, belongs to another ensemble, or reports an
+        // implausible epoch. This leader continues, because only a quorum decides whether it leads.
         reject(from, m, trace::RejectReason::Inconsistent, out);
         out.push_back(CloseConnection{from, m_learners[from].connection});
         m_learners.erase(from);
@@ -171,11 +170,11 @@ void Leader::onLearnerInfo(Core& core, NodeId from, const LearnerInfo& m, Effect
     if (m_stage < Stage::CollectNewLeaderAcks && m.id && countsTowardQuorum(core, from, m.observer))
         m_id = preferredId(m_id, *m.id);
     if (m_stage != Stage::CollectInfos) {
-        // The learner has promised a later epoch that was never established, so it can never follow in this epoch. This
-        // leader steps down to start a still later epoch; ZooKeeper 3.8 leaves such a learner outside for good. The
-        // promise of an observer does not count, so an observer may follow.
-        // A learner that has even begun a later epoch holds the data of another ensemble: a later leader would have
-        // needed a quorum, and the quorum is here. Such a learner stays outside.
+        // A learner that promised a later epoch, which was never established, can never follow in this one. This leader
+        // steps down to start an even later epoch, whereas ZooKeeper 3.8 excludes such a learner permanently. An
+        // observer's promise does not count, so an observer may follow.
+        // A learner whose currentEpoch is later must hold data from another ensemble, because a later leader would have
+        // needed the quorum that this leader has. Such a learner stays excluded.
         const bool isForeignPeer =
             serving() && (!m.currentEpoch || *m.currentEpoch > m_epoch) && !QS_MUTANT(LeaderYieldsToStranger);
         if (isMember(core, from) && countsTowardQuorum(core, from, m.observer) && m.acceptedEpoch > m_epoch &&
@@ -221,8 +220,8 @@ void Leader::onAckEpoch(Core& core, NodeId from, const AckEpoch& m, Effects& out
     learner.stage = LearnerStage::EpochAcked;
     learner.lastZxid = m.lastZxid;
     if (m_stage != Stage::CollectAckEpochs) {
-        // Nobody else has a transaction of this epoch while the leader has none: the learner's data is older than the
-        // ensemble (Peer::shouldYieldTo()), and a TRUNC would remove it.
+        // If the leader has no transaction in this epoch, no other member can have one. The learner's data therefore
+        // predates the ensemble (see Peer::shouldYieldTo()), and a TRUNC would delete it.
         const bool hasData = m.lastZxid > Zxid::of(m_epoch, 0) && countsTowardQuorum(core, from, learner.observer);
         if (core.hasNoData() && hasData) {
             m_failure = makeText<Phrase::FollowerHasData>();
@@ -232,10 +231,10 @@ void Leader::onAckEpoch(Core& core, NodeId from, const AckEpoch& m, Effects& out
         return;
     }
     if (m.currentEpoch) {
-        // A blank disk has nothing newer than what this server held before it ran alone, whatever its epoch.
+        // Regardless of its epoch, an empty disk has nothing newer than this server's pre-standalone history.
         const bool isBlank = core.preStandaloneEnd() && m.lastZxid == Zxid{};
         const HistoryEnd end = isBlank ? HistoryEnd{} : HistoryEnd{*m.currentEpoch, m.lastZxid};
-        // A learner without a vote in force may have logged more, see mustYieldToProposedVoter().
+        // A learner that is not a voter in the active configuration may be ahead; see mustYieldToProposedVoter().
         const bool votes = (core.preStandaloneEnd() ? core.voters() : core.membership().voters).contains(from);
         const bool blind = QS_MUTANT(StaleCandidateWins) || QS_MUTANT(ZxidByCounter) || QS_MUTANT(VotesIgnoreEpoch);
         if (votes && end > m_electedEnd && !blind) {
@@ -252,15 +251,15 @@ void Leader::onAckEpoch(Core& core, NodeId from, const AckEpoch& m, Effects& out
     decideAckEpochs(core, out);
 }
 
-/// Whether voters of only the proposed configuration may have committed more than this leader has. That is possible if
-/// the configuration took effect before all servers crashed. One of those voters must then lead, so this leader fails
-/// as soon as enough servers are connected to elect that voter.
+/// Returns true if servers that vote only in the proposed configuration may have committed more than this leader has.
+/// This can happen if that configuration took effect before all servers crashed. One of those servers must lead, so
+/// this leader steps down as soon as enough servers are connected to elect it.
 bool Leader::mustYieldToProposedVoter(const Core& core) {
     const EnsemblePtr& next = core.proposedEnsemble();
     if (!next) return false;
     NodeSet informed = core.voters().without(m_epochAcks);  // voters that may have logged `next`
     NodeSet ahead = informed;                               // voters that may have logged more than this leader
-    NodeSet connected;                                      // the connected voters in `know`
+    NodeSet connected;                                      // the connected voters in `informed`
     const std::pair<const NodeId, HistoryEnd>* best = nullptr;
     for (const auto& each : m_historyEnds) {
         const auto& [node, end] = each;
@@ -293,9 +292,9 @@ void Leader::proposeId(Core& core, Effects& out) {
     core.saveId(m_id, out);
 }
 
-/// Marks the id as agreed once a quorum has persisted it. Without Apache servers in the ensemble, that happens when the
-/// epoch is established. The leader then saves the id before its first transaction, and a follower before its first
-/// ACK. A quorum therefore knows the agreed id before any write is acknowledged.
+/// Marks the ID as agreed once a quorum has persisted it. Unless the ensemble includes Apache ZooKeeper servers, this
+/// happens when the epoch is established. The leader then saves the ID before its first transaction, and each follower
+/// before its first ACK, so a quorum knows the agreed ID before any write is acknowledged.
 void Leader::checkIdAgreement(Core& core, Effects& out) {
     if (m_id.agreed || m_id.value == 0) return;
     if (core.isDurable(m_currentPersist)) m_idHolders.insert(core.config.self);
@@ -304,14 +303,14 @@ void Leader::checkIdAgreement(Core& core, Effects& out) {
     core.saveId(m_id, out);
 }
 
-// --- Synchronisation -----------------------------------------------------------------------------------------------
+// --- Synchronization ---
 
 void Leader::decideAckEpochs(Core& core, Effects& out) {
     if (m_stage != Stage::CollectAckEpochs || !core.isQuorum(m_epochAcks) || mustYieldToProposedVoter(core)) return;
     m_stage = Stage::CollectNewLeaderAcks;
     core.adoptStandaloneWrites(Zxid::of(m_epoch, core.config.startCounter + 1), out);
     m_initialEnd = core.history().lastZxid();
-    m_committed = m_initialEnd;  // all of the initial history is committed together, when the epoch is established
+    m_committed = m_initialEnd;  // the whole initial history is committed when the epoch is established
     core.fastForward(m_initialEnd, QS_MUTANT(VainHistoryStays), out);
     proposeId(core, out);
     m_currentPersist = core.saveCurrentEpoch(m_epoch, out);
@@ -326,7 +325,7 @@ void Leader::synchronize(Core& core, NodeId to, LearnerState& learner, Effects& 
     learner.stage = LearnerStage::Syncing;
     emitEvent(out,
               trace::SyncChosen{to, plan.mode, plan.zxid, static_cast<std::uint32_t>(plan.replayTo - plan.replayFrom)});
-    // An earlier ack counts no longer if the learner has lost the proposal since, or loses it now.
+    // An earlier ACK no longer counts if the learner has lost the proposal or is about to.
     const Zxid kept = plan.mode == trace::SyncMode::Diff ? learner.lastZxid : plan.zxid;
     for (auto& p : m_outstanding) {
         if (p.txn->zxid > kept && !QS_MUTANT(StaleAckAfterTrunc)) p.acks.erase(to);
@@ -350,7 +349,7 @@ void Leader::synchronize(Core& core, NodeId to, LearnerState& learner, Effects& 
         }
     }
     replay(core, to, learner, plan, out);
-    // A configuration that was proposed in this epoch comes into force by its own COMMIT, not by NEWLEADER.
+    // A configuration proposed in this epoch is activated by its own COMMIT, not by NEWLEADER.
     const EnsemblePtr announced = m_stage == Stage::Broadcast ? core.ensemble() : core.latestEnsemble();
     sendTo(to, learner, NewLeader{m_epoch, announced}, out, m_currentPersist);
 }
@@ -370,7 +369,7 @@ void Leader::replay(const Core& core, NodeId to, const LearnerState& learner, co
 
 void Leader::onNewLeaderAck(Core& core, NodeId from, VirtualTime now, Effects& out) {
     LearnerState& learner = m_learners[from];
-    if (learner.stage != LearnerStage::Syncing) return;  // the ack of UPTODATE
+    if (learner.stage != LearnerStage::Syncing) return;  // the ACK for UPTODATE
     learner.stage = LearnerStage::Synced;
     const bool isVoter = countsTowardQuorum(core, from, learner.observer);
     if (isVoter && learner.id && (!learner.id->agreed || learner.id->value == m_id.value)) m_idHolders.insert(from);
@@ -405,8 +404,8 @@ void Leader::establish(Core& core, VirtualTime now, Effects& out) {
     applyConfiguration(core, core.latestEnsemble(), {}, out);
 }
 
-/// Activates `ensemble`. This node goes on leading if the new configuration lists it as a voter at the same quorum
-/// address. `next` is the leader that the reconfiguration's COMMIT designates; no node: `ensemble` comes into force
+/// Activates `ensemble`. This node keeps leading if the new configuration lists it as a voter with the same quorum
+/// address. `next` is the leader designated by the reconfiguration's COMMIT. It is unset if `ensemble` takes effect
 /// with the epoch, without a COMMIT.
 void Leader::applyConfiguration(Core& core, const EnsemblePtr& ensemble, NodeId next, Effects& out) {
     if (!ensemble) return;
@@ -509,7 +508,7 @@ void Leader::commitReady(Core& core, Effects& out) {
     }
 }
 
-// --- Time ----------------------------------------------------------------------------------------------------------
+// --- Timers ---
 
 void Leader::onTimer(Core& core, TimerKind timer, VirtualTime now, Effects& out) {
     if (timer == TimerKind::Init && m_stage != Stage::Broadcast) {
@@ -538,7 +537,7 @@ void Leader::tick(Core& core, VirtualTime now, Effects& out) {
     if (!core.isQuorum(active)) m_failure = makeText<Phrase::NoQuorumWithinSyncLimit>();
 }
 
-/// Closes the connections of learners that are silent, or that leave a proposal unacknowledged for syncLimit.
+/// Disconnects learners that have timed out or have not acknowledged a proposal within syncLimit.
 void Leader::dropUnresponsiveLearners(Core& core, VirtualTime now, Effects& out) {
     const bool overdue = !m_outstanding.empty() && now - m_outstanding.front().proposedAt > core.config.syncTimeout();
     for (auto it = m_learners.begin(); it != m_learners.end();) {

@@ -1,7 +1,8 @@
-// A leader: establishes its epoch with a quorum, synchronises learners, broadcasts and commits.
+// The ZAB leader, which establishes its epoch with a quorum, synchronizes learners, and broadcasts and commits
+// proposals.
 // Source: ZooKeeper 3.8.6 Leader, LearnerHandler; zookeeper-protocol.md 3.2 to 3.5; Zab, DSN'11, phases 1 to 3.
-// Departs from 3.8.6: synchronisation removes the learner from the ack sets of the proposals that the learner's log has
-// lost or loses now (zookeeper-protocol.md 3.3).
+// Unlike in 3.8.6, synchronization removes a learner's ACKs for proposals that its log has lost or is about to lose
+// (zookeeper-protocol.md 3.3).
 #pragma once
 
 #include <deque>
@@ -24,33 +25,33 @@ public:
     void onPersisted(Core& core, VirtualTime now, Effects& out);
     void propose(Core& core, const tree::TxnPtr& txn, VirtualTime now, Effects& out);
     void send(NodeId to, const QuorumPacket& packet, Effects& out);
-    /// Closes all learner connections. To be called when the peer stops leading.
+    /// Closes all learner connections. Call this when the peer stops leading.
     void stop(Effects& out);
 
-    /// Number of the learner's quorum connection; 0: none.
+    /// Returns the number of the learner's quorum connection, or 0 if there is none.
     std::uint32_t connectionOf(NodeId learner) const;
 
     const std::optional<Text>& failure() const { return m_failure; }
-    /// The learner that must lead instead of this node, which has failed because of its history; nullopt: none in
-    /// particular. Only a voter of the proposed configuration can be one: such a server is no candidate by itself.
+    /// If this leader stepped down because its history is behind, returns the learner that must lead instead, or
+    /// nullopt if any server may. A successor is always a voter in the proposed configuration only, which would not
+    /// nominate itself.
     const std::optional<Vote>& successor() const { return m_successor; }
     bool serving() const { return m_stage == Stage::Broadcast; }
-    /// Whether this leader serves and may propose. A leader that a new configuration leaves out goes on serving for up
-    /// to a tick without proposing: it answers reads while the others elect the next leader.
+    /// Returns true if this leader is serving and may propose. A leader removed by a reconfiguration keeps serving
+    /// reads for up to a tick while the others elect a new leader.
     bool canPropose() const { return serving() && !m_halfTicksLeft; }
     Epoch epoch() const { return m_epoch; }
-    /// Zxid that the next proposal must carry. Requires: canPropose().
+    /// Returns the zxid for the next proposal. canPropose() must be true.
     Zxid nextZxid() const { return Zxid::of(m_epoch, m_counter + 1); }
     std::size_t outstanding() const { return m_outstanding.size(); }
     Zxid lastProposed() const { return Zxid::of(m_epoch, m_counter); }
-    /// Learners that are synchronised: followers and observers.
+    /// Returns the synchronized followers and observers.
     NodeSet synced() const;
     NodeSet syncedFollowers() const;
 
-    /// Appends the state to `out`, for tools that compare states (StateEncoding). Leaves out times, ids of ensembles,
-    /// connection numbers (a learner has one connection), and m_historyEnds and m_successor, which only a
-    /// reconfiguration needs. Of the tick count it appends only the parity, because every second tick checks the
-    /// quorum.
+    /// Appends the state to `out` for state comparison. Omits times, ensemble IDs, connection numbers (each learner has
+    /// one connection), and m_historyEnds and m_successor, which matter only for reconfiguration. Only the parity of
+    /// the tick count is included, because the quorum is checked every second tick.
     void appendState(const Core& core, StateEncoding& out) const;
 
 private:
@@ -67,7 +68,7 @@ private:
     struct Outstanding {
         tree::TxnPtr txn;
         NodeSet acks;
-        std::uint64_t persist = 0;  ///< id of the persist in the leader's own log
+        std::uint64_t persist = 0;  ///< persist ID in the leader's own log
         VirtualTime proposedAt;
     };
 
@@ -96,23 +97,24 @@ private:
     std::map<NodeId, LearnerState> m_learners;
     NodeSet m_infos;
     NodeSet m_epochAcks;
-    std::map<NodeId, HistoryEnd> m_historyEnds;  ///< ends of the histories of m_epochAcks, without this node's own
+    std::map<NodeId, HistoryEnd> m_historyEnds;  ///< history ends of the other servers in m_epochAcks
     NodeSet m_newLeaderAcks;
     Epoch m_maxAcceptedEpoch;
     Epoch m_epoch;
-    HistoryEnd m_electedEnd;  ///< end of the history with which the election was won
-    EnsembleId m_id;          ///< id of the ensemble. Before the epoch has its quorum: the decisive one that was heard
-    NodeSet m_idReporters;    ///< voters of m_epochAcks that have told their id
+    HistoryEnd m_electedEnd;  ///< end of the history that won the election
+    EnsembleId m_id;          ///< the ensemble ID; until the epoch has a quorum, the preferred ID received so far
+    NodeSet m_idReporters;    ///< voters in m_epochAcks that reported their ID
     NodeSet m_idHolders;      ///< voters that have m_id on disk
     std::uint64_t m_acceptedPersist = 0;
     std::uint64_t m_currentPersist = 0;
     Zxid m_initialEnd;  ///< last zxid of the initial history of the epoch
-    Zxid m_committed;   ///< last committed zxid, to which learners are synchronised; at first m_initialEnd
+    Zxid m_committed;   ///< last committed zxid, the target of learner synchronization; initially m_initialEnd
     std::uint32_t m_counter = 0;
     std::deque<Outstanding> m_outstanding;
     int m_ticks = 0;
-    std::optional<int> m_halfTicksLeft;  ///< half ticks until this leader must step down; nullopt: it may stay
-    std::optional<Text> m_failure;       ///< see failure()
+    /// Half ticks until this leader must step down; nullopt if it remains leader.
+    std::optional<int> m_halfTicksLeft;
+    std::optional<Text> m_failure;  ///< see failure()
     std::optional<Vote> m_successor;
 };
 

@@ -20,7 +20,7 @@ void announce(const Core& core, Phase phase, NodeId leader, Epoch epoch, Effects
     emitEvent(out, trace::RoleChanged{role, phase, leader, epoch, core.history().lastZxid()});
 }
 
-/// The transaction with its time changed, for the mutant that logs altered transactions.
+/// Returns the transaction with a modified time, for the mutant that logs altered transactions.
 tree::TxnPtr withAlteredTime(tree::Txn txn) {
     ++txn.timeMs;
     return std::make_shared<const tree::Txn>(std::move(txn));
@@ -42,7 +42,7 @@ void Learner::onConnection(Core& core, const ConnectionUp& up, Effects& out) {
     }
     m_connection = up.connection;
     m_stage = Stage::Discovery;
-    // The configuration of an ensemble that was founded without data does not count in the one that has some.
+    // Ignore the configuration of an ensemble that was formed without data when joining one that has data.
     const bool founded = core.hasNoData() && core.id().agreed;
     const std::uint64_t version = core.canReconfigure() && !founded ? core.ensemble()->version() : 0;
     send(LearnerInfo{core.acceptedEpoch(), core.isObserver(), version, core.currentEpoch(), core.advertisedId()}, out);
@@ -106,8 +106,8 @@ void Learner::onPacket(Core& core, std::uint32_t connection, const QuorumPacket&
                    [&](const Inform& m) { onInform(core, m, out); },
                    [&](const Commit& m) { onCommit(core, m, out); },
                    [&](const Ping& m) {
-                       // Apache's leader sends PINGs from NEWLEADER on. Until UPTODATE they only show that it lives:
-                       // an answer before the ACK of NEWLEADER makes a leader drop the learner.
+                       // An Apache ZooKeeper leader sends PINGs from NEWLEADER onward. Before UPTODATE they are only
+                       // heartbeats, and replying before the ACK for NEWLEADER would make the leader drop this learner.
                        const bool synchronizes = m_stage >= Stage::Synchronization && !serving();
                        if (!synchronizes) passToReplica(m, out);
                    },
@@ -147,8 +147,8 @@ void Learner::onLeaderInfo(Core& core, const LeaderInfo& m, Effects& out) {
         if (QS_MUTANT(EpochBeforeHistory)) core.saveCurrentEpoch(m.newEpoch, out);
     }
     if (core.historyMatch.isSnapshotRequested()) {
-        // A leader sends its snapshot to a learner that has nothing. This ack may say so only if it does not count for
-        // the quorum of the epoch, which has to tell the leader of everything that was acknowledged.
+        // Reporting an empty history makes the leader send a snapshot. This is safe only if the ACK does not count
+        // toward the epoch's quorum, which must reveal every acknowledged write to the leader.
         m_hidesHistory = !ack.currentEpoch;
         if (m_hidesHistory) ack.lastZxid = {};
         core.historyMatch.clearSnapshotRequest();
@@ -156,8 +156,7 @@ void Learner::onLeaderInfo(Core& core, const LeaderInfo& m, Effects& out) {
     sendAfter(persist, ack, out);
 }
 
-/// Returns false, and stops following, if the leader belongs to another ensemble. To be called before the learner
-/// changes its history.
+/// Stops following and returns false if the leader belongs to another ensemble. Call this before changing the history.
 bool Learner::checkEnsembleId(Core& core, const EnsembleId& id, Effects& out) {
     m_id = id;
     if (core.isForeignId(id.agreedValue())) {
@@ -168,7 +167,7 @@ bool Learner::checkEnsembleId(Core& core, const EnsembleId& id, Effects& out) {
     return true;
 }
 
-/// Stops following if this server holds other data than the leader, to come back for the leader's snapshot.
+/// Stops following if the local data has diverged from the leader's, in order to reconnect and request a snapshot.
 void Learner::checkDivergence(Core& core) {
     if (!core.historyMatch.shouldRequestSnapshot()) return;
     core.historyMatch.requestSnapshot();
@@ -193,9 +192,9 @@ void Learner::onTrunc(Core& core, const Trunc& m, Effects& out) {
     if (m_stage != Stage::Promised) return rejectPacket(makeText<Phrase::PacketOutOfOrder>("TRUNC"));
     if (!checkEnsembleId(core, m.id, out)) return;
     if (!QS_MUTANT(SyncKeepsTail)) {
-        // Everything up to the base of the history counts as committed, so a leader that cuts below it has lost data
-        // (disks were lost) and is not followed. Only a base that came from a leader before it served may be replaced.
-        // If recovery left part of the log out of memory, the replica first reads the whole log again.
+        // Everything up to the base of the history is considered committed. A leader that truncates below it has lost
+        // data and must not be followed. The base may be replaced only if it came from a leader that was not yet
+        // serving. If recovery loaded only part of the log, the replica first reloads all of it.
         if (core.canReload(m.zxid)) out.push_back(RestartReplica{RestartReplica::Source::WholeHistory});
         if (m.zxid < core.history().base().zxid()) {
             if (!core.historyMatch.isCommitted()) core.historyMatch.requestSnapshot();
@@ -216,8 +215,8 @@ void Learner::onSnap(Core& core, const Snap& m, Effects& out) {
     beginSync(core, m.snapshot->zxid(), out);
 }
 
-/// Installs the snapshot when its last piece arrives. Until then the history stays as it is, so a broken transfer costs
-/// nothing.
+/// Installs the snapshot when its last piece arrives. The history is unchanged until then, so an interrupted transfer
+/// is harmless.
 void Learner::onSnapData(Core& core, const SnapData& m, Effects& out) {
     if (!m_incoming || m.zxid != m_incoming->zxid()) return rejectPacket(makeText<Phrase::SnapshotChunkOutOfOrder>());
     if (--m_piecesLeft > 0) return;
@@ -232,12 +231,12 @@ void Learner::onNewLeader(Core& core, const NewLeader& m, Effects& out) {
     if (!QS_MUTANT(SyncLoggedAfterUpToDate)) core.mutant.release(core, out);
     core.proposeEnsemble(m.ensemble, out);
     m_announced = m.ensemble;
-    // The disk works in order: the id and everything logged or cut so far are durable before currentEpoch is.
+    // Persists complete in order, so the ID and all earlier appends and truncations are durable before currentEpoch.
     core.saveId(m_id, out);
     const auto persist = core.saveCurrentEpoch(m.epoch, out);
     m_stage = Stage::AwaitUpToDate;
     out.push_back(CancelTimer{TimerKind::Init});
-    // The leader may wait up to initLimit for its quorum of acks before it says UPTODATE.
+    // The leader may wait up to initLimit for a quorum of ACKs before it sends UPTODATE.
     out.push_back(SetTimer{TimerKind::LeaderTimeout, core.config.initTimeout()});
     sendAfter(QS_MUTANT(NewLeaderAckBeforeFsync) ? 0 : persist, Ack{Zxid::of(m.epoch, 0)}, out);
 }
@@ -303,8 +302,8 @@ void Learner::onCommit(Core& core, const Commit& m, Effects& out) {
     if (m.designatedLeader) applyConfiguration(core, core.ensembleAt(zxid), m.designatedLeader, out);
 }
 
-/// Activates `ensemble`, if it is not null. The learner stops following if this makes it an observer, or if it was one
-/// and no longer is, or if `leader`, the leader of the new configuration, is not the leader that the learner follows.
+/// Activates `ensemble` unless it is null. The learner stops following if it switches between follower and observer, or
+/// if the new configuration's `leader` is not its current leader.
 void Learner::applyConfiguration(Core& core, const EnsemblePtr& ensemble, NodeId leader, Effects& out) {
     const bool observed = core.isObserver();
     core.activateEnsemble(ensemble, out);

@@ -1,6 +1,6 @@
-// A follower or observer: the learner's side of discovery, synchronisation and broadcast.
-// Source: ZooKeeper 3.8.6 Learner, Follower, Observer; zookeeper-protocol.md 3.2 to 3.8. The history is durable before
-// currentEpoch, and currentEpoch before ACK(NEWLEADER) leaves: that ACK waits for the persist (Send::afterPersist).
+// A follower or observer: the learner's side of discovery, synchronization and broadcast.
+// Source: ZooKeeper 3.8.6 Learner, Follower, Observer; zookeeper-protocol.md 3.2 to 3.8. The history is made durable
+// before currentEpoch, and currentEpoch before the ACK for NEWLEADER is sent (Send::afterPersist).
 #pragma once
 
 #include <deque>
@@ -27,16 +27,15 @@ public:
 
     NodeId leader() const { return m_leader; }
     std::uint32_t connection() const { return m_connection; }
-    /// The reason why this role is over and the peer must look for a leader again; nullopt: it is not over.
+    /// Returns why this role ended and the peer must start a new election, or nullopt if the role is still active.
     const std::optional<Text>& failure() const { return m_failure; }
-    /// Whether the role is over because the leader serves in an epoch below currentEpoch.
+    /// Returns true if the role ended because the leader's epoch is below currentEpoch.
     bool isForeign() const { return m_isForeign; }
     bool serving() const { return m_stage == Stage::Broadcast; }
     Epoch epoch() const { return m_epoch; }
 
-    /// Appends the state to `out`, for tools that compare states (StateEncoding). Leaves out the number of the
-    /// connection: a learner has at most one, and the stage tells whether it has one. Leaves out m_hidesHistory, the
-    /// reason of a failure, and ids and configurations of ensembles, too.
+    /// Appends the state to `out` for state comparison. Omits the connection number (the stage implies whether there is
+    /// a connection), m_hidesHistory, the failure reason, ensemble IDs and configurations.
     void appendState(const Core& core, StateEncoding& out) const;
 
 private:
@@ -60,7 +59,7 @@ private:
     void beginSync(Core& core, Zxid committed, Effects& out);
     void sendAfter(std::uint64_t persist, QuorumPacket packet, Effects& out);
     void restartLeaderTimeout(const Core& core, Effects& out) const;
-    /// Refuses the packet that is being handled, and stops following this leader.
+    /// Rejects the current packet and stops following this leader.
     void rejectPacket(Text what, trace::RejectReason reason = trace::RejectReason::OutOfOrder);
 
     struct Unacked {
@@ -73,10 +72,10 @@ private:
     int m_dials = 0;
     Stage m_stage = Stage::Dialing;
     Epoch m_epoch;
-    bool m_hidesHistory = false;  ///< the leader was told that this learner has no history
-    EnsembleId m_id;              ///< id of the leader's ensemble, which came with DIFF, TRUNC or SNAP
+    bool m_hidesHistory = false;  ///< this learner reported an empty history to the leader
+    EnsembleId m_id;              ///< the leader's ensemble ID, received with DIFF, TRUNC or SNAP
     EnsemblePtr m_announced;      ///< configuration announced by NEWLEADER
-    SnapshotPtr m_incoming;       ///< snapshot whose pieces are arriving; null: none
+    SnapshotPtr m_incoming;       ///< snapshot being received, or null
     std::uint32_t m_piecesLeft = 0;
     Zxid m_committed;                ///< highest zxid in a DIFF, TRUNC, SNAP, COMMIT or INFORM; applied once serving
     std::deque<Zxid> m_uncommitted;  ///< zxids proposed on this connection and not committed yet, in zxid order

@@ -1,5 +1,4 @@
-// Messages between replicas: the election notification and the quorum packets, as values. engine/server/wire turns them
-// into bytes.
+// Messages between replicas: election notifications and quorum packets. They are serialized in engine/server/wire.
 #pragma once
 
 #include <cstdint>
@@ -19,10 +18,10 @@
 
 namespace qs::zab {
 
-/// A vote for `leader`. `zxid` and `peerEpoch` are the last logged zxid and the currentEpoch of that candidate during
-/// the election. The vote of a replica that serves has the established epoch as `peerEpoch`.
+/// A vote for `leader`. `zxid` and `peerEpoch` are the candidate's last logged zxid and currentEpoch during the
+/// election. Once a replica is serving, `peerEpoch` is the established epoch.
 struct Vote {
-    NodeId leader;  ///< no node: the sender is no voter and only asks for votes
+    NodeId leader;  ///< unset if the sender is a non-voter that is only polling for votes
     Zxid zxid;
     Epoch peerEpoch;
     bool operator==(const Vote&) const = default;
@@ -32,14 +31,15 @@ struct Notification {
     trace::Role state = trace::Role::Looking;
     Vote vote;
     std::uint32_t round = 0;     ///< electionEpoch: counts elections, not ZAB epochs
-    EnsemblePtr ensemble{};      ///< configuration in force at the sender; may be null if reconfiguration is disabled
+    EnsemblePtr ensemble{};      ///< the sender's active configuration; may be null if reconfiguration is disabled
     std::uint64_t agreedId = 0;  ///< EnsembleId::agreedValue() of the sender
 };
 
 /// A state machine image: everything up to and including `last`.
 struct Snapshot {
     tree::Tree tree;
-    tree::TxnPtr last;  ///< the last transaction applied to `tree`, or a stand-in for it (tree/stand_in.h); null: none
+    /// The last transaction applied to `tree`, or a placeholder (tree/stand_in.h); null if none.
+    tree::TxnPtr last;
     Zxid zxid() const { return last ? last->zxid : Zxid{}; }
 };
 using SnapshotPtr = std::shared_ptr<const Snapshot>;
@@ -48,10 +48,10 @@ using SnapshotPtr = std::shared_ptr<const Snapshot>;
 struct LearnerInfo {
     Epoch acceptedEpoch;
     bool observer = false;
-    std::uint64_t configVersion = 0;  ///< version of the learner's configuration in force; 0 without reconfiguration
-    std::optional<Epoch> currentEpoch{};  ///< nullopt: unknown, because Apache's learners do not tell
-    /// The learner cannot change its id before it promises the leader's epoch, so the id holds for that promise, too.
-    std::optional<EnsembleId> id{};  ///< nullopt: the learner takes no part in agreeing on an id
+    std::uint64_t configVersion = 0;      ///< version of the learner's active configuration; 0 without reconfiguration
+    std::optional<Epoch> currentEpoch{};  ///< nullopt for Apache ZooKeeper learners, which do not send it
+    /// A learner cannot change its ID before promising the leader's epoch, so this ID also applies to that promise.
+    std::optional<EnsembleId> id{};  ///< nullopt if the learner does not take part in ID agreement
 };
 struct LeaderInfo {
     Epoch newEpoch;
@@ -82,24 +82,25 @@ struct SnapData {
 };
 struct NewLeader {
     Epoch epoch;
-    EnsemblePtr ensemble{};  ///< configuration in force from UPTODATE on; may be null if reconfiguration is disabled
+    /// Configuration that is active from UPTODATE onward; may be null if reconfiguration is disabled.
+    EnsemblePtr ensemble{};
 };
 struct Ack {
     Zxid zxid;  ///< zxid of the acknowledged proposal; (epoch, 0) for NEWLEADER and UPTODATE
 };
 struct UpToDate {
-    bool isAgreed = false;  ///< the id that came with DIFF, TRUNC or SNAP is agreed
+    bool isAgreed = false;  ///< the ensemble ID sent with DIFF, TRUNC or SNAP is agreed
 };
 struct Proposal {
     tree::TxnPtr txn;
 };
 struct Commit {
     Zxid zxid;
-    NodeId designatedLeader{};  ///< leader named by a reconfiguration (COMMITANDACTIVATE); else no node
+    NodeId designatedLeader{};  ///< set only for a reconfiguration (COMMITANDACTIVATE)
 };
 struct Inform {
     tree::TxnPtr txn;
-    NodeId designatedLeader{};  ///< leader named by a reconfiguration (INFORMANDACTIVATE); else no node
+    NodeId designatedLeader{};  ///< set only for a reconfiguration (INFORMANDACTIVATE)
 };
 
 /// The client operation `sync`. A learner forwards it as a REQUEST, but it creates no transaction.
@@ -123,9 +124,9 @@ struct Ping {
 struct Revalidate {
     SessionId session;
     std::int32_t timeoutMs = 0;
-    std::optional<bool> valid;  ///< whether the session is alive; nullopt in the learner's question
+    std::optional<bool> valid;  ///< whether the session is alive; nullopt in the learner's request
 };
-/// The leader's answer to a SyncRequest. Answers carry no id: a learner matches them with its requests in order.
+/// The leader's response to a SyncRequest. It carries no ID, so the learner matches responses to requests in order.
 struct Sync {};
 
 using QuorumPacket = std::variant<LearnerInfo, LeaderInfo, AckEpoch, Diff, Trunc, Snap, SnapData, NewLeader, Ack,
@@ -133,14 +134,14 @@ using QuorumPacket = std::variant<LearnerInfo, LeaderInfo, AckEpoch, Diff, Trunc
 using PeerMessage = std::variant<Notification, QuorumPacket>;
 
 trace::MessageKind kindOf(const PeerMessage& message);
-/// The MessageSent event of `message`, without receiver, connection and time, which the driver adds.
+/// Returns the MessageSent event for `message`. The driver adds the receiver, connection and time.
 trace::EmittedEvent describe(const PeerMessage& message);
-/// Whether the packet carries a request or a transaction that opens a session, or acknowledges or commits one. `known`:
-/// tables that hold the transactions of the packet's sender.
+/// Returns true if the packet carries, acknowledges or commits a createSession request or transaction. `known` holds
+/// the sender's transactions.
 bool opensSession(const QuorumPacket& packet, const trace::Interner& known);
 
-/// Appends the content of `message`, for tools that compare states. Those tools run ZAB peers without replicas around
-/// them, without reconfiguration and without ids of ensembles, so most fields that serve only these are left out.
+/// Appends the contents of `message` for state comparison. The model checker runs bare ZAB peers without replicas,
+/// reconfiguration or ensemble IDs, so most fields used only by those features are omitted.
 void appendState(const PeerMessage& message, StateEncoding& out);
 /// Appends the zxid and a hash of the transaction's content.
 void appendState(const tree::TxnPtr& txn, StateEncoding& out);

@@ -1,5 +1,6 @@
-// State that a ZAB peer keeps for mutants only: deliberately broken variants of the engine (engine/base/mutant.h). In
-// shipped libraries the class is empty and its functions return constants, so that mutants cost nothing there.
+// State that a ZAB peer needs only for mutants, which are deliberately broken variants of the engine
+// (engine/base/mutant.h). In production builds the class is empty and its functions return constants, so it has no
+// overhead.
 #pragma once
 
 #include <vector>
@@ -15,21 +16,20 @@ class Core;
 
 class MutantState {
 public:
-    /// Keeps later transactions and snapshots in memory instead of writing them to the disk. release() writes them,
-    /// discard() drops them.
+    /// Buffers subsequent transactions and snapshots in memory instead of writing them to disk. release() writes them,
+    /// and discard() drops them.
     void holdBack() { m_holdingBack = true; }
-    /// Keeps `op` if operations are held back. Returns whether it did; the caller then does not persist `op`.
+    /// Buffers `op` and returns true if operations are being held back. The caller must then not persist `op`.
     bool intercept(const DurableOp& op);
     void release(Core& core, Effects& out);
     void discard();
-    /// Removes the last transaction from the history in memory while it is still on its way to the disk.
+    /// Removes the last transaction from the in-memory history while it is still being written to disk.
     static void dropLast(Core& core);
 
     void omitFromCommitLog(Zxid zxid) { m_outOfWindow.push_back(zxid); }
     bool isInCommitLog(Zxid zxid) const;
 
     void ignoreNotifications() { m_ignoresNotifications = true; }
-    /// Whether the peer ignores all notifications.
     bool ignoresNotifications() const { return m_ignoresNotifications; }
 
     void appendState(StateEncoding& out) const;

@@ -12,10 +12,10 @@ using trace::TimerKind;
 
 namespace {
 
-/// Number of rounds in a row that may end without service before the peer pauses.
+/// Number of consecutive failed rounds allowed before the peer backs off.
 constexpr int RoundsBeforeBackoff = 3;
 
-/// Pause before the next election, after `rounds` rounds without service. It doubles with each round, up to 1.6 s.
+/// Returns the backoff after `rounds` failed rounds. It doubles with each round, up to 1.6 s.
 VirtualTime backoffAfter(int rounds) {
     return VirtualTime::ofMs(100 << std::min(rounds - RoundsBeforeBackoff - 1, 4));
 }
@@ -104,7 +104,7 @@ void Peer::onPersisted(std::uint64_t id, VirtualTime now, Effects& out) {
     if (std::holds_alternative<Draining>(m_role)) startElectionWhenDurable(out);
 }
 
-/// The notification with which a peer that is not LOOKING answers one that is (zookeeper-protocol.md 4.5).
+/// Returns the notification that a peer with a leader sends in reply to a LOOKING peer (zookeeper-protocol.md 4.5).
 Notification Peer::settledVote() const {
     return {role(), m_finalVote, m_round, m_core.canReconfigure() ? m_core.ensemble() : nullptr, m_core.agreedId()};
 }
@@ -114,14 +114,14 @@ void Peer::onNotification(NodeId from, const Notification& n, Effects& out) {
     if (m_core.mutant.ignoresNotifications()) return;
     const bool fromOtherEnsemble = isOfAnotherEnsemble(from, n, out);
     if (shouldYieldTo(from, n)) restartElection(makeText<Phrase::ServerWithDataMustLead>(from), out);
-    // A server without data knows only the configuration of its files, even if it has founded an ensemble with it.
+    // An empty server knows only the configuration from its files, even if it has formed an ensemble with it.
     const bool knowsLess = m_core.agreedId() != 0 && n.agreedId == 0 && n.vote.zxid == Zxid{};
     if (role() == Role::Looking && !fromOtherEnsemble && !knowsLess) adoptNewerEnsemble(n.ensemble, out);
     if (role() != Role::Looking) {
         if (n.state != Role::Looking) {
             reject(from, n, trace::RejectReason::NotLooking, out);
         } else if (!QS_MUTANT(LookerUnanswered)) {
-            out.push_back(Send{from, 0, 0, settledVote()});  // from which a stranger learns that it is one
+            out.push_back(Send{from, 0, 0, settledVote()});  // this also lets a foreign peer detect the ID mismatch
         }
     } else if (fromOtherEnsemble) {
         reject(from, n, trace::RejectReason::Inconsistent, out);
@@ -135,9 +135,9 @@ void Peer::onNotification(NodeId from, const Notification& n, Effects& out) {
     }
 }
 
-/// Whether this peer leads without a transaction, and `from` looks for a leader with data that wins against that.
-/// Servers with blank disks have then begun before the one with the data was up. A server of the same ensemble can only
-/// have such data if a later leader must have it, too. Simulated replicas keep their leader in that case, as ZooKeeper
+/// Returns true if this peer is leading with no data and `from` is a LOOKING peer whose data would win an election.
+/// This happens when empty servers start before the server with the data. A member of the same ensemble can have such
+/// data only if any later leader must have it too. Simulated replicas keep their leader in this case, as ZooKeeper
 /// does.
 bool Peer::shouldYieldTo(NodeId from, const Notification& n) const {
     if (!leading() || !m_core.hasNoData() || !m_core.advertisedId()) return false;
@@ -146,7 +146,7 @@ bool Peer::shouldYieldTo(NodeId from, const Notification& n) const {
            isBetterVote(n.vote, {m_core.config.self, {}, m_core.currentEpoch()});
 }
 
-/// Whether the sender of `n` belongs to another ensemble than this peer's disk. Notes it for isStranger().
+/// Returns true if the sender of `n` belongs to a different ensemble, and updates isForeign().
 bool Peer::isOfAnotherEnsemble(NodeId from, const Notification& n, Effects& out) {
     if (!m_core.isForeignId(n.agreedId)) {
         m_foreignPeers.erase(from);
@@ -174,8 +174,8 @@ void Peer::adoptNewerEnsemble(const EnsemblePtr& received, Effects& out) {
     startElectionWhenDurable(out);
 }
 
-/// Answers a LOOKING server whose vote does not count and whose configuration is older than ours. The answer carries
-/// the configuration in force, from which that server learns its role.
+/// Replies to a LOOKING server whose vote does not count and whose configuration is outdated. The reply carries the
+/// active configuration, from which that server learns its role.
 void Peer::replyToOutdatedPeer(NodeId from, const Notification& n, Effects& out) const {
     const auto* election = std::get_if<Election>(&m_role);
     const bool behind = m_core.canReconfigure() && n.ensemble && n.ensemble->version() < m_core.ensemble()->version();
@@ -192,7 +192,7 @@ void Peer::startElectionWhenDurable(Effects& out) {
         if (Election::isVote(m_core, from, n)) election.onNotification(m_core, from, n, out);
 }
 
-/// Carries out the role change that the last step asked for, if any.
+/// Performs the role change requested by the last step, if any.
 void Peer::afterStep(Effects& out) {
     if (const auto* election = std::get_if<Election>(&m_role)) {
         if (election->winner()) takeRole(*election->winner(), out);
@@ -204,8 +204,8 @@ void Peer::afterStep(Effects& out) {
         restartElection(*std::move(failure), out);
         return;
     }
-    // While this peer serves, its vote names the established epoch, so that servers that join late see the same epoch
-    // in all votes (zookeeper-protocol.md 4.3).
+    // While serving, the vote carries the established epoch, so that servers joining later see the same epoch in all
+    // votes (zookeeper-protocol.md 4.3).
     if (serving()) m_finalVote.peerEpoch = epoch();
     m_wasServing = serving();
 }
@@ -256,8 +256,8 @@ void Peer::restartElection(Text reason, Effects& out) {
     afterStep(out);
 }
 
-/// Begins a pause; one without an end if leaders have refused this peer as a stranger for so long that none of them can
-/// have been a leader whose followers had left it.
+/// Starts a backoff. It never expires if leaders have appeared foreign for so long that they cannot merely be stale
+/// leaders that have lost their followers.
 void Peer::startBackoff(Effects& out) {
     const VirtualTime length = backoffAfter(m_failedRounds);
     if (m_foreignBackoffTotal.us > 2 * m_core.config.syncTimeout().us) {

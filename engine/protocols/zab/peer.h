@@ -1,9 +1,12 @@
-// One ZAB peer: looks for a leader, then leads or learns, and looks again when that ends.
-// Source: ZooKeeper 3.8.6 QuorumPeer. Departs: before this peer votes, it waits until everything that it has handed to
-// its disk is durable, so that the vote speaks for the log and not for memory (ZOOKEEPER-2845, 4712). After several
-// rounds in a row without lasting service, it pauses before the next one. Votes of another ensemble do not count
-// (ensemble_id.h). A peer without an id whose disk turns out to belong to another ensemble takes no further part in
-// elections, because it could win one. A leader whose ensemble has no data gives way to a server that has some.
+// A ZAB peer. It runs an election, acts as leader or learner, and starts a new election when that role ends.
+// Source: ZooKeeper 3.8.6 QuorumPeer, with these differences:
+// - A peer votes only after all pending writes are durable, so its vote reflects the log rather than memory
+//   (ZOOKEEPER-2845, 4712).
+// - It backs off after several consecutive rounds without stable service.
+// - Votes from another ensemble are ignored (ensemble_id.h).
+// - A peer without an ID whose disk turns out to belong to another ensemble stops taking part in elections, because it
+//   could win one.
+// - The leader of an empty ensemble yields to a server that has data.
 #pragma once
 
 #include <map>
@@ -35,24 +38,23 @@ public:
     bool canPropose() const { return leading() && asLeader()->canPropose(); }
     /// Whether the quorum port must be open: only a leader listens on it.
     bool acceptsLearners() const { return leading(); }
-    /// The leader that this peer follows, or itself if it leads; no node while it looks for a leader.
+    /// Returns the current leader, which may be this peer. The result is unset while the peer is LOOKING.
     NodeId leader() const;
-    /// Epoch of the leader that this peer follows (0 until its LEADERINFO arrives). If this peer leads, its own epoch
-    /// (acceptedEpoch until it has chosen a new one). While it looks for a leader, currentEpoch.
+    /// Returns the current epoch. For a learner, this is the leader's epoch (0 until LEADERINFO arrives). For a leader,
+    /// it is its own epoch (acceptedEpoch until a new one is chosen). While LOOKING, it is currentEpoch.
     Epoch epoch() const;
-    /// Whether the other servers have shown that they belong to another ensemble than this peer's disk.
+    /// Returns true if this peer's disk has turned out to belong to a different ensemble than the other servers.
     bool isForeign() const { return m_isForeign; }
     const Core& core() const { return m_core; }
-    /// The role of a leader; null unless leading.
+    /// Returns the leader role, or null if this peer is not leading.
     const Leader* asLeader() const { return std::get_if<Leader>(&m_role); }
 
-    /// Appends everything that decides the peer's further behaviour to `out`, for tools that compare states
-    /// (StateEncoding). Leaves out pauses (Config::electionBackoff), strangers, m_successor, and what appendState() of
-    /// Core, Election, Learner and Leader leaves out.
+    /// Appends everything that determines the peer's future behavior to `out` for state comparison. Omits the election
+    /// backoff, foreign peers, m_successor, and whatever Core, Election, Learner and Leader omit.
     void appendState(StateEncoding& out) const;
 
 private:
-    /// State of a peer that waits for its disk, or for the end of a pause, before the next election.
+    /// The peer is waiting for its disk or for a backoff to expire before the next election.
     struct Draining {};
 
     void restartElection(Text reason, Effects& out);
@@ -76,15 +78,15 @@ private:
     std::variant<Draining, Election, Learner, Leader> m_role;
     std::uint32_t m_round = 0;
     std::optional<Vote> m_successor;  ///< see Leader::successor(); for the next election
-    Vote m_finalVote;  ///< winner of the last election that ended; once serving, with the established peerEpoch
+    Vote m_finalVote;  ///< winner of the last completed election; once serving, peerEpoch is the established epoch
     bool m_wasServing = false;
-    bool m_wasStable = false;  ///< a ping was due while this peer served
-    int m_failedRounds = 0;    ///< rounds in a row that ended without lasting service
-    /// Sum of the pauses since leaders began to refuse this peer as a stranger (Learner::isForeign()).
+    bool m_wasStable = false;  ///< this peer served for at least one ping interval
+    int m_failedRounds = 0;    ///< consecutive rounds that ended without stable service
+    /// Total backoff time since leaders started to appear foreign (Learner::isForeign()).
     VirtualTime m_foreignBackoffTotal;
-    NodeSet m_foreignPeers;     ///< servers whose last notification told the id of another ensemble
+    NodeSet m_foreignPeers;     ///< servers whose last notification carried a different ensemble ID
     bool m_isForeign = false;   ///< see isForeign()
-    bool m_backingOff = false;  ///< while Draining: a pause has not ended yet
+    bool m_backingOff = false;  ///< while Draining, the backoff has not expired yet
     std::map<NodeId, Notification> m_bufferedVotes;  ///< newest notification from each peer while Draining
 };
 

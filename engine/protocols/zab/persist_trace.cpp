@@ -27,7 +27,7 @@ void PersistTrace::recordRecovery(NodeId node, const DurableState& found, bool d
 }
 
 void PersistTrace::recordSubmitted(NodeId node, const Persist& persist, trace::Journal& journal) {
-    if (std::holds_alternative<SaveEnsembleId>(persist.op)) return;  // a trace shows one ensemble
+    if (std::holds_alternative<SaveEnsembleId>(persist.op)) return;  // a trace covers a single ensemble
     trace::Persisted record{};
     std::visit(overload{
                    [&](const AppendTxn& op) {
@@ -62,8 +62,7 @@ void PersistTrace::recordSubmitted(NodeId node, const Persist& persist, trace::J
 
 void PersistTrace::moveTo(trace::Journal& to, const trace::Tables& from, Zxid committed) {
     QS_CHECK(idle());
-    constexpr std::size_t MaxCopiedTxns =
-        4096;  // most transactions copied; a leader without a quorum proposes far fewer
+    constexpr std::size_t MaxCopiedTxns = 4096;  // a leader without a quorum proposes far fewer
     constexpr std::size_t MaxCopiedBytes = std::size_t{1} << 20U;
     std::vector<tree::TxnPtr> end;
     std::size_t bytes = 0;

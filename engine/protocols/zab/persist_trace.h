@@ -1,5 +1,5 @@
-// Writes the durable operations of one replica to the trace: TxnLogged when an append is ordered, Persisted when an
-// operation is durable. The simulated disk and the host's recorder both use it.
+// Writes a replica's durable operations to the trace: TxnLogged when an append is submitted, and Persisted when an
+// operation becomes durable. Used by both the simulated disk and the host's recorder.
 #pragma once
 
 #include <deque>
@@ -11,27 +11,27 @@ namespace qs::zab {
 
 class PersistTrace {
 public:
-    /// Records what a process found on its disk at start, as far as it differs from what the trace knew to be durable.
-    /// `damaged`: see trace::DurableStateTracker::learn.
+    /// Records what a process found on disk at startup, where that differs from the durable state in the trace. For
+    /// `damaged`, see trace::DurableStateTracker.
     void recordRecovery(NodeId node, const DurableState& found, bool damaged, trace::Journal& journal);
-    /// The last transaction of the log once all operations ordered so far are done.
+    /// Returns the transaction that ends the log once all submitted operations complete.
     trace::TxnRef lastSubmitted() const { return m_lastSubmitted; }
     void recordSubmitted(NodeId node, const Persist& persist, trace::Journal& journal);
     /// Records that the operations up to and including `id` are durable. Events written next have the same cause as the
     /// last of these operations.
     void recordDurable(NodeId node, std::uint64_t id, trace::Journal& journal);
-    /// Whether no operation waits to become durable.
+    /// Returns true if no operation is pending.
     bool idle() const { return m_waiting.empty(); }
-    /// Continues in the journal `to`, and copies the newest transactions there from `from`: as many as a leader may
-    /// still truncate. Long ones end the copy at `committed`. Requires: idle().
+    /// Switches to the journal `to` and copies from `from` the newest transactions, which a leader may still truncate.
+    /// If they are large, copying stops at `committed`. idle() must be true.
     void moveTo(trace::Journal& to, const trace::Tables& from, Zxid committed);
-    /// Drops the waiting operations, which a crash has kept from becoming durable.
+    /// Drops the pending operations after a crash.
     void discardPending() { m_waiting.clear(); }
 
 private:
     struct PendingOp {
         std::uint64_t id = 0;
-        trace::Persisted record;  ///< event to write; names the end of the log after the operation
+        trace::Persisted record;  ///< event to write; identifies the end of the log after the operation
         std::uint64_t cause = 0;
     };
 

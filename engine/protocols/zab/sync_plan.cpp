@@ -15,7 +15,8 @@ SyncPlan planSync(const History& leader, Zxid committed, Zxid learnerLast, std::
 
     if (learnerLast == committed) return {SyncMode::Diff, committed, end, end};
     if (learnerLast > committed) {
-        // An empty epoch's zxid (e,0) names no transaction: nothing to cut, and nothing known to be common.
+        // The zxid (e,0) of an empty epoch is not a transaction, so there is nothing to truncate and no known common
+        // prefix.
         return learnerLast.counter() != 0 ? SyncPlan{SyncMode::Trunc, committed, end, end} : snap;
     }
     if (learnerLast < before) return snap;

@@ -1,7 +1,7 @@
-// The plan by which a leader makes a learner's history equal to its own: DIFF, TRUNC or SNAP, then a replay of the
-// transactions that the learner still lacks.
-// Source: ZooKeeper 3.8.6 LearnerHandler.syncFollower; zookeeper-protocol.md 3.3. Departs: the bound of TRUNC is the
-// last committed zxid, so nothing uncommitted is ever counted as common.
+// Plans how a leader brings a learner's history in line with its own: DIFF, TRUNC or SNAP, followed by a replay of the
+// missing transactions.
+// Source: ZooKeeper 3.8.6 LearnerHandler.syncFollower; zookeeper-protocol.md 3.3. Unlike in ZooKeeper, TRUNC is bounded
+// by the last committed zxid, so uncommitted transactions are never treated as shared.
 #pragma once
 
 #include <cstddef>
@@ -17,9 +17,9 @@ struct SyncPlan {
     std::size_t replayTo;
 };
 
-/// Plans the synchronisation of a learner whose last logged zxid is `learnerLast`. `window`: number of the newest
-/// committed proposals that are kept for a DIFF (ZooKeeper's commitLogCount).
-/// Requires: `committed` is the zxid of an entry of `leader`, of its base, or zero.
+/// Plans the synchronization of a learner whose last logged zxid is `learnerLast`. `window` is the number of committed
+/// proposals kept for a DIFF (ZooKeeper's commitLogCount). `committed` must be zero, or the zxid of an entry or the
+/// base of `leader`.
 SyncPlan planSync(const History& leader, Zxid committed, Zxid learnerLast, std::size_t window);
 
 }  // namespace qs::zab

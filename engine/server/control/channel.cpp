@@ -13,7 +13,7 @@ namespace {
 constexpr std::string_view DonePrefix = "DONE ";
 constexpr std::string_view TracePrefix = "TRACE ";
 
-/// Parses a number from 0 to `most`. `what`: name of the number in the error message.
+/// Parses a number from 0 to `max`. `what` names the number in the error message.
 Result<std::uint64_t> parseNumber(std::string_view text, std::uint64_t max, const char* what) {
     if (const auto out = parseInteger<std::uint64_t>(text); out && *out <= max) return *out;
     return Error{{}, fmt::format("expected {}, found \"{}\"", what, text)};

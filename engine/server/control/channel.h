@@ -1,14 +1,13 @@
-// The control channel of a replica: the bytes that it sends to its supervisor, the process that started it.
+// The control channel carries output from a replica to its supervisor, the process that started it.
 //   channel = (status '\n' | "DONE" SPACE count '\n' | "TRACE" SPACE length '\n' bytes)*
-// A status is described in status.h. The count is the number of orders (control_command.h) that the replica has handled
-// since its start, including malformed ones. The bytes are sections of a trace stream
-// (engine/trace/stream/stream_writer.h); sections with the stream's header begin a new stream. The records of such a
-// stream differ from those of an ensemble's trace:
-// - Times are those of the computer's monotonic clock.
-// - NodeStarted has no incarnation. It is the cause of everything that the process does before its first input.
-// - Connections between servers have their LinkName, and MessageReceived names a message by its MessageName.
-// - ConnectionOpened also tells which election connection is used from then on.
-// - A MessageSent whose expectedAt is never() is a vote that waits for a connection. It is released or dropped later.
+// Status lines are described in status.h. The count is the number of control commands (control_command.h) handled since
+// startup, including malformed ones. The bytes are trace stream sections (engine/trace/stream/stream_writer.h), and a
+// stream header starts a new stream. The records differ from those in an ensemble trace:
+// - Times come from the machine's monotonic clock.
+// - NodeStarted has no incarnation. It is the cause of everything the process does before its first input.
+// - Connections between servers are identified by LinkName, and MessageReceived identifies a message by MessageName.
+// - ConnectionOpened also indicates which election connection is used from then on.
+// - A MessageSent whose expectedAt is never() is a vote waiting for a connection. It is released or dropped later.
 #pragma once
 
 #include <cstdint>
@@ -21,15 +20,16 @@
 
 namespace qs::control {
 
-/// Environment variable with the descriptor of a replica's control channel. The replica ends when the channel does.
+/// Environment variable that holds the file descriptor of the control channel. The replica exits when the channel
+/// closes.
 inline constexpr const char* DescriptorVariable = "QUORUMSCOPE_CONTROL_FD";
-/// Environment variable with the trace level of a replica: "protocol" or "full" (trace::Level). Without it the replica
-/// sends no trace.
+/// Environment variable that sets a replica's trace level to "protocol" or "full" (trace::Level). If it is unset, the
+/// replica sends no trace.
 inline constexpr const char* TraceVariable = "QUORUMSCOPE_TRACE";
 
-/// The DONE line, without its line end.
+/// Returns the DONE line without a trailing newline.
 std::string doneLine(std::uint64_t commandCount);
-/// The TRACE line and `sections` after it. Requires: `sections` is not empty.
+/// Returns the TRACE line followed by `sections`, which must not be empty.
 std::string traceFrame(std::string_view sections);
 
 class ChannelReader {
@@ -43,8 +43,8 @@ public:
     using Message = std::variant<Status, Done, Sections>;
 
     void feed(std::string_view bytes) { m_in += bytes; }
-    /// Reads the next status, DONE line or trace sections; nullopt: more bytes are needed. Errors: the bytes are none
-    /// of these. After an error nothing can be read.
+    /// Reads the next status, DONE line or trace frame. Returns nullopt if more bytes are needed, or an error if the
+    /// input is malformed. Errors are not recoverable.
     Result<std::optional<Message>> next();
 
 private:

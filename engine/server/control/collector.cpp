@@ -16,16 +16,16 @@ using trace::Record;
 
 namespace {
 
-/// Most take() calls for which a received message waits for its sender's report.
+/// Maximum number of take() calls that a received message waits for its sender's record.
 constexpr int MaxSenderWaits = 100;
-/// Most take() calls that wait for a process to report that it runs, or for disk contents before the trace begins.
+/// Maximum number of take() calls to wait for a process to start, or for disk contents before the trace begins.
 constexpr int MaxStartupWaits = 600;
 /// Transit time assumed for a message whose arrival has not been reported yet.
 constexpr VirtualTime DefaultTransitTime = VirtualTime::ofMs(1);
 constexpr std::size_t BatchSize = 4096;
 
-/// Whether the log of another server may hold more than this entry: the transaction's content, or the transactions
-/// before it. Such an entry is added to the common table only when a record needs it.
+/// Returns true if another server's log may have more information than this entry, such as the transaction's content or
+/// its predecessors. Such an entry is added to the shared table only when a record needs it.
 bool isIncomplete(const trace::TxnEntry& entry) {
     return entry.state || tree::isPlaceholder(*entry.txn);
 }
@@ -129,15 +129,15 @@ void Collector::onProcessExited(VirtualTime at, NodeId server, std::uint64_t cau
     addEvent(at, server, {Event{trace::NodeKilled{}}}, cause);
 }
 
-// --- Order of the records ------------------------------------------------------------------------------------------
+// --- Record ordering ---
 
 bool Collector::hasBegun() {
     if (!m_begun) m_begun = m_expected.empty() || ++m_waited >= MaxStartupWaits;
     return m_begun;
 }
 
-/// The time up to which records can be written. Later records may depend on processes that have started and not
-/// reported yet, so they wait for these processes.
+/// Returns the time up to which records can be written. Later records may depend on processes that have started but not
+/// yet reported.
 VirtualTime Collector::watermark() {
     VirtualTime out = VirtualTime::never();
     for (auto& [server, starting] : m_starting)
@@ -184,7 +184,7 @@ Collector::Run* Collector::next(VirtualTime& upTo) {
     return nullptr;
 }
 
-/// The reason why `record` must wait. A received message waits for its sender's record, which may be fed later.
+/// Returns what `record` is waiting for. A received message waits for its sender's record, which may be fed later.
 Collector::Blocker Collector::blockerOf(const Run& run, const Record& record) const {
     const auto* e = trace::as<trace::MessageReceived>(record);
     if (!e) return {};
@@ -229,7 +229,7 @@ void Collector::writeNextRecord(Run& run) {
     if (const auto* event = trace::as<trace::WatchFired>(record))
         recipient = findInternalClient(run.node, event->connection);
     if (const auto* expired = trace::as<trace::SessionExpired>(record)) {
-        // A session that was silent for too long has its timer as the cause.
+        // A session that timed out already has its timer as the cause.
         const auto ordered = m_ending.extract(expired->session);
         if (ordered && m_journal.cause() == 0) m_journal.setCause(seqOf(m_runs.at(ExternalRun), ordered.mapped()));
     }
@@ -245,13 +245,13 @@ Collector::InternalClient* Collector::findInternalClient(NodeId server, Connecti
     return own == m_internalClients.end() ? nullptr : &own->second;
 }
 
-/// Seq of what made a client do its next step: the last thing that it heard, or a command after that. 0: neither is
+/// Returns the cause of a client's next step: the last thing it received, or a later command. Returns 0 if neither is
 /// known.
 std::uint64_t Collector::causeOfStep(InternalClient& client) const {
     return std::max(client.lastReceivedSeq, newestOf(client.stepCauses));
 }
 
-/// Seq of the newest command that was written, and removes those before it; 0: none was.
+/// Returns the sequence number of the newest written command, or 0 if there is none, and removes the older commands.
 std::uint64_t Collector::newestOf(std::deque<std::uint64_t>& commands) const {
     const Run& run = m_runs.at(ExternalRun);
     while (commands.size() > 1 && seqOf(run, commands[1]) != 0)
@@ -264,7 +264,7 @@ std::uint64_t Collector::causeOfEvent(std::uint64_t eventId) {
     return client ? causeOfStep(m_internalClients.at(client.mapped())) : 0;
 }
 
-/// A client that no command has asked to do anything runs a recipe, and asks because of what it heard.
+/// A client without request commands is running a recipe, so its requests are caused by what it last received.
 std::uint64_t Collector::causeOfRequest(NodeId server, ConnectionId connection) {
     InternalClient* own = findInternalClient(server, connection);
     if (!own) return 0;
@@ -287,7 +287,7 @@ void Collector::internNext(Run& run) {
     run.entries.pop_front();
 }
 
-/// Writes a record to the merged trace and returns its seq there; 0: the merged trace leaves the record out.
+/// Writes a record to the merged trace and returns its sequence number, or 0 if the record is omitted.
 std::uint64_t Collector::write(Run& run, Record record) {
     if (run.found) {
         if (const auto* e = trace::as<trace::Persisted>(record)) {
@@ -328,7 +328,7 @@ std::uint64_t Collector::write(Run& run, Record record) {
     return writeEvent(node, record.event);
 }
 
-/// Ends the report of a process about its disk, and records what the trace did not know about the disk.
+/// Completes a process's disk report and records anything that the trace did not already contain.
 void Collector::finishDiskReport(Run& run) {
     const trace::RecoveredState found = *std::exchange(run.found, std::nullopt);
     const std::uint64_t cause = m_journal.cause();
@@ -337,7 +337,7 @@ void Collector::finishDiskReport(Run& run) {
 }
 
 std::uint64_t Collector::onStarted(NodeId node) {
-    if (m_alive.contains(node)) onKilled(node);  // the end of its earlier process was not announced
+    if (m_alive.contains(node)) onKilled(node);  // the previous process's exit was not reported
     const auto by = m_startedBy.find(node);
     if (by != m_startedBy.end()) m_journal.setCause(seqOf(m_runs.at(ExternalRun), by->second));
     m_alive.insert(node);
@@ -352,7 +352,7 @@ std::optional<std::pair<NodeId, std::uint16_t>> Collector::clientEndpoint(Connec
     return std::pair(it->first.first, portOf(it->first.second));
 }
 
-/// Records that a process was killed. Its ends of connections close; messages to it and its waiting votes are lost.
+/// Records that a process was killed. Its connections close, and its inbound messages and queued votes are dropped.
 std::uint64_t Collector::onKilled(NodeId node) {
     if (m_alive.erase(node) == 0) return 0;
     const std::uint64_t killed = writeEvent(node, Event{trace::NodeKilled{m_incarnations.at(node)}});
@@ -433,13 +433,14 @@ std::uint64_t Collector::onSent(NodeId node, trace::MessageSent e) {
     return sent;
 }
 
-/// Drops the messages under way on a lane if they cannot arrive. `closed`: the receiver has closed the connection.
+/// Drops the in-flight messages on a lane if they cannot be delivered. `closed` is true if the receiver has closed the
+/// connection.
 void Collector::dropIfUndeliverable(const Lane& lane, bool closed) {
     if (closed || !m_alive.contains(lane.to))
         dropInFlight(lane, closed ? DropReason::ConnectionBroken : DropReason::ReceiverDown);
 }
 
-/// Arrival time of the next message on a lane; never(): the link is cut.
+/// Returns the arrival time of the next message on a lane, or never() if the link is cut.
 VirtualTime Collector::expectedArrival(const Lane& lane) {
     if (m_cuts.contains({lane.from, lane.to})) return VirtualTime::never();
     return arrivalOf(lane, m_messages[lane].sent + 1);
@@ -451,7 +452,7 @@ VirtualTime Collector::arrivalOf(const Lane& lane, std::uint32_t number) const {
                                        : std::max(m_journal.now(), arrival->second - m_origin);
 }
 
-/// Records that one direction of a link was cut or healed. Messages under way there are held until the cut ends.
+/// Records that one direction of a link was cut or healed. In-flight messages are held until the link is healed.
 std::uint64_t Collector::onLinkChanged(const trace::LinkChanged& e) {
     const std::uint64_t changed = writeEvent({}, Event{e});
     const bool cut = e.state == trace::LinkState::Cut;
@@ -476,7 +477,7 @@ void Collector::markInFlight(const Lane& lane, std::uint64_t sent) {
     messages.inFlight[++messages.sent] = sent;
 }
 
-/// Records that a vote leaves after it has waited for a connection.
+/// Records that a vote was sent after waiting for a connection.
 std::uint64_t Collector::onReleased(NodeId node, trace::MessageReleased e) {
     const auto waiting = m_waitingVotes.find(e.sent);
     if (waiting == m_waitingVotes.end()) return 0;
@@ -504,7 +505,7 @@ std::uint64_t Collector::onReceived(NodeId node, trace::MessageReceived e) {
     return writeEvent(node, Event{e});
 }
 
-/// Drops the messages that are under way on a lane, except those whose arrival has been reported.
+/// Drops the in-flight messages on a lane, except those whose arrival has been reported.
 void Collector::dropInFlight(const Lane& lane, DropReason reason) {
     const auto messages = m_messages.find(lane);
     if (messages == m_messages.end()) return;
@@ -520,8 +521,8 @@ void Collector::dropInFlight(const Lane& lane, DropReason reason) {
     m_journal.setCause(cause);
 }
 
-/// Records that `node` uses another connection for votes. Two servers use the newest connection between them, and each
-/// reports its own change. Votes on the old connection still arrive until their receiver, too, uses the new one.
+/// Records that `node` switched to a new election connection. Each server reports its own switch, and votes on the old
+/// connection still arrive until the receiver has switched too.
 void Collector::onVoteLink(NodeId node, const trace::ConnectionOpened& e) {
     const LinkName link{e.connection};
     const LinkName before = std::exchange(m_voteLinks[{node, e.peer}], link);

@@ -1,7 +1,7 @@
-// Merges the traces of an ensemble's server processes, and the commands and faults that act on them, into one trace.
-// Records are in the order of the computer's monotonic clock, but no message is received before it was sent. Texts and
-// transactions go into common tables; connections, messages and clients get new numbers, unique in the whole trace. The
-// collector has no clock of its own: every time is passed in.
+// Merges the traces of an ensemble's server processes, along with the commands and faults applied to them, into one
+// trace. Records are ordered by the machine's monotonic clock, except that a message is never received before it is
+// sent. Texts and transactions go into shared tables, and connections, messages and clients are renumbered to be unique
+// across the trace. The collector never reads a clock itself.
 #pragma once
 
 #include <deque>
@@ -20,71 +20,71 @@ namespace qs::control {
 
 class Collector {
 public:
-    /// `origin`: time 0 of the trace, on the monotonic clock.
+    /// `origin` is the monotonic clock time that becomes time 0 of the trace.
     explicit Collector(VirtualTime origin) : m_origin(origin) { m_runs[ExternalRun]; }
 
-    /// Takes sections of the trace of `server`, see channel.h. Errors name the place. After an error nothing more of
-    /// this process can be read.
+    /// Adds sections of the trace of `server` (see channel.h). Returns an error with the position if they are
+    /// malformed. After an error, the rest of this process's trace is unreadable.
     std::optional<Error> feed(NodeId server, const std::string& sections);
-    /// Records a command or fault, an event that no server process reports. `at`: time on the monotonic clock, not
-    /// before that of the last call. Returns a number that stands for this record in the `cause` of other calls.
+    /// Records a command or fault, which no server process reports. `at` is a monotonic clock time and must not
+    /// decrease between calls. Returns an ID that other calls can pass as `cause`.
     std::uint64_t addEvent(VirtualTime at, NodeId server, const trace::EmittedEvent& what, std::uint64_t cause = 0);
-    /// The same for an event of no node that has up to two texts, in the order of its TextRef fields. If the first one
-    /// names a client of the collecting program and there is no `cause`, the cause is what that client heard last.
+    /// Records an event that belongs to no node and has up to two texts, in the order of its TextRef fields. If the
+    /// first text names an internal client and `cause` is 0, the cause is the last response or watch event that the
+    /// client received.
     std::uint64_t addEvent(VirtualTime at, const trace::Event& event, const std::pair<Text, Text>& texts,
                            std::uint64_t cause = 0);
-    /// Announces that a process is about to be started, at the time `at` on the monotonic clock. Later records wait
-    /// until the process reports that it runs. The first records of the trace also wait until each process started
-    /// before them has reported the content of its disk. A snapshot gives only the zxid of its last transaction; the
-    /// log of another process may have the transaction itself and those before it.
+    /// Call this just before starting a process, at monotonic time `at`. Later records are held until the process
+    /// reports that it is running. The first records of the trace are also held until every process started before them
+    /// has reported its disk contents, because a snapshot provides only its last zxid, while another process's log may
+    /// contain the transactions.
     void onProcessStarting(VirtualTime at, NodeId server, std::uint64_t cause);
-    /// Announces that a client of the collecting program is about to connect to `server` from `port`. Replaces
-    /// the earlier announcement for the client `name`. Client connections that were not announced are recorded as
-    /// coming from outside.
+    /// Registers an internal client (one in the collecting program) that is about to connect to `server` from `port`.
+    /// Replaces any earlier registration for `name`. Unregistered connections are recorded as external clients.
     void registerClient(const std::string& name, NodeId server, std::uint16_t port) {
         m_internalClients[name].from = {server, port};
     }
-    /// Announces that a command makes the client `name`, which runs a recipe, do something. `cause`: result of the
-    /// note() for the command.
+    /// Records that a command triggers a step of the recipe client `name`. `cause` is the command's ID from addEvent().
     void expectClientStep(const std::string& name, std::uint64_t cause) {
         m_internalClients[name].stepCauses.push_back(cause);
     }
-    /// The server and the port from which a client has connected. `client`: its connection in the merged trace. None:
-    /// there is no such connection.
+    /// Returns the server and source port of `client`, a connection in the merged trace, or nullopt if it does not
+    /// exist.
     std::optional<std::pair<NodeId, std::uint16_t>> clientEndpoint(ConnectionId client) const;
-    /// Announces that the client `name` of the collecting program is about to make a request. `cause`: result of the
-    /// note() for the command that tells it to. Requests that wait together are all put down to the last of them.
+    /// Records that the internal client `name` is about to send a request. `cause` is the triggering command's ID from
+    /// addEvent(). Requests that are pending together are all attributed to the last command.
     void expectClientRequest(const std::string& name, std::uint64_t cause) {
         m_internalClients[name].requestCauses.push_back(cause);
     }
-    /// Announces that the ensemble is told to end a session. `cause`: result of the note() for the command.
+    /// Records that a command is expiring a session. `cause` is the command's ID from addEvent().
     void expectSessionExpiry(SessionId session, std::uint64_t cause) { m_ending[session] = cause; }
-    /// Announces that a process has ended. `at`: as for note(); the process may have written records until shortly
-    /// after, and its end follows them. Requires: everything that it has written was fed.
+    /// Call this when a process has exited, after feeding all its output. `at` is as for addEvent(). If the process
+    /// wrote records shortly after `at`, its exit is placed after them.
     void onProcessExited(VirtualTime at, NodeId server, std::uint64_t cause);
 
-    /// Returns the records up to the time `upTo` on the monotonic clock. Stops before a received message whose sender
-    /// has not reported it yet. A silent process can delay the records for a few hundred calls at most. If `upTo` is
-    /// never(), no more input may come. All records are then returned, if ended() was called for every process.
+    /// Removes and returns the records up to monotonic time `upTo`. Stops at a received message whose sender has not
+    /// reported it yet. An unresponsive process can delay records for at most a few hundred calls. Passing never() ends
+    /// the input and returns all records, provided that onProcessExited() was called for every process.
     trace::Batch take(VirtualTime upTo);
     const trace::Tables& tables() const { return m_journal.tables(); }
-    /// Number of records of `server` that were fed and not taken. If it is 0, records of other servers may be waiting
-    /// for this server.
+    /// Returns the number of records from `server` that have been fed but not taken. If it is 0, other servers' records
+    /// may be waiting for this server.
     std::size_t pendingCount(NodeId server) const;
 
 private:
-    /// The trace of one process since its start, or the records from note().
+    /// The trace of one process since it started, or the records from addEvent().
     struct Run {
         NodeId node;
-        std::string pieces;  ///< the sections that are being read
+        std::string pieces;  ///< the sections currently being read
         std::optional<trace::StreamReader> reader;
-        std::vector<trace::TextRef> texts{{}};  ///< texts of the merged trace, by the process's own index
-        std::vector<trace::TxnRef> txns{{}};    ///< transactions of the merged trace, by the process's own index
-        std::deque<trace::TxnEntry> entries;    ///< the process's next transactions, which have no place in `txns` yet
+        std::vector<trace::TextRef> texts{{}};  ///< maps the process's text indexes to the merged trace
+        std::vector<trace::TxnRef> txns{{}};    ///< maps the process's transaction indexes to the merged trace
+        std::deque<trace::TxnEntry> entries;    ///< transactions that have not been added to `txns` yet
         std::deque<trace::Record> waiting;
-        std::vector<std::uint64_t> seqs{0};  ///< seqs in the merged trace, indexed by the process's own; 0: none
-        std::optional<trace::RecoveredState> found;  ///< content of the process's disk, while being reported
-        int awaited = 0;  ///< calls of take() that waited for this process since its last output
+        /// Maps the process's sequence numbers to the merged trace; 0 if omitted.
+        std::vector<std::uint64_t> seqs{0};
+        std::optional<trace::RecoveredState> found;  ///< the process's disk contents, while they are being reported
+        int awaited = 0;  ///< take() calls that have waited for this process since its last output
         bool ended = false;
     };
     using RunId = std::uint32_t;
@@ -99,28 +99,29 @@ private:
         auto operator<=>(const Lane&) const = default;
     };
     struct Messages {
-        std::uint32_t sent = 0;                           ///< number of messages sent so far
-        std::map<std::uint32_t, std::uint64_t> inFlight;  ///< MessageSent record (seq) of each message, by its number
+        std::uint32_t sent = 0;  ///< number of messages sent so far
+        /// Sequence number of each MessageSent record, by message number.
+        std::map<std::uint32_t, std::uint64_t> inFlight;
     };
     struct Link {
         std::uint32_t number = 0;
         std::set<NodeId> open;
         std::set<NodeId> closed;
-        std::uint64_t lastSeq = 0;  ///< seq of the last record about this connection
+        std::uint64_t lastSeq = 0;  ///< sequence number of the last record about this connection
     };
     using LinkKey = std::pair<LinkName, std::set<NodeId>>;  ///< name and both ends
 
-    /// Adds a text to those of the records from note(), and returns its index there.
+    /// Adds a text for an addEvent() record and returns its index.
     trace::TextRef internExternalText(const Text& text);
     std::uint64_t enqueue(VirtualTime at, NodeId server, const trace::Event& event, std::uint64_t cause);
     std::optional<Error> readInto(Run& run);
     bool hasBegun();
     VirtualTime watermark();
     void internNext(Run& run);
-    /// The run whose first record is to be written next; null: none. If a record must wait for a process, `upTo`
-    /// becomes the time of that record.
+    /// Returns the run whose first record must be written next, or null if there is none. If that record must wait for
+    /// a process, lowers `upTo` to the record's time.
     Run* next(VirtualTime& upTo);
-    /// Reason why a record must wait: none, a record of the same time, or missing output of a process.
+    /// What a record is waiting for: nothing, another record with the same time, or output from a process.
     enum class Wait { No, Tie, Process };
     struct Blocker {
         Wait wait = Wait::No;
@@ -129,10 +130,10 @@ private:
     Blocker blockerOf(const Run& run, const trace::Record& record) const;
     void writeNextRecord(Run& run);
     static std::uint64_t seqOf(const Run& run, std::uint64_t own);
-    /// Seq of the newest command that made the client at this port of `server` ask something; 0: there is none.
+    /// Returns the sequence number of the latest command that caused a request from this client, or 0 if there is none.
     std::uint64_t causeOfRequest(NodeId server, ConnectionId connection);
     struct InternalClient;
-    /// The client of the collecting program at this port of `server`; null: it is none.
+    /// Returns the internal client on this connection, or null if the client is external.
     InternalClient* findInternalClient(NodeId server, ConnectionId connection);
     std::uint64_t newestOf(std::deque<std::uint64_t>& commands) const;
     std::uint64_t causeOfStep(InternalClient& client) const;
@@ -162,41 +163,42 @@ private:
     RunId m_lastRun = 0;
     std::map<NodeId, RunId> m_current;
     bool m_begun = false;
-    std::set<NodeId> m_expected;  ///< servers whose disk content must be known before the trace begins
+    std::set<NodeId> m_expected;  ///< servers whose disk contents must be known before the trace begins
     int m_waited = 0;             ///< calls of take() that waited for m_expected
     struct Starting {
         VirtualTime since;
         int awaited = 0;
     };
-    std::map<NodeId, Starting> m_starting;  ///< processes that have not reported yet that they run
+    std::map<NodeId, Starting> m_starting;  ///< processes that have not yet reported that they are running
     std::uint64_t m_lastEventId = 0;
-    std::map<NodeId, std::uint64_t> m_startedBy;  ///< result of the note() that caused the start
+    std::map<NodeId, std::uint64_t> m_startedBy;  ///< ID of the event that caused each start
     std::map<NodeId, std::uint32_t> m_incarnations;
     std::set<NodeId> m_alive;
     std::map<NodeId, trace::DurableStateTracker> m_disks;
     std::set<NodeId> m_damaged;
     std::map<Lane, Messages> m_messages;
     std::set<std::pair<NodeId, NodeId>> m_cuts;
-    /// Arrival times of messages, by lane and number, until the arrival is written.
+    /// Message arrival times by lane and number, kept until the arrival is written.
     std::map<std::pair<Lane, std::uint32_t>, VirtualTime> m_arrivals;
     std::map<LinkKey, Link> m_links;
-    std::map<std::pair<NodeId, NodeId>, LinkName> m_voteLinks;  ///< connection for votes, by server and peer
-    std::set<Lane> m_leftBySender;    ///< vote connections that the sender has replaced; votes under way may arrive
-    std::set<Lane> m_leftByReceiver;  ///< vote connections that the receiver has replaced; no vote arrives there
+    std::map<std::pair<NodeId, NodeId>, LinkName> m_voteLinks;  ///< election connection, by server and peer
+    /// Election connections replaced by the sender; in-flight votes may still arrive.
+    std::set<Lane> m_leftBySender;
+    std::set<Lane> m_leftByReceiver;  ///< election connections replaced by the receiver; no more votes arrive
     std::map<std::uint64_t, std::pair<NodeId, NodeId>> m_waitingVotes;  ///< sender and receiver, by seq of MessageSent
     std::uint32_t m_lastLink = 0;
-    /// Ids of client connections in the merged trace, by server and id in the server's own trace.
+    /// Maps a server and its local client connection ID to the ID in the merged trace.
     std::map<std::pair<NodeId, ConnectionId>, ConnectionId> m_clients;
     std::uint32_t m_lastClient = 0;
     struct InternalClient {
-        std::pair<NodeId, std::uint16_t> from;  ///< server and port, see registerClient()
-        std::deque<std::uint64_t>
-            requestCauses;  ///< see expectClientRequest(); those before the last request were removed
-        std::deque<std::uint64_t> stepCauses;  ///< see expectClientStep(); those before the last step were removed
-        std::uint64_t lastReceivedSeq = 0;     ///< seq of the last answer or watch event for it; 0: none yet
+        std::pair<NodeId, std::uint16_t> from;  ///< server and port; see registerClient()
+        /// See expectClientRequest(); entries before the last request are removed.
+        std::deque<std::uint64_t> requestCauses;
+        std::deque<std::uint64_t> stepCauses;  ///< see expectClientStep(); entries before the last step are removed
+        std::uint64_t lastReceivedSeq = 0;     ///< last response or watch event, or 0 if there is none
     };
     std::map<std::string, InternalClient> m_internalClients;
-    std::map<std::uint64_t, std::string> m_eventClients;  ///< the client that a waiting note() without a cause is about
+    std::map<std::uint64_t, std::string> m_eventClients;  ///< the client of each pending event that has no cause
     std::map<SessionId, std::uint64_t> m_ending;  ///< see expectSessionExpiry(); sessions that have not expired yet
 };
 

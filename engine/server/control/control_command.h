@@ -1,9 +1,9 @@
-// Orders to a replica from its supervisor, the process that started it: faults that the replica simulates on its own
-// connections and disk, also on those with clients. Each order is a line:
+// Control commands that a supervisor (the parent process) sends to a replica to inject faults into its peer
+// connections, client connections and disk. Each command is one line:
 //   order = "cut" SID ("in" | "out") | "heal" SID ("in" | "out") | "delay" SID MICROSECONDS | "reset" SID
 //         | "expire" SESSION | "drop" SESSION | "client" SESSION ("open" | "cut") MICROSECONDS
 //         | "disk" ("ok" | "full" | "nofiles" | "failing" | "slow" FACTOR)
-// "in" is the direction from the peer SID to the replica. To cut a direction, both of its ends get the order.
+// "in" is the direction from peer SID to the replica. To cut one direction, send the command to both ends.
 #pragma once
 
 #include <string>
@@ -18,7 +18,7 @@ namespace qs::control {
 struct CutLink {
     NodeId peer;
     bool incoming = false;
-    bool cut = false;  ///< true: the cut begins; false: the cut ends
+    bool cut = false;  ///< true to cut the link, false to heal it
     bool operator==(const CutLink&) const = default;
 };
 /// Delays everything that arrives from `peer`.
@@ -27,29 +27,29 @@ struct DelayLink {
     VirtualTime delay;
     bool operator==(const DelayLink&) const = default;
 };
-/// Breaks the quorum connections with `peer`.
+/// Resets the quorum connections to `peer`.
 struct ResetLink {
     NodeId peer;
     bool operator==(const ResetLink&) const = default;
 };
-/// Ends a session, if the replica leads.
+/// Expires a session. Only the leader acts on this command.
 struct ExpireSession {
     SessionId session;
     bool operator==(const ExpireSession&) const = default;
 };
-/// Breaks the connection of the session, if the replica has it.
+/// Drops the session's connection if it is on this replica.
 struct DropClient {
     SessionId session;
     bool operator==(const DropClient&) const = default;
 };
-/// Replaces the fault between the session's client and the replica, also for its later connections.
+/// Sets the fault between a session's client and the replica. It also applies to the session's later connections.
 struct SetClientFault {
     SessionId session;
-    bool cut = false;   ///< bytes wait in both directions, silently
-    VirtualTime delay;  ///< delay of each direction
+    bool cut = false;   ///< silently hold all data in both directions
+    VirtualTime delay;  ///< applied to each direction
     bool operator==(const SetClientFault&) const = default;
 };
-/// Gives the disk one more fault, or ends all of them.
+/// Adds a disk fault, or clears all disk faults.
 struct SetDiskFault {
     trace::DiskChanged change{};
     bool operator==(const SetDiskFault& other) const {
@@ -59,12 +59,12 @@ struct SetDiskFault {
 using ControlCommand =
     std::variant<CutLink, DelayLink, ResetLink, ExpireSession, DropClient, SetClientFault, SetDiskFault>;
 
-/// Environment variable with the orders that a replica follows from its start, separated by ';'.
+/// Environment variable with the commands that a replica applies at startup, separated by ';'.
 inline constexpr const char* CommandsVariable = "QUORUMSCOPE_ORDERS";
 
-/// The line of an order, without its line end.
+/// Formats a command as a line without a trailing newline.
 std::string toLine(const ControlCommand& command);
-/// Parses the line of an order. Errors say what is wrong with it.
+/// Parses a command line. Returns an error if it is malformed.
 Result<ControlCommand> parseControlCommand(std::string_view line);
 
 }  // namespace qs::control

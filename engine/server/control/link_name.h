@@ -1,6 +1,6 @@
-// Names of connections and messages in the traces of server processes. Both ends of a connection find the same names on
-// their own: they know which server has dialled and from which port, and count the messages of each direction. A name
-// can occur again when a port is used again.
+// Identifiers for connections and messages in server traces. Both ends of a connection derive the same names
+// independently, from the dialing server, its port and a per-direction message count. A name can recur when a port is
+// reused.
 #pragma once
 
 #include <cstdint>
@@ -28,8 +28,8 @@ struct MessageName {
     }
 };
 
-/// The name of a server's connection with a client. `port`: the client's port. `number`: number of the connection at
-/// the server; only the low 16 bits are used.
+/// Returns the ID of a client connection, made from the client's port and the low 16 bits of the server's connection
+/// number.
 inline ConnectionId makeClientId(std::uint16_t port, std::uint32_t number) {
     return {number << 16U | std::uint32_t{port}};
 }

@@ -1,4 +1,4 @@
-// The status that a replica reports on its control channel: a line whenever role, phase or service has changed.
+// The status that a replica reports on its control channel whenever its role, phase or serving state changes.
 //   line = ROLE PHASE LEADER EPOCH ZXID ("serving" | "waiting")        "LEADING broadcast 3 2 2:17 serving"
 #pragma once
 
@@ -13,16 +13,16 @@ namespace qs::control {
 struct Status {
     trace::Role role = trace::Role::Down;
     trace::Phase phase = trace::Phase::None;
-    NodeId leader;  ///< leader that the replica follows, or itself if it leads; no node: it is looking for one
+    NodeId leader;  ///< the current leader, which may be this replica; unset while LOOKING
     Epoch epoch;
     Zxid lastZxid;  ///< zxid of the last logged transaction
     bool serving = false;
     bool operator==(const Status&) const = default;
 };
 
-/// The line of a status, without its line end.
+/// Formats a status as a line without a trailing newline.
 std::string toLine(const Status& status);
-/// Parses the line of a status. Errors say which word is wrong.
+/// Parses a status line. The error identifies the invalid field.
 Result<Status> parseStatus(std::string_view line);
 
 }  // namespace qs::control

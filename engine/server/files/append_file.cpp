@@ -22,7 +22,7 @@ std::uint64_t roundedUp(std::uint64_t bytes, std::size_t to) {
     return (bytes + to - 1) / to * to;
 }
 
-/// Writes all bytes from the offset `at` on. Returns false with errno set after an error.
+/// Writes all bytes at offset `at`. Returns false and sets errno on failure.
 bool writeAll(int fd, std::string_view bytes, std::uint64_t at) {
     while (!bytes.empty()) {
         const ssize_t n = ::pwrite(fd, bytes.data(), bytes.size(), static_cast<off_t>(at));
@@ -34,8 +34,8 @@ bool writeAll(int fd, std::string_view bytes, std::uint64_t at) {
     return true;
 }
 
-/// The unit in bytes of writes that bypass the page cache: their offsets and lengths must be multiples of it. 0: the
-/// file system reports no support for this file, or an alignment that does not divide Page.
+/// Returns the required alignment of offsets and lengths for direct I/O, in bytes. Returns 0 if the file system does
+/// not support direct I/O for this file or the alignment does not divide Page.
 std::size_t sectorOf(const struct statx& info) {
     const auto divides = [](std::uint32_t align) { return align > 0 && Page % align == 0; };
     const bool can = (info.stx_mask & STATX_DIOALIGN) != 0 && divides(info.stx_dio_offset_align);
@@ -61,7 +61,7 @@ bool AppendFile::open(const std::string& name, const std::filesystem::path& path
     return true;
 }
 
-/// Switches to writes that bypass the page cache. Reads the partial last sector, because the next write repeats it.
+/// Switches to direct I/O and reads the partial last sector, which the next write must rewrite.
 bool AppendFile::readLastSector() {
     if (::fcntl(m_file.get(), F_SETFL, O_DIRECT) != 0) return false;
     m_buffer.reset(static_cast<char*>(std::aligned_alloc(Page, BufferBytes)));
@@ -85,7 +85,7 @@ bool AppendFile::append(std::string_view bytes, std::uint64_t preallocBytes) {
     return true;
 }
 
-/// Appends bytes in whole sectors. The partial last sector is written again, with its old content in front.
+/// Appends bytes in whole sectors, rewriting the partial last sector.
 bool AppendFile::appendSectors(std::string_view bytes) {
     const std::size_t held = m_size % m_sector;
     const std::size_t filled = held + bytes.size();
@@ -112,8 +112,8 @@ void AppendFile::close() {
     m_size = m_allocatedEnd = m_sector = 0;
 }
 
-/// Reserves disk space for `bytes` and up to `preallocBytes` more, but only a small part of the free space. If that is
-/// impossible, each write allocates what it needs.
+/// Preallocates `bytes` plus up to `preallocBytes`, limited to a small fraction of the free space. If this fails, each
+/// write allocates what it needs.
 void AppendFile::preallocate(std::uint64_t bytes, std::uint64_t preallocBytes) {
     constexpr std::uint64_t FreeSpaceDivisor = 16;
     struct statvfs disk {};

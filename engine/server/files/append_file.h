@@ -1,4 +1,4 @@
-// AppendFile: a file that is written at its end. A server writes its transaction logs, snapshots and epochs with it.
+// Append-only files for transaction logs, snapshots and epochs.
 #pragma once
 
 #include <cstddef>
@@ -30,14 +30,14 @@ private:
     int m_fd = -1;
 };
 
-/// A file that grows at its end. Disk space can be reserved behind the end: it does not count in the file's size, and
-/// closing the file frees it.
+/// An append-only file. Space can be preallocated past its end. That space does not count toward the file size and is
+/// freed on close.
 class AppendFile {
 public:
-    /// Whether writes go through the page cache or bypass it (O_DIRECT), which costs less if each write is synced.
-    /// Direct writes whole sectors: until the file is closed, zeros may follow its content. A disk writes a sector
-    /// completely or not at all, so nothing but zeros can follow after a power failure either. If the file system does
-    /// not report support (statx, Linux 6.1), Direct acts like PageCache.
+    /// Selects buffered or direct I/O (O_DIRECT). Direct I/O is cheaper if every write is synced. It writes whole
+    /// sectors, so the content may be followed by zeros until the file is closed. Sector writes are atomic, so a power
+    /// failure also leaves only zeros. Direct falls back to PageCache if the file system does not report support
+    /// (statx, Linux 6.1).
     enum class IoMode { PageCache, Direct };
 
     AppendFile() = default;
@@ -45,14 +45,14 @@ public:
     AppendFile& operator=(const AppendFile&) = delete;
     ~AppendFile() { close(); }
 
-    /// The name given to open(); empty: no file is open.
+    /// Returns the name passed to open(), or an empty string if no file is open.
     const std::string& name() const { return m_name; }
-    /// Opens a file, and closes the one that was open. `flags`: as in open(2). Returns false with errno set.
+    /// Closes the current file and opens another. `flags` are as for open(2). Returns false and sets errno on failure.
     bool open(const std::string& name, const std::filesystem::path& path, int flags, IoMode mode);
-    /// Appends bytes. If the reserved disk space is used up, up to `preallocBytes` more bytes are reserved; 0: none.
-    /// Returns false with errno set.
+    /// Appends `bytes`. When the preallocated space runs out, reserves up to `preallocBytes` more (0 disables this).
+    /// Returns false and sets errno on failure.
     bool append(std::string_view bytes, std::uint64_t preallocBytes);
-    /// Syncs the content to the disk. Returns false with errno set.
+    /// Syncs the file to disk. Returns false and sets errno on failure.
     bool sync();
     void close();
 
@@ -68,11 +68,11 @@ private:
 
     std::string m_name;
     Descriptor m_file;
-    std::size_t m_sector = 0;              ///< sector size in bytes; 0: writes use the page cache
-    std::unique_ptr<char, Free> m_buffer;  ///< buffer for Direct; begins with the partial last sector
+    std::size_t m_sector = 0;              ///< sector size in bytes, or 0 for buffered I/O
+    std::unique_ptr<char, Free> m_buffer;  ///< for direct I/O; starts with the partial last sector
     std::uint64_t m_size = 0;
-    /// End of the reserved disk space, in bytes from the start of the file. The greatest value: reserving has failed,
-    /// and is not tried again.
+    /// File offset of the end of the preallocated space. The maximum value means that preallocation failed and is not
+    /// retried.
     std::uint64_t m_allocatedEnd = 0;
 };
 

@@ -31,11 +31,11 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr std::chrono::milliseconds LockRetryInterval{10};
-constexpr std::string_view InventoryName = "inventory";  ///< in the directory of the snapshots
-/// File in the directory of the snapshots, if the logs are in another one: the name of that directory, and the number
-/// of the last start with these logs.
+constexpr std::string_view InventoryName = "inventory";  ///< in the snapshot directory
+/// File in the snapshot directory, present if the logs are stored elsewhere. It holds the log directory's path and the
+/// start count.
 constexpr std::string_view LogsName = "logsAreIn";
-/// File in such a directory of the logs, with the same number.
+/// File in a separate log directory that holds the same start count.
 constexpr std::string_view StartsName = "starts";
 
 bool isLog(const std::string& name) {
@@ -50,22 +50,22 @@ bool belongsToStore(const std::string& name) {
            name.ends_with(storage::TemporarySuffix);
 }
 
-/// Whether a file marks a truncation or replacement of the history that is under way.
+/// Returns true if the file marks a truncation or history replacement in progress.
 bool isMarker(const std::string& name) {
     return (name.starts_with(storage::InstallSnapshotPrefix) || name.starts_with(storage::TruncatePrefix)) &&
            !name.ends_with(storage::TemporarySuffix);
 }
 
-/// Whether the operation creates such a file.
+/// Returns true if the operation creates a marker file.
 bool createsMarker(const storage::FileOp& op) {
     const auto* create = std::get_if<storage::Create>(&op);
     const auto* rename = std::get_if<storage::Rename>(&op);
     return (create && create->name.starts_with(storage::TruncatePrefix)) || (rename && isMarker(rename->to));
 }
 
-/// Makes a directory, and its parents where they are missing. Also syncs the directory in which it stands, or a loss of
-/// power could take it with all its files. Does so even if the directory exists, because the process that made it may
-/// have died before its sync. Requires: an absolute path.
+/// Creates a directory and any missing parents. Also syncs the parent, since a power failure could otherwise lose the
+/// directory and all its files. The sync happens even if the directory exists, because its creator may have died before
+/// syncing. `path` must be absolute.
 void makeDirectory(FileSystem& fileSystem, const fs::path& path, std::error_code& error) {
     const fs::path parent = path.parent_path();
     if (!fs::is_directory(parent, error)) makeDirectory(fileSystem, parent, error);
@@ -80,7 +80,7 @@ bool holdsLogs(const fs::path& directory) {
                        [](const auto& file) { return isLog(file.path().filename().string()); });
 }
 
-/// Whether a directory holds files of a server, but none of its logs.
+/// Returns true if a directory contains server files but no logs.
 bool hasDataButNoLogs(const fs::path& directory) {
     std::error_code error;
     const fs::directory_iterator files(directory, error);
@@ -89,7 +89,7 @@ bool hasDataButNoLogs(const fs::path& directory) {
     });
 }
 
-/// The number of the last start with the logs in a directory; 0: unknown.
+/// Returns the start count stored in a log directory, or 0 if it is unknown.
 std::uint64_t lastStartOf(const fs::path& logs) {
     std::uint64_t out = 0;
     std::istringstream(readFileOrEmpty(logs / StartsName)) >> out;
@@ -97,8 +97,8 @@ std::uint64_t lastStartOf(const fs::path& logs) {
 }
 
 struct LogLocation {
-    std::string directory;     ///< empty: none
-    std::uint64_t starts = 0;  ///< 0: unknown
+    std::string directory;     ///< empty if not recorded
+    std::uint64_t starts = 0;  ///< 0 if unknown
 };
 
 LogLocation readLogLocation(const fs::path& data) {
@@ -109,16 +109,16 @@ LogLocation readLogLocation(const fs::path& data) {
     return out;
 }
 
-/// Notes a start in both directories, first in that of the logs: if the power fails in between, they are not taken for
-/// earlier ones. Returns the same as DataDirectory::execute().
+/// Increments the start count in both directories. The log directory is updated first, so that a power failure in
+/// between does not make the logs look stale. Returns an error message, or an empty string on success.
 std::string recordStart(const fs::path& data, const fs::path& logs) {
     const std::string number = std::to_string(std::max(lastStartOf(logs), readLogLocation(data).starts) + 1);
     const std::string problem = replaceFile(logs / StartsName, number);
     return problem.empty() ? replaceFile(data / LogsName, fs::absolute(logs).string() + '\n' + number) : problem;
 }
 
-/// The error if the logs are missing. A start without them would forget what was acknowledged. Apache's servers do not
-/// note where their logs are.
+/// Returns an error if the logs are missing, because starting without them would lose acknowledged writes. Apache
+/// ZooKeeper does not record where its logs are.
 std::optional<Error> checkLogsPresent(const fs::path& data, const fs::path& logs) {
     std::error_code error;
     const LogLocation location = readLogLocation(data);
@@ -129,11 +129,11 @@ std::optional<Error> checkLogsPresent(const fs::path& data, const fs::path& logs
                      fmt::format("the transaction logs are missing. They were last in {}. Set dataLogDir to its parent "
                                  "directory in zoo.cfg, or move the logs here. To start without them, remove {}",
                                  recorded.string(), (data / LogsName).string())};
-    // The two directories are made together. If only that of the logs is gone, its disk may not be mounted.
+    // The two directories are created together. If only the log directory is missing, its disk may not be mounted.
     if (!fs::exists(logs, error) && hasDataButNoLogs(data))
         return Error{logs.string(), "directory not found, but " + data.string() +
                                         " contains data. Check that the log disk is mounted"};
-    // The mount point may hold logs of an earlier time. Logs that somebody has moved need not have their number.
+    // An unmounted mount point may contain old logs. Logs that were moved by hand may have no start count.
     const std::uint64_t starts = lastStartOf(logs);
     const bool moved = recorded != fs::absolute(logs) && starts == 0;
     if (starts < location.starts && !moved)
@@ -144,15 +144,15 @@ std::optional<Error> checkLogsPresent(const fs::path& data, const fs::path& logs
     return std::nullopt;
 }
 
-/// Makes the system read a log from the disk again. After a sync that failed, its page cache may hold what the disk
-/// does not, and the next sync succeeds without writing it.
+/// Evicts a log from the page cache. After a failed sync, the cache may hold data that is not on disk, and the next
+/// sync would succeed without writing it.
 void dropPageCache(const fs::path& path) {
     const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-    ::fdatasync(file.get());  // pages that wait to be written stay; whether this fails shows in what the disk has
+    ::fdatasync(file.get());  // dirty pages cannot be evicted; a failure shows up when the log is read
     ::posix_fadvise(file.get(), 0, 0, POSIX_FADV_DONTNEED);
 }
 
-/// Frees the disk space that a killed process had reserved behind the end of a log.
+/// Frees the space that a killed process preallocated past the end of a log.
 void trimPreallocatedSpace(const fs::path& path) {
     struct stat info {};
     constexpr std::uint64_t BlockBytes = 512;  // unit of st_blocks
@@ -179,16 +179,16 @@ struct DataDirectory::Impl {
     bool forceSync = true;
     std::uint64_t preallocBytes = 0;
     Descriptor dataFd;
-    Descriptor logsFd;  ///< descriptor of `logs`; none if that is the same directory as `data`
+    Descriptor logsFd;  ///< unset if `logs` is the same directory as `data`
     AppendFile log;     ///< the current transaction log
-    AppendFile other;   ///< the file written last, transaction logs aside
+    AppendFile other;   ///< the most recently written file other than a transaction log
     std::vector<std::string> staleMarkers;
 
     fs::path pathOf(const std::string& name) const { return (isLog(name) ? logs : data) / name; }
     static bool grows(const std::string& name) { return name.starts_with(storage::LogPrefix); }
     AppendFile& fileFor(const std::string& name) { return grows(name) ? log : other; }
 
-    /// Opens the file `name`, unless it is open already. Returns null with errno set after an error.
+    /// Opens the file `name` unless it is already open. Returns null and sets errno on failure.
     AppendFile* use(const std::string& name, int flags = 0) {
         AppendFile& file = fileFor(name);
         if (file.name() == name && (flags & O_TRUNC) == 0) return &file;
@@ -209,11 +209,11 @@ struct DataDirectory::Impl {
         AppendFile* file = use(op.name);
         return file && file->sync();
     }
-    /// Writes down which files there are, before one of them gets a mark that removes others. Returns the same as
-    /// DataDirectory::execute().
+    /// Records which files exist before a marker that removes some of them is created. Returns an error message, or an
+    /// empty string on success.
     std::string takeInventory() const { return replaceFile(data / InventoryName, inventoryOf({data, logs})); }
-    /// Whether the marks of an interrupted truncation or replacement of the history are void: a server that does not
-    /// know them, such as Apache's, has used the disk since (inventory.h).
+    /// Returns true if the markers of an interrupted truncation or history replacement are stale, because a server that
+    /// ignores them, such as Apache ZooKeeper, has since used the disk (inventory.h).
     bool markersAreStale() const {
         return inventoryHasGrown(inventoryOf({data, logs}), readFileOrEmpty(data / InventoryName));
     }
@@ -239,7 +239,7 @@ Result<DataDirectory> DataDirectory::open(const std::string& dataDir, const std:
         makeDirectory(fileSystem, fs::absolute(each), error);
         if (error) return Error{each.string(), "cannot create directory: " + error.message()};
     }
-    if (fs::equivalent(out->data, out->logs, error)) out->logs = out->data;  // two names of one directory
+    if (fs::equivalent(out->data, out->logs, error)) out->logs = out->data;  // two paths to the same directory
     const auto until = std::chrono::steady_clock::now() + timeout;
     const auto take = [until](const fs::path& path, Descriptor& fd) -> std::optional<Error> {
         fd = Descriptor(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));

@@ -1,5 +1,5 @@
-// The files of one server on a real disk: dataDir/version-2, and dataLogDir/version-2 for the logs. Carries out the
-// file operations of storage/ in order.
+// A server's files on a real disk: dataDir/version-2, plus dataLogDir/version-2 for transaction logs. Executes the file
+// operations from storage/ in order.
 #pragma once
 
 #include <chrono>
@@ -15,19 +15,20 @@
 
 namespace qs::host {
 
-/// The directory within dataDir or dataLogDir that holds the files.
+/// Returns the subdirectory of dataDir or dataLogDir that holds the files.
 std::filesystem::path versionDirectory(const std::string& directory);
 
 class DataDirectory : public storage::DirectoryReader {
 public:
     using Fill = std::function<void(const std::function<bool(std::string_view)>& sink)>;
 
-    /// Creates the two directories if they are missing, and locks them. Changes no file. `forceSync`: logs are synced,
-    /// and bypass the page cache where the file system allows it. `preallocBytes`: bytes of disk space to reserve
-    /// behind the end of a log, so that it grows in few steps. The reserve does not count in the file's size, but the
-    /// last sector of a growing log may be filled up with zeros. `patience`: how long to wait for another server that
-    /// uses the directory. Errors name the path: it cannot be made or read, another server still uses it, or the logs
-    /// are missing. `fileSystem` syncs the parents of the directories.
+    /// Creates the two directories if necessary and locks them, without modifying any file.
+    /// - `forceSync`: sync logs, and bypass the page cache if the file system allows it.
+    /// - `preallocBytes`: space to reserve past the end of a log. It does not count toward the file size, but the last
+    ///   sector of an open log may be padded with zeros.
+    /// - `timeout`: how long to wait for another server to release the directory.
+    /// - `fileSystem`: used to sync the parent directories.
+    /// Returns an error if a directory cannot be created or read, is still in use, or is missing its logs.
     static Result<DataDirectory> open(const std::string& dataDir, const std::string& dataLogDir, bool forceSync,
                                       std::uint64_t preallocBytes = 0, std::chrono::milliseconds timeout = {},
                                       FileSystem& fileSystem = posixFileSystem());
@@ -35,23 +36,24 @@ public:
     DataDirectory& operator=(DataDirectory&&) noexcept;
     ~DataDirectory() override;
 
-    /// Prepares the files for execute(), and frees the disk space that a killed process had reserved. Returns the same
-    /// as execute().
+    /// Prepares the files for execute() and frees space preallocated by a killed process. Returns an error message, or
+    /// an empty string on success.
     std::string prepare();
 
-    /// Names of the files that belong to the store, without marks that are void (inventory.h). Errors: a directory
-    /// cannot be read, or holds a file that belongs in the other one.
+    /// Returns the names of the store's files, excluding stale markers (inventory.h). Returns an error if a directory
+    /// is unreadable or contains a file that belongs in the other one.
     Result<std::vector<std::string>> names() const override;
     Result<std::size_t> read(const std::string& name, std::uint64_t offset, std::span<char> into) const override;
-    /// Whether logs are synced to the disk. If not, the system writes them at a time of its own choice.
+    /// Returns true if logs are synced to disk. Otherwise, the operating system decides when to write them.
     bool syncsLogs() const;
-    /// Bytes of the largest snapshot; 0: there is none.
+    /// Returns the size of the largest snapshot in bytes, or 0 if there is none.
     std::uint64_t largestSnapshotBytes() const;
-    /// Writes a whole new file and syncs it. May run while another thread is in execute(). `fill` passes the content
-    /// to its sink, which returns false once writing has failed. Returns the same as execute().
+    /// Writes and syncs a complete new file. Safe to call while another thread is in execute(). `fill` passes the
+    /// content to its sink, which returns false after a write error. Returns an error message, or an empty string on
+    /// success.
     std::string writeNewFile(const std::string& name, const Fill& fill) const;
-    /// Carries out one operation. Returns the file and the system's error message; empty: success. After an error the
-    /// content of the disk is unknown until the next start.
+    /// Executes one operation. Returns an error message, or an empty string on success. After an error, the disk
+    /// contents are unknown until the next start.
     std::string execute(const storage::FileOp& op);
 
 private:

@@ -16,20 +16,20 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// The server list without its version, which a dynamic file has in its name.
+/// Returns the server list without its version, which is part of the dynamic file's name.
 std::string linesOf(const config::ServerList& list) {
     const std::string text = list.text();
     return text.substr(0, text.rfind("version="));
 }
 
-/// The text of zoo.cfg with `dynamicFile` as dynamicConfigFile in place of the servers. `portInList`: `dynamicFile`
-/// contains the client port, so clientPort and clientPortAddress are left out.
+/// Returns the text of zoo.cfg with the server list replaced by a dynamicConfigFile entry. If `portInList` is true,
+/// `dynamicFile` contains the client port, so clientPort and clientPortAddress are removed.
 std::string withDynamicConfigFile(const std::string& zooCfg, const fs::path& dynamicFile, bool portInList) {
     constexpr std::string_view Whitespace = " \t\f";
     std::istringstream lines(zooCfg);
     std::string out;
     bool dropped = false;
-    bool isContinuation = false;  // this line continues the property of the line before
+    bool isContinuation = false;  // this line continues the previous property
     for (std::string line; std::getline(lines, line);) {
         if (!isContinuation) {
             const std::size_t begin = std::min(line.find_first_not_of(Whitespace), line.size());
@@ -46,7 +46,7 @@ std::string withDynamicConfigFile(const std::string& zooCfg, const fs::path& dyn
     return out + "dynamicConfigFile=" + dynamicFile.string() + "\n";
 }
 
-/// Writes the configuration in force, and names its file in zoo.cfg.
+/// Writes the active configuration and points zoo.cfg at its file.
 std::string saveActive(const fs::path& file, NodeId self, const zab::Ensemble& ensemble) {
     const fs::path active = fmt::format("{}.dynamic.{:x}", file.string(), ensemble.version());
     if (std::string problem = replaceFile(active, linesOf(ensemble.list)); !problem.empty()) return problem;
@@ -66,7 +66,7 @@ fs::path fallbackFile(const config::ZooConfig& config) {
     return versionDirectory(config.dataDir) / (fs::path(config.file).filename().string() + ".kept");
 }
 
-/// The beginning of a kept file: the servers in zoo.cfg, which the configuration after it replaces.
+/// Returns the header of the fallback file: the server list from zoo.cfg that the saved configuration overrides.
 std::string fallbackHeader(const config::ZooConfig& config) {
     return config.ensemble.text() + "\n\n";
 }

@@ -1,6 +1,5 @@
-// Saves the configurations of the ensemble in files beside zoo.cfg: the configuration in force, which the next start
-// reads, and the proposed one. The file of the proposed configuration is for Apache's server; this server finds a
-// proposed configuration in its log.
+// Saves the ensemble configurations next to zoo.cfg. The active configuration is read at the next start. The file with
+// the proposed configuration exists only for Apache ZooKeeper, since this server finds it in its log.
 // Source: ZooKeeper 3.8 QuorumPeer.setQuorumVerifier, QuorumPeerConfig.editStaticConfig; zookeeper-protocol.md 7.3.
 #pragma once
 
@@ -21,12 +20,12 @@ namespace qs::host {
 /// Blocks until the files are on disk. Returns an error message, or an empty string on success.
 std::string saveEnsemble(const config::ZooConfig& config, NodeId self, const zab::EnsembleChanged& ensemble);
 
-/// Writes the configuration in force to dataDir/version-2/FILE.kept. To be called when saveEnsemble() has failed: in a
-/// container, and in Debian's package, a server often may not write to the directory of zoo.cfg. Blocks until the file
-/// is on disk. Returns an error message; empty: success.
+/// Writes the active configuration to dataDir/version-2/FILE.kept. Call this if saveEnsemble() fails, which is common
+/// in containers and with Debian's package, where the directory of zoo.cfg is read-only. Blocks until the file is on
+/// disk. Returns an error message, or an empty string on success.
 std::string saveEnsembleFallback(const config::ZooConfig& config, const zab::Ensemble& active);
-/// The configuration that saveEnsembleFallback() has written. Null: there is none, or somebody has changed the servers
-/// in zoo.cfg since.
+/// Returns the configuration written by saveEnsembleFallback(), or null if there is none or the server list in zoo.cfg
+/// has changed since.
 zab::EnsemblePtr loadEnsembleFallback(const config::ZooConfig& config);
 
 }  // namespace qs::host

@@ -1,6 +1,6 @@
-// Inventory of the files of a server, written down before an act that a crash can interrupt. Apache's server does not
-// know the marks of such an act, so it goes on with the old files. If there is more than the inventory says, another
-// server has used the disk since, and the mark is void.
+// An inventory of a server's files, recorded before an operation that a crash could interrupt. Apache ZooKeeper ignores
+// the markers of such an operation and continues with the old files. If the disk holds more than the inventory lists,
+// another server has used it since, and the marker is stale.
 #pragma once
 
 #include <filesystem>
@@ -9,10 +9,11 @@
 
 namespace qs::host {
 
-/// One line for each log and snapshot in the directories, with its size in bytes, and one with the value of
-/// currentEpoch. A log that waits to be installed has the name that it gets.
+/// Returns one line per log and snapshot with its size in bytes, and one line with currentEpoch. A log awaiting
+/// installation is listed under its final name.
 std::string inventoryOf(const std::vector<std::filesystem::path>& directories);
-/// Whether `now` has a file that `before` lacks, a longer one, or a later epoch. False if `before` is empty.
+/// Returns true if `now` has a new file, a longer file or a later epoch than `before`. Returns false if `before` is
+/// empty.
 bool inventoryHasGrown(const std::string& now, const std::string& before);
 
 }  // namespace qs::host

@@ -1,5 +1,5 @@
-// Copies of a server's data directories that cost no space: hard links. They last when the server replaces or removes
-// its files. A log that it cuts loses its end in the copy, too.
+// Cheap copies of a server's data directories, made with hard links. They survive when the server replaces or removes
+// its files, but truncating a log also truncates the copy.
 #pragma once
 
 #include <filesystem>
@@ -8,15 +8,15 @@
 
 namespace qs::host {
 
-/// The folders version-2 of a server: that of dataLogDir, if that is another directory, and that of dataDir.
+/// Returns a server's version-2 directories: the one in dataLogDir, if it is separate, followed by the one in dataDir.
 std::vector<std::filesystem::path> versionDirectories(const std::string& dataDir, const std::string& dataLogDir);
 
-/// Links every file of `directory` into `into`, which it makes anew; copies them where the file system has no links.
-/// Leaves out the file `but`. Returns the path and the system's error message; empty: success.
+/// Recreates `into` and hard-links every file in `directory` into it, except `excluded`. Falls back to copying if links
+/// are unsupported. Returns an error message, or an empty string on success.
 std::string linkAll(const std::filesystem::path& directory, const std::filesystem::path& into,
                     const std::string& excluded);
 
-/// The path with `ending` behind it, or with "ending.2" and so on if that exists.
+/// Returns `directory` with `suffix` appended, plus ".2", ".3" and so on if that path exists.
 std::filesystem::path unusedSiblingPath(const std::filesystem::path& directory, const std::string& suffix);
 
 }  // namespace qs::host

@@ -1,4 +1,4 @@
-// Writes the log of a server process to standard error, with time and level in the format of ZooKeeper's logs.
+// Logs to standard error, with the timestamp and level in ZooKeeper's format.
 #pragma once
 
 #include <string_view>
@@ -6,7 +6,7 @@
 namespace qs::host {
 
 enum class Level { Info, Warn, Error };
-/// Writes one line. May be called from any thread; lines of several threads do not mix.
+/// Writes one line. Thread-safe; lines are never interleaved.
 void logLine(Level level, std::string_view text);
 
 }  // namespace qs::host

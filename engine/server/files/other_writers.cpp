@@ -16,8 +16,8 @@ namespace fs = std::filesystem;
 bool hasWriter(const fs::path& file) {
     const Descriptor fd(::open(file.c_str(), O_RDONLY | O_CLOEXEC));
     if (!fd.ok()) return false;
-    // A process that opens the file for writing while the lease lasts makes the system send a signal, by default SIGIO,
-    // which would end this process. SIGURG is ignored.
+    // If another process opens the file for writing during the lease, the kernel sends a signal. The default, SIGIO,
+    // would terminate this process, whereas SIGURG is ignored.
     ::fcntl(fd.get(), F_SETSIG, SIGURG);
     if (::fcntl(fd.get(), F_SETLEASE, F_RDLCK) != 0) return errno == EAGAIN;
     ::fcntl(fd.get(), F_SETLEASE, F_UNLCK);

@@ -1,5 +1,5 @@
-// Processes that write to a file. The lock on a data directory keeps two of our servers apart; Apache's server takes no
-// lock.
+// Detects other processes that are writing to a file. The data directory lock excludes other Quorumscope servers, but
+// Apache ZooKeeper does not take it.
 #pragma once
 
 #include <filesystem>
@@ -7,10 +7,10 @@
 
 namespace qs::host {
 
-/// Whether another process has the file open for writing. False also if the system cannot tell, for example on a file
-/// system without leases. Requires: this process does not have it open for writing.
+/// Returns true if another process has the file open for writing. Returns false if this cannot be determined, for
+/// example on a file system without leases. This process must not have the file open for writing.
 bool hasWriter(const std::filesystem::path& file);
-/// ", number PID" for the process that has the file open for writing; empty if the system does not show it.
+/// Returns " (PID n)" for the process that has the file open for writing, or an empty string if it is unknown.
 std::string writerPidSuffix(const std::filesystem::path& file);
 
 }  // namespace qs::host

@@ -20,17 +20,17 @@ namespace {
 
 constexpr std::string_view BackupDirName = "ensemble";
 constexpr const char* MarkerName = "alone";
-constexpr const char* ReplacedSuffix = ".alone";  ///< ends the name of a folder version-2 that was replaced
+constexpr const char* ReplacedSuffix = ".alone";  ///< appended to a version-2 directory that was replaced
 constexpr std::string_view RestoreMarkerName =
-    "leaving";  ///< marks a restore() under way, and holds the inventory before it
+    "leaving";  ///< marks a restore in progress and holds the prior inventory
 
 }  // namespace
 
 PreStandaloneBackup::PreStandaloneBackup(const std::string& dataDir, const std::string& dataLogDir)
     : m_directories(versionDirectories(dataDir, dataLogDir)) {}
 
-/// Undoes the first steps of an interrupted restore(). To be called if a server that does not know of them, such as
-/// Apache's, has used the disk since.
+/// Rolls back an interrupted restore(). Needed if a server that is unaware of it, such as Apache ZooKeeper, has since
+/// used the disk.
 std::string PreStandaloneBackup::rollBackRestore() const {
     std::error_code error;
     const bool isRestoring = fs::exists(m_directories.back() / RestoreMarkerName, error);
@@ -48,7 +48,7 @@ std::string PreStandaloneBackup::finishRestore() const {
     std::error_code error;
     const fs::path& data = m_directories.back();
     const bool isRestoring = fs::exists(data / RestoreMarkerName, error);
-    // The last directory to be exchanged holds the mark, and is missing between the two renames.
+    // The last directory to be swapped holds the marker and does not exist between the two renames.
     const bool made = !isRestoring && fs::exists(data, error) && fs::exists(data.string() + ".next", error);
     if (made ||
         (isRestoring && inventoryHasGrown(inventoryOf(m_directories), readFileOrEmpty(data / RestoreMarkerName))))
@@ -73,7 +73,7 @@ bool PreStandaloneBackup::wasMember() const {
            fs::exists(m_directories.back() / storage::CurrentEpochName, ignored);
 }
 
-/// Whether a log or snapshot continues the history of the ensemble where it ended before this server ran alone.
+/// Returns true if a log or snapshot continues the ensemble's history from before standalone mode.
 bool PreStandaloneBackup::historyContinued(const Marker& marker) const {
     const auto isLater = [&marker](const fs::path& file) {
         const std::string name = file.filename().string();
@@ -88,8 +88,8 @@ bool PreStandaloneBackup::historyContinued(const Marker& marker) const {
     });
 }
 
-/// The mark, unless a server, this one or Apache's, has been a member since. A member writes currentEpoch or continues
-/// the history; a standalone server does neither.
+/// Returns the marker, unless this server or Apache ZooKeeper has since run as a member. A member writes currentEpoch
+/// or continues the history, whereas a standalone server does neither.
 Result<std::optional<PreStandaloneBackup::Marker>> PreStandaloneBackup::read() const {
     const fs::path file = m_directories.back() / MarkerName;
     std::error_code error;
@@ -106,7 +106,7 @@ std::string PreStandaloneBackup::write(const Marker& marker) const {
                                                                       marker.before.lastZxid.value, marker.first));
 }
 
-/// The epoch that the disk names; 0: none.
+/// Returns the epoch stored on disk, or 0 if there is none.
 Epoch PreStandaloneBackup::currentEpoch() const {
     Epoch out;
     std::istringstream(readFileOrEmpty(m_directories.back() / storage::CurrentEpochName)) >> out.value;
@@ -135,7 +135,7 @@ Result<std::optional<zab::HistoryEnd>> PreStandaloneBackup::historyEnd(const zab
 
 std::string PreStandaloneBackup::joinEnsemble(const zab::DurableState& found) const {
     std::error_code error;
-    if (!found.preStandaloneEnd) {  // a failure to remove what was set aside costs only disk space
+    if (!found.preStandaloneEnd) {  // failing to remove the backup only wastes disk space
         fs::remove(m_directories.back() / MarkerName, error);
         for (const fs::path& directory : m_directories)
             fs::remove_all(directory / BackupDirName, error);

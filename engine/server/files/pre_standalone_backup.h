@@ -1,10 +1,10 @@
-// The files of a member of an ensemble from before it ran alone. Only the server itself has the transactions that it
-// writes as a standalone server, and the ensemble may go on meanwhile. If it has, the server returns to the earlier
-// files when it is a member again, and keeps the others beside them. ZooKeeper mixes both histories, because equal
-// zxids then name different transactions.
+// Backs up an ensemble member's files before it runs in standalone mode. Standalone writes exist only on this server,
+// and the ensemble may move on in the meantime. If it has, the server restores the backup when it rejoins and keeps the
+// standalone files in a separate directory. ZooKeeper mixes the two histories instead, because the same zxids then
+// identify different transactions.
 //
-// Apache's server does not know these files. It finds those of the member as they were until somebody writes to the
-// standalone server. From then on it refuses to start as a member: the last transaction is above currentEpoch.
+// Apache ZooKeeper ignores these files. It sees the member's files unchanged until a client writes to the standalone
+// server. After that, it refuses to start as a member, because the last transaction is above currentEpoch.
 //
 // Files in version-2 of dataDir and of dataLogDir:
 //   ensemble/  links to the files from before the first standalone start; empty if the server was never a member
@@ -26,30 +26,30 @@ class PreStandaloneBackup {
 public:
     PreStandaloneBackup(const std::string& dataDir, const std::string& dataLogDir);
 
-    /// Completes a restore() that a crash has interrupted. To be called before the disk is read. Returns the path and
-    /// the system's error message; empty: success.
+    /// Completes a restore() that was interrupted by a crash. Call this before reading the disk. Returns an error
+    /// message, or an empty string on success.
     std::string finishRestore() const;
     /// Whether the server has ever been a member of an ensemble.
     bool wasMember() const;
-    /// Sets the files of a member aside, unless that was done at an earlier start. To be called by a standalone server
-    /// before it writes. `found`: what the disk holds. Returns the same as finishRestore().
+    /// Backs up a member's files, unless an earlier start already did. A standalone server calls this before writing.
+    /// `found` is the recovered state. Returns an error message, or an empty string on success.
     std::string create(const zab::DurableState& found) const;
-    /// The end of the history that the server held before it ran alone: zero if it ran alone from the beginning, as
-    /// Apache's standalone servers do. nullopt: it has written nothing alone, or has led the ensemble since, so that
-    /// what it wrote alone belongs to the ensemble. Errors name the file.
+    /// Returns the end of the history from before standalone mode. It is zero if the server has always been standalone.
+    /// Returns nullopt if there are no standalone writes, or if the ensemble has adopted them because this server has
+    /// since been its leader. Errors include the file name.
     Result<std::optional<zab::HistoryEnd>> historyEnd(const zab::DurableState& found) const;
-    /// Notes that the server is a member now. To be called before it writes, with DurableState::preStandaloneEnd as
-    /// historyEnd() returned it. Removes what was set aside if nothing needs it any more. Returns the same as
-    /// finishRestore().
+    /// Records that the server is now a member, and removes the backup if it is no longer needed. Call this before
+    /// writing, with DurableState::preStandaloneEnd set from historyEnd(). Returns an error message, or an empty string
+    /// on success.
     std::string joinEnsemble(const zab::DurableState& found) const;
-    /// Puts the files that were set aside in the place of those in version-2, which go to version-2.alone. Requires: no
-    /// server uses the directories. Returns the same as finishRestore().
+    /// Restores the backup to version-2 and moves the current files to version-2.alone. No server may be using the
+    /// directories. Returns an error message, or an empty string on success.
     std::string restore() const;
 
 private:
     struct Marker {
         zab::HistoryEnd before;
-        Epoch first;  ///< lowest epoch in which the standalone server writes; 0: the server was no member before
+        Epoch first;  ///< lowest epoch used for standalone writes, or 0 if the server was never a member
     };
     std::string rollBackRestore() const;
     bool historyContinued(const Marker& marker) const;

@@ -25,7 +25,7 @@ node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, 
     } else {
         if (config.finalizeWait) {
             out.zab.finalizeWait = *config.finalizeWait;
-            // A vote that is repeated during the wait would begin it anew.
+            // A vote resent during the wait would restart it.
             const VirtualTime minInterval{2 * config.finalizeWait->us};
             out.zab.minNotificationInterval = std::max(out.zab.minNotificationInterval, minInterval);
         }

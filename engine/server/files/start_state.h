@@ -1,6 +1,5 @@
-// The state with which a server starts: its settings as a replica takes them, and its disk. Server::start() uses these
-// functions, and so does the campaign that moves data directories about
-// (engine/simulation/operator_fuzz/operator_fuzz.h).
+// Loads a server's startup state: its replica configuration and its disk. Used by Server::start() and by the operator
+// fuzzer (engine/simulation/operator_fuzz/operator_fuzz.h).
 #pragma once
 
 #include <chrono>
@@ -11,22 +10,22 @@
 
 namespace qs::host {
 
-/// The settings of the replica, with the configuration that saveEnsembleFallback() has saved, if there is one. `nowMs`:
-/// wall clock, in ms since 1970.
+/// Returns the replica's settings, using the configuration from saveEnsembleFallback() if there is one. `nowMs` is the
+/// wall clock time in milliseconds since 1970.
 node::ReplicaConfig replicaConfig(const config::ZooConfig& config, NodeId self, std::int64_t nowMs);
 
-/// Opens the data directories. Completes a PreStandaloneBackup::takeBack() that a crash has interrupted. See
-/// DataDirectory::open() for `patience` and `fileSystem`. Errors name the path.
+/// Opens the data directories and completes any PreStandaloneBackup::restore() that a crash interrupted. See
+/// DataDirectory::open() for `timeout` and `fileSystem`. Errors include the path.
 Result<DataDirectory> openDirectory(const config::ZooConfig& config, std::chrono::milliseconds timeout,
                                     FileSystem& fileSystem = posixFileSystem());
 
-/// Reads the disk and changes nothing there. For a member of an ensemble, DurableState::preStandaloneEnd is filled in.
-/// Errors name the file.
+/// Reads the disk without modifying it. Sets DurableState::preStandaloneEnd for an ensemble member. Errors include the
+/// file name.
 Result<storage::Recovered> readDisk(const config::ZooConfig& config, DataDirectory& files, storage::HistoryLimit keep);
 
-/// Carries out the repairs, so that `found` has none left. A standalone server then sets aside what it held as a member
-/// of an ensemble. To be called before the server writes, and after its ports are open: they may show that another
-/// server uses the disk. Returns the path and the system's error message; empty: success.
+/// Applies and clears the repairs in `found`. A standalone server then backs up its files from when it was a member.
+/// Call this before the server writes, but after opening its ports, since a port conflict may reveal another server
+/// using the disk. Returns an error message, or an empty string on success.
 std::string prepareDisk(const config::ZooConfig& config, DataDirectory& files, storage::Recovered& found);
 
 }  // namespace qs::host

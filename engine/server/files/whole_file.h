@@ -6,7 +6,7 @@
 
 namespace qs::host {
 
-/// The content of a file; empty if it cannot be read.
+/// Returns the contents of a file, or an empty string if it cannot be read.
 std::string readFileOrEmpty(const std::filesystem::path& path);
 /// Replaces a file atomically. The new file gets the permissions of `like`, or by default those of the old file, if
 /// that file exists. Returns the path and the system's error message, or an empty string on success.

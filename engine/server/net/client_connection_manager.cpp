@@ -16,28 +16,27 @@ namespace qs::host {
 namespace {
 
 constexpr std::chrono::seconds IdleCheckInterval{1};
-constexpr rlim_t ReservedDescriptors = 64;  ///< open files that are kept for the server itself
-/// Limit for the bytes of answers that wait for a client. Above it, the client's requests wait until it has taken all
-/// of them.
+constexpr rlim_t ReservedDescriptors = 64;  ///< file descriptors reserved for the server itself
+/// Maximum unsent response bytes per client. Above this, the client is throttled until it has read them all.
 constexpr std::size_t MaxUnsentBytes = std::size_t{4} << 20U;
-/// The same limit while the answers to all clients together exceed SoftBacklogLimit.
+/// The per-client limit while the total backlog exceeds SoftBacklogLimit.
 constexpr std::size_t MaxUnsentBytesUnderLoad = std::size_t{64} << 10U;
 constexpr std::size_t SoftBacklogLimit = std::size_t{32} << 20U;
-/// Limit for the bytes of events that wait for a client besides its answers. Above it, the connection is closed; the
-/// session lives on.
+/// Maximum watch event bytes queued for a slow client. Above this, the connection is closed, but the session survives.
 constexpr std::size_t MaxEventBytes = std::size_t{8} << 20U;
-/// Limit for the bytes that wait for all clients together. Above it, connections are closed for which more than Modest
-/// waits. The others stay, so that any number of clients may read the largest znode at once.
+/// Maximum total backlog of all clients. Above this, connections with more than ToleratedBacklog are closed. The others
+/// stay open, so that any number of clients can read the largest znode at once.
 constexpr std::size_t HardBacklogLimit = std::size_t{128} << 20U;
 constexpr std::size_t ToleratedBacklog = std::size_t{2} << 20U;
-/// Limit for the number of connections that are open only to send their last bytes.
+/// Maximum number of connections kept open only to send their remaining data.
 constexpr std::size_t MaxClosingConnections = 256;
-/// Limit for the bytes of unanswered requests. Above it the server is crowded, whatever globalOutstandingLimit says.
+/// Maximum total size of outstanding requests. Above this, the server is overloaded regardless of
+/// globalOutstandingLimit.
 constexpr std::size_t MaxOutstandingBytes = std::size_t{16} << 20U;
-/// Limit for the bytes of requests that wait in memory, and for those that come before a session is granted. Above it,
-/// nothing more is read from the client.
+/// Maximum request bytes buffered per client, or received before its session is established. Above this, the server
+/// stops reading from the client.
 constexpr std::size_t MaxBufferedInput = std::size_t{64} << 10U;
-/// Limits for the time that a client's turn counts in the order of turns. The system may pause the process during one.
+/// Bounds on the cost charged for one time slice, since the process may be descheduled during it.
 constexpr std::chrono::nanoseconds MinSliceCost = std::chrono::microseconds(8);
 constexpr std::chrono::nanoseconds MaxSliceCost = std::chrono::microseconds(512);
 
@@ -66,8 +65,8 @@ std::string ClientConnectionManager::listen(const config::HostPort& at) {
         m_loop, *where, [this](const StreamPtr& stream) { onAccepted(stream); }, m_listener);
 }
 
-/// Whether a client has got one of the last files that this process may open. Logs, snapshots and other servers need
-/// them, and the system always hands out the lowest free number.
+/// Returns true if a client received one of the last available file descriptors, which are needed for logs, snapshots
+/// and peers. The kernel always assigns the lowest free number.
 bool ClientConnectionManager::usesReservedDescriptor(Stream& client) {
     rlimit limit{};
     if (::getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY) return false;
@@ -101,7 +100,7 @@ void ClientConnectionManager::onAccepted(const StreamPtr& stream) {
                   [this, id](const std::string&) { onEnd(id); });
 }
 
-/// Handles the end of a connection. The requests that still wait came before it, so they are carried out first.
+/// Handles a closed connection. Requests received before the close are processed first.
 void ClientConnectionManager::onEnd(ConnectionId connection) {
     Link& link = m_links.at(connection);
     markEnded(link);
@@ -122,7 +121,7 @@ void ClientConnectionManager::setBacklog(Link& link, std::size_t bytes) {
     link.backlog = bytes;
 }
 
-/// Whether more requests are unanswered than globalOutstandingLimit (0: no limit) or MaxOutstandingBytes allows.
+/// Returns true if the outstanding requests exceed globalOutstandingLimit (unless it is 0) or MaxOutstandingBytes.
 bool ClientConnectionManager::isOverloaded() const {
     if (m_replica.outstandingBytes() > MaxOutstandingBytes) return true;
     return m_config.globalOutstandingLimit > 0 && m_replica.outstanding() > m_config.globalOutstandingLimit;
@@ -168,10 +167,10 @@ void ClientConnectionManager::attachFault(Link& link, Fault& fault) {
     link.isCut = fault.command.cut;
 }
 
-/// Finds out by the connect request whether a client with a fault comes back, before the replica hears of it.
-/// Returns true if these bytes have shown that the client is delayed.
+/// Inspects the connect request, before the replica sees it, to detect a reconnecting client that has a fault. Returns
+/// true if these bytes identify a delayed client.
 bool ClientConnectionManager::identifyFaultedSession(Link& link, std::string_view bytes) {
-    constexpr std::size_t Begin = 20;  // behind the length, the version, the zxid and the timeout
+    constexpr std::size_t Begin = 20;  // after the length, version, zxid and timeout
     constexpr std::size_t End = Begin + sizeof(std::uint64_t);
     if (link.handshake.size() >= End) return false;
     link.handshake += bytes.substr(0, End - link.handshake.size());
@@ -185,7 +184,7 @@ bool ClientConnectionManager::identifyFaultedSession(Link& link, std::string_vie
 
 void ClientConnectionManager::onClientData(ConnectionId connection, std::string_view bytes) {
     Link& link = m_links.at(connection);
-    // A connect request that came on time would keep the session of a delayed client alive.
+    // An undelayed connect request would keep a delayed client's session alive.
     if (!m_faults.empty() && !link.handshakeDone && identifyFaultedSession(link, bytes))
         return link.stream->putBack(bytes);
     if (link.handshakeDone) {
@@ -202,7 +201,7 @@ void ClientConnectionManager::onClientData(ConnectionId connection, std::string_
     passToReplica(connection, node::ClientReceived{connection, std::string(bytes)});
 }
 
-/// Passes requests of a client on. If they crowd the leader, the next ones wait.
+/// Passes client input to the replica, and throttles the client if the server is overloaded.
 void ClientConnectionManager::passToReplica(ConnectionId connection, const node::Input& input) {
     const Time begin = std::chrono::steady_clock::now();
     m_onInput(input);
@@ -235,8 +234,8 @@ void ClientConnectionManager::scheduleSlices(const std::vector<ConnectionId>& cl
     }
 }
 
-/// Goes on with a connection soon, if it is due: the caller may be going through the connections, and this may end
-/// some.
+/// Schedules a ready connection instead of serving it now, because the caller may be iterating over the connections and
+/// serving can remove some.
 void ClientConnectionManager::resumeLater(ConnectionId connection) {
     const auto it = m_links.find(connection);
     if (it == m_links.end() || !it->second.isDue() || std::exchange(it->second.queued, true)) return;
@@ -268,7 +267,7 @@ void ClientConnectionManager::resume() {
     if (!m_resumed.empty()) resumeSoon();
 }
 
-/// Goes on with the requests of a connection that is due, or forgets it if it has ended and has no more.
+/// Processes the requests of a ready connection, or removes it if it is closed and has none left.
 void ClientConnectionManager::serveConnection(ConnectionId connection, Link& link) {
     if (std::exchange(link.needsSlice, false)) {
         passToReplica(connection, node::ClientSlice{connection});
@@ -309,7 +308,7 @@ void ClientConnectionManager::send(node::ClientSend&& what) {
     if (m_backlog > HardBacklogLimit && link.backlog > ToleratedBacklog) enforceBacklogLimit();
 }
 
-/// Breaks the connection of a client that does not read. The replica learns of it later.
+/// Drops the connection of a client that is not reading. The replica is notified later.
 void ClientConnectionManager::dropSlowClient(ConnectionId connection, const std::string& unread) {
     Link& link = m_links.at(connection);
     logLine(Level::Warn, fmt::format("closing the connection to client {}: it is not reading its {}",
@@ -319,8 +318,8 @@ void ClientConnectionManager::dropSlowClient(ConnectionId connection, const std:
     resumeLater(connection);
 }
 
-/// Closes connections until HardBacklogLimit holds. The one that has been slow for the longest time goes first, because
-/// a client that reads is never slow for long.
+/// Closes connections until the backlog is within HardBacklogLimit. The client that has been slow the longest goes
+/// first, because a client that is reading is never slow for long.
 void ClientConnectionManager::enforceBacklogLimit() {
     std::vector<std::pair<Time, ConnectionId>> slowClients;
     for (auto& [id, link] : m_links) {
@@ -351,7 +350,7 @@ void ClientConnectionManager::close(ConnectionId connection) {
     if (m_closingBacklog > SoftBacklogLimit) enforceClosingBytesLimit();
 }
 
-/// Counts anew what the connections that are about to close have still to send. If it is too much, the rest is dropped.
+/// Recomputes the backlog of the closing connections, and closes them all immediately if it is too large.
 void ClientConnectionManager::enforceClosingBytesLimit() {
     std::erase_if(m_closing, [](const auto& each) { return each.expired(); });
     m_closingBacklog = 0;
@@ -364,8 +363,8 @@ void ClientConnectionManager::enforceClosingBytesLimit() {
     m_closingBacklog = 0;
 }
 
-/// Closes the oldest leaving connections beyond MaxClosingConnections, which maxClientCnxns no longer counts. Requires:
-/// they are flushed, so that the system still sends the bytes that it has taken.
+/// Closes the oldest closing connections beyond MaxClosingConnections, since maxClientCnxns no longer counts them. They
+/// must have been flushed, so that the kernel still sends what it has accepted.
 void ClientConnectionManager::enforceClosingCountLimit() {
     std::erase_if(m_closing, [](const auto& each) { return each.expired() || each.lock()->descriptor() < 0; });
     for (; m_closing.size() > MaxClosingConnections; m_closing.pop_front())
@@ -378,7 +377,7 @@ void ClientConnectionManager::flush() {
     m_worked = {};
     if (m_throttled.empty()) return;
     const bool hasCapacity = !isOverloaded();
-    // A client whose next request is a read goes on in any case: it may be the crowd itself.
+    // A client whose next request is a read always resumes, because its own requests may be causing the overload.
     std::erase_if(m_throttled, [&](ConnectionId connection) {
         if (!hasCapacity && m_replica.awaitsLeader(connection)) return false;
         m_links.at(connection).throttled = false;
@@ -387,15 +386,15 @@ void ClientConnectionManager::flush() {
     });
 }
 
-/// Whether nothing more is read from the client although it lives: it takes its answers, or waits behind a crowd or for
-/// its turn.
+/// Returns true if the server has stopped reading from a live client, which is receiving responses, throttled or
+/// waiting for a time slice.
 bool ClientConnectionManager::isReadPaused(const Link& link) {
     return link.waiting.size() > MaxBufferedInput &&
            (link.throttled || link.awaitsDeferredWork || link.isDue() || link.stream->unsent() != link.unsent);
 }
 
-/// Closes connections whose client has been silent for longer than its session allows, or has begun no session in time.
-/// Runs once per Round. After a pause of this process nobody counts as silent, because nobody was listened to.
+/// Closes connections that have been idle longer than their session timeout or have not requested a session in time.
+/// Runs every IdleCheckInterval. After a process pause, no client counts as idle, because the server was not reading.
 void ClientConnectionManager::closeIdleConnections() {
     const auto now = std::chrono::steady_clock::now();
     const bool paused = now - std::exchange(m_lastIdleCheck, now) > 2 * IdleCheckInterval;
@@ -417,7 +416,7 @@ void ClientConnectionManager::closeIdleConnections() {
         if (it == m_links.end()) continue;
         if (!it->second.handshakeDone) ++m_counts.sessionless;
         if (it->second.isCut) {
-            it->second.stream->finish();  // a client that is cut off does not learn of the end before it is healed
+            it->second.stream->finish();  // an isolated client does not see the close until the link is healed
         } else {
             it->second.stream->close();
         }

@@ -1,6 +1,6 @@
-// Client connections of a server. Limits their number per address and closes silent ones. The requests of a client that
-// does not take its answers wait, and so do those of clients that crowd the server; but whatever a client sends keeps
-// its session alive. Clients have turns: between two of them the server does everything else that is due.
+// Manages a server's client connections. It limits connections per address and closes idle ones. A client is throttled
+// if it does not read its responses or if the server is overloaded, but anything it sends still keeps its session
+// alive. Clients are served in time slices, and other due work runs in between.
 // Source: ZooKeeper 3.8 NIOServerCnxnFactory, ZooKeeperServer.shouldThrottle; zookeeper-protocol.md 7.2.
 #pragma once
 
@@ -24,67 +24,69 @@ public:
 
     ClientConnectionManager(asio::io_context& loop, const config::ZooConfig& config, OnInput onInput,
                             const node::Replica& replica);
-    /// Listens at `at` instead of the earlier address. Returns the system's error message; empty: success. After an
-    /// error it listens at the earlier address, unless that cannot be opened again.
+    /// Moves the listener to `at`. Returns an error message, or an empty string on success. On failure, it reopens the
+    /// previous address if possible.
     std::string listen(const config::HostPort& at);
-    /// Gathers the bytes until flush().
+    /// Buffers the bytes until flush().
     void send(node::ClientSend&& what);
-    /// Closes the connection once the client has accepted everything sent on it, or has taken too long.
+    /// Closes the connection once the client has received all pending data, or after a timeout.
     void close(ConnectionId connection);
     void flush();
-    /// Gives these clients their next ClientSlice soon, or as soon as they have taken their answers.
+    /// Schedules a ClientSlice for each client, as soon as it has read its pending responses.
     void scheduleSlices(const std::vector<ConnectionId>& clients);
-    /// Goes on with the connections that are due. Those for which the Slice has no more time wait for the next round
-    /// of the event loop.
+    /// Serves the connections that are ready. Those that do not fit in the time slice wait for the next event loop
+    /// iteration.
     void resume();
-    /// Breaks the connection of the session, if there is one.
+    /// Drops the session's connection, if there is one.
     void drop(SessionId session);
     /// Simulates a fault between the session's client and this server.
     void setFault(const control::SetClientFault& command);
-    /// Numbers of connections since the start or the last resetCounts().
+    /// Connection counts since startup or the last resetCounts().
     struct Counts {
-        std::uint64_t refused = 0;      ///< beyond maxClientCnxns, or beyond the open files of the process
-        std::uint64_t dropped = 0;      ///< the client closed the connection, or it broke
-        std::uint64_t sessionless = 0;  ///< no session was asked for in time
+        std::uint64_t refused = 0;      ///< over maxClientCnxns or the process's open file limit
+        std::uint64_t dropped = 0;      ///< closed by the client or broken
+        std::uint64_t sessionless = 0;  ///< timed out before requesting a session
     };
     const Counts& counts() const { return m_counts; }
     void resetCounts() { m_counts = {}; }
 
-    /// ReplicaConfig::turn of a server: work that takes about a millisecond.
+    /// The work budget per time slice for a real server, which takes about one millisecond.
     static constexpr std::size_t SliceBudget = std::size_t{128} * 1024;
 
 private:
     using Time = std::chrono::steady_clock::time_point;
     struct Link {
         StreamPtr stream;
-        Time lastActivity;  ///< when the client last sent something; before the first answer, when it connected
-        bool handshakeDone = false;  ///< the server has sent something, so the handshake is over
-        bool slow = false;           ///< the requests wait until the client has taken its answers
-        bool throttled = false;   ///< the requests wait, because earlier ones wait for the leader while isOverloaded()
-        bool needsSlice = false;  ///< the replica has requests that wait for a ClientSlice
-        bool awaitsDeferredWork =
-            false;                 ///< they wait for the chores before that; see node::Replica::awaitsDeferredWork()
-        bool ended = false;        ///< the client has closed the connection; its last requests are still carried out
-        bool queued = false;       ///< the connection is in m_resumed
-        std::string waiting = {};  ///< bytes that the replica gets later
-        std::size_t preHandshakeBytes = 0;  ///< number of bytes that came before the first answer
-        std::size_t unsent = 0;             ///< bytes of answers that waited for the client in the last round
-        std::size_t backlog = 0;            ///< share in m_backlog
-        std::size_t events = 0;             ///< bytes of events that came while `slow`
+        Time lastActivity;  ///< when the client last sent data, or when it connected if the handshake is incomplete
+        bool handshakeDone = false;  ///< the server has sent its first response
+        bool slow = false;           ///< throttled until the client has read its responses
+        /// The server is overloaded and this client's earlier requests are waiting for the leader.
+        bool throttled = false;
+        bool needsSlice = false;  ///< the replica has requests waiting for a ClientSlice
+        /// Those requests wait for deferred work first; see node::Replica::awaitsDeferredWork()
+        bool awaitsDeferredWork = false;
+        /// The client has closed the connection, but its remaining requests are still processed.
+        bool ended = false;
+        bool queued = false;                ///< the connection is in m_resumed
+        std::string waiting = {};           ///< input not yet passed to the replica
+        std::size_t preHandshakeBytes = 0;  ///< bytes received before the first response
+        std::size_t unsent = 0;             ///< unsent response bytes at the last periodic check
+        std::size_t backlog = 0;            ///< this connection's share of m_backlog
+        std::size_t events = 0;             ///< watch event bytes queued while `slow`
         std::string handshake = {};         ///< first bytes of a connection whose session is not known yet
-        bool isCut = false;                 ///< the client is cut off from this server: its requests wait
+        bool isCut = false;                 ///< the link to the client is cut, so its requests are held
         Time slowSince = {};                ///< when `slow` last became true
-        /// Moving mean of the time that the replica takes for an input. A newcomer waits behind known modest clients.
+        /// Moving average of the replica's processing time per input. A new client starts behind known light clients.
         std::chrono::nanoseconds averageCost = std::chrono::microseconds(64);
-        int sampleCount = 1;  ///< weight of `averageCost` against the next turn
+        int sampleCount = 1;  ///< weight of `averageCost` relative to the next sample
         bool held() const { return slow || throttled || needsSlice || isCut; }
-        /// Whether resume() has something to do for the client.
+        /// Returns true if resume() has work to do for this client.
         bool isDue() const {
             return !slow && !throttled && !isCut && !awaitsDeferredWork && (needsSlice || ended || !waiting.empty());
         }
     };
-    /// A fault between a client and this server, and the connections that it concerns. A connection that was given up
-    /// stays among them, because its end must not pass a cut.
+    /// A client fault and the connections it affects. Abandoned connections stay listed, so that their close does not
+    /// cross a cut link.
     struct Fault {
         control::SetClientFault command;
         std::vector<std::weak_ptr<Stream>> streams;
@@ -123,20 +125,20 @@ private:
     asio::steady_timer m_idleTimer;
     Time m_lastIdleCheck;
     asio::steady_timer m_resuming;
-    bool m_resumesSoon = false;                      ///< m_resuming runs
-    FairQueue m_resumed;                             ///< connections that are due; work is time in ns
-    std::chrono::steady_clock::duration m_worked{};  ///< time that the replica has taken for clients since flush()
-    std::size_t m_backlog = 0;  ///< bytes of answers that clients have not taken, as of the last answer to each
-    std::deque<std::weak_ptr<Stream>> m_closing;  ///< connections that close once the client has taken the rest
-    std::size_t m_closingBacklog = 0;             ///< bytes that they have still to send, or more
+    bool m_resumesSoon = false;                      ///< m_resuming is running
+    FairQueue m_resumed;                             ///< connections that are ready; work is measured in nanoseconds
+    std::chrono::steady_clock::duration m_worked{};  ///< replica time spent on clients since flush()
+    std::size_t m_backlog = 0;                       ///< total unsent response bytes, as of each client's last response
+    std::deque<std::weak_ptr<Stream>> m_closing;     ///< connections that close once their remaining data is sent
+    std::size_t m_closingBacklog = 0;                ///< upper bound on their unsent bytes
     std::map<ConnectionId, Link> m_links;
     std::map<SessionId, Fault> m_faults;
     std::map<std::string, int> m_countByAddress;  ///< number of connections from each address
-    std::vector<StreamPtr> m_unflushed;           ///< streams to be written by flush(), even after close()
+    std::vector<StreamPtr> m_unflushed;           ///< streams that flush() must write, even after close()
     std::set<ConnectionId> m_throttled;
     std::uint32_t m_last = 0;
     Counts m_counts;
-    bool m_loggedRefusal = false;  ///< the log has a line about a refused connection in this Round
+    bool m_loggedRefusal = false;  ///< a refused connection has been logged in this interval
 };
 
 }  // namespace qs::host

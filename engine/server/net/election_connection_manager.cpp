@@ -14,9 +14,9 @@ namespace {
 constexpr std::size_t MaxUnidentified = 64;
 constexpr int MaxProbes = 5;
 constexpr std::chrono::milliseconds ProbeInterval{10};
-/// Age below which a connection is kept when the peer asks for a new one. If two servers dial each other at once, the
-/// request of the smaller sid arrives when the connection already exists. Replacing the connection would make that
-/// server ask again.
+/// A connection younger than this is kept when the peer requests a new one. If two servers dial each other
+/// simultaneously, the request from the lower sid arrives after the connection exists, and replacing it would trigger
+/// another request.
 constexpr std::chrono::milliseconds MinConnectionAge{100};
 
 }  // namespace
@@ -69,7 +69,7 @@ void ElectionConnectionManager::send(NodeId to, const zab::Notification& vote) {
     write(to, vote);
 }
 
-/// Keeps a vote until it can leave, in place of an older one.
+/// Queues a vote, replacing any older one.
 void ElectionConnectionManager::queueVote(NodeId to, const zab::Notification& vote) {
     std::optional<QueuedVote>& waiting = m_peers.at(to).waiting;
     if (waiting) reportDropped(*waiting, trace::DropReason::Superseded);
@@ -98,7 +98,7 @@ void ElectionConnectionManager::write(NodeId to, const zab::Notification& vote) 
     peer.last = vote;
 }
 
-/// The name of a connection: the larger sid, whose server has dialled, and the port at that server's end.
+/// Returns the name of a connection, made from the sid and port of the dialing server (the higher sid).
 control::LinkName ElectionConnectionManager::nameOf(NodeId peer, const Connection& stream) const {
     return peer > m_self ? control::LinkName::of(peer, stream.port())
                          : control::LinkName::of(m_self, stream.localPort());
@@ -110,7 +110,7 @@ void ElectionConnectionManager::dial(NodeId to) {
     peer.dialer = m_transport.dial(peer.at, [this, to](const ConnectionPtr& stream) { onDialed(to, stream); });
 }
 
-/// Also dials the peer if the link is no longer cut, so that a waiting vote can leave.
+/// Also dials the peer once the link is healed, so that a queued vote can be sent.
 void ElectionConnectionManager::applyFaults(NodeId peer) {
     const auto it = m_peers.find(peer);
     if (it == m_peers.end()) return;
@@ -134,7 +134,7 @@ void ElectionConnectionManager::onDialed(NodeId to, const ConnectionPtr& stream)
         m_callbacks.unreachable(to);
     }
     if (!stream) return;
-    if (m_self < to && peer.stream) return stream->close();  // the peer has dialled already
+    if (m_self < to && peer.stream) return stream->close();  // the peer has already connected
     stream->write(codec::encodeElectionHandshake({m_self.value, m_ownAddress}));
     if (m_self < to) stream->finish();  // the peer dials back, because the larger sid must dial
     if (m_self < to || !QS_MUTANT(GreetingWaits)) stream->flush();
@@ -170,8 +170,8 @@ void ElectionConnectionManager::onAccepted(const ConnectionPtr& stream) {
         [this, stream](const std::string&) { m_unidentified.remove(stream); });
 }
 
-/// Whether `peer` may connect. With reconfiguration enabled, a server outside the ensemble may connect, too, because it
-/// may be about to join. The function then stores the address from that server's greeting.
+/// Returns true if `peer` may connect. With reconfiguration enabled, non-members may connect too, because they may be
+/// about to join. Their address is taken from the handshake.
 bool ElectionConnectionManager::acceptsPeer(NodeId peer, const codec::ElectionHandshake& handshake) {
     if (!peer || peer == m_self) return false;
     if (m_members.find(peer)) return true;
@@ -210,9 +210,9 @@ void ElectionConnectionManager::drop(NodeId peer) {
     p.in.clear();
 }
 
-/// Dials the peer again after a connection has ended. A running peer then gets the last vote again, which may have been
-/// lost; the dial to a dead peer is refused, so that the peer is reported as unreachable. After connections on which
-/// the peer has sent no vote, it is dialled at most MaxProbes times in a row.
+/// Redials the peer after a connection closes. A running peer gets the last vote again in case it was lost. A dead peer
+/// refuses the connection and is reported as unreachable. If connections keep closing without a vote, the peer is
+/// redialed at most MaxProbes times in a row.
 void ElectionConnectionManager::onEnd(NodeId peer, const ConnectionPtr& stream) {
     if (m_peers.at(peer).stream != stream) return;
     const bool hasReceived = m_peers.at(peer).hasReceived;
@@ -222,8 +222,8 @@ void ElectionConnectionManager::onEnd(NodeId peer, const ConnectionPtr& stream) 
     dial(peer);
 }
 
-/// Dials the peer after a pause, unless Peer::probes is 0. A dying process loses its connections before its port, so a
-/// dial may succeed in between although the process is gone.
+/// Dials the peer after a delay, unless Peer::probes is 0. A dying process closes its connections before its listening
+/// port, so a dial can briefly still succeed.
 void ElectionConnectionManager::probeLater(NodeId peer) {
     Peer& p = m_peers.at(peer);
     if (p.probes == 0) return;
@@ -238,7 +238,7 @@ void ElectionConnectionManager::adoptConnection(NodeId peer, const ConnectionPtr
     Peer& p = m_peers.at(peer);
     p.stream = stream;
     p.since = m_transport.now();
-    const std::string rest(already);  // a copy: start() replaces the function that may own the bytes
+    const std::string rest(already);  // copied because start() replaces the callback that may own the bytes
     stream->start([this, peer, stream](std::string_view bytes) { onBytes(peer, stream, bytes); },
                   [this, peer, stream](const std::string&) { onEnd(peer, stream); });
     stream->hold(m_faults.isInboundCut(peer));

@@ -1,5 +1,5 @@
-// Connections of the election port: one for each pair of servers, dialled by the server with the larger sid. Of the
-// votes that wait for a peer, only the newest is kept.
+// Manages the election connections. Each pair of servers has one, opened by the server with the higher sid. Only the
+// newest pending vote is kept for each peer.
 // Source: ZooKeeper 3.8 QuorumCnxManager; zookeeper-protocol.md 4.1.
 #pragma once
 
@@ -24,43 +24,42 @@ public:
         std::function<void(NodeId peer)> unreachable;
         /// Votes between this server and `peer` use the connection `link` from now on.
         std::function<void(NodeId peer, control::LinkName link)> connected;
-        /// A vote leaves, or `waits` until it can. Returns an id for released() and dropped(); 0: votes are not
-        /// recorded.
+        /// A vote is sent, or queued if `queued` is true. Returns an ID for released() and dropped(), or 0 if votes are
+        /// not recorded.
         std::function<std::uint64_t(NodeId to, const zab::Notification&, bool queued)> sent;
-        std::function<void(std::uint64_t vote)> released;  ///< a vote that waited leaves
-        /// A vote that waited counts as lost: a newer one replaced it, or the peer does not listen. If the peer listens
-        /// later, the vote that it gets is reported as a new one.
+        std::function<void(std::uint64_t vote)> released;  ///< a queued vote is sent
+        /// A queued vote is dropped because it was superseded or the peer is down. If the peer comes up later, the vote
+        /// it receives is reported as a new one.
         std::function<void(std::uint64_t vote, trace::DropReason reason)> dropped;
     };
 
     ElectionConnectionManager(Transport& transport, const config::ZooConfig& config, const wire::SenderInfo& sender,
                               const Members& members, const LinkFaults& faults, Callbacks callbacks);
-    /// Listens at this server's own election address. Returns the system's error message; empty: success.
+    /// Listens on this server's election address. Returns an error message, or an empty string on success.
     std::string listen();
-    /// Takes the peers' addresses from Members again, and lets votes that are sent again name `active`. To be called
-    /// when the configuration has changed.
+    /// Reloads the peer addresses from Members and sets the configuration in resent votes to `active`. Call this after
+    /// a configuration change.
     void updateEnsemble(const zab::EnsemblePtr& active);
     /// Sends a vote, and dials the peer first if there is no connection.
     void send(NodeId to, const zab::Notification& vote);
-    /// Applies the simulated faults of the link to `peer`. To be called when they have changed.
+    /// Applies the simulated faults for the link to `peer`. Call this when they change.
     void applyFaults(NodeId peer);
 
 private:
     struct QueuedVote {
         zab::Notification vote;
-        std::uint64_t traceId =
-            0;  ///< id from Callbacks::sent; 0: none, so Callbacks::sent is called when the vote leaves
+        std::uint64_t traceId = 0;  ///< ID from Callbacks::sent; if 0, that callback runs when the vote is sent
     };
     struct Peer {
         config::HostPort at;
         ConnectionPtr stream;
-        std::chrono::microseconds since{};  ///< Transport::now() when votes began to use `stream`
+        std::chrono::microseconds since{};  ///< when `stream` came into use, by Transport::now()
         Transport::Pending dialer;
         std::string in;
-        std::optional<QueuedVote> waiting;      ///< the newest vote that has not left yet
-        std::optional<zab::Notification> last;  ///< the last vote that left; sent again on a new connection
+        std::optional<QueuedVote> waiting;      ///< the newest unsent vote
+        std::optional<zab::Notification> last;  ///< the last vote sent; resent on a new connection
         bool hasReceived = false;               ///< a notification has arrived on `stream`
-        int probes = 0;                         ///< number of dials that probeLater() may still make
+        int probes = 0;                         ///< remaining attempts for probeLater()
         Transport::Pending pause;
     };
 
@@ -89,8 +88,8 @@ private:
     NodeId m_self;
     Callbacks m_callbacks;
     std::map<NodeId, Peer> m_peers;
-    std::list<ConnectionPtr> m_unidentified;  ///< accepted connections without a greeting; oldest first
-    std::string m_ownAddress;                 ///< this server's election address in its greeting
+    std::list<ConnectionPtr> m_unidentified;  ///< accepted connections that have not sent a handshake, oldest first
+    std::string m_ownAddress;                 ///< the election address sent in this server's handshake
 };
 
 }  // namespace qs::host

@@ -1,4 +1,4 @@
-// Simulated faults of the links between a server and its peers, as its supervisor has ordered them.
+// The simulated faults on a server's peer links, as set by its supervisor.
 #pragma once
 
 #include <chrono>
@@ -23,11 +23,12 @@ public:
         m_delays[command.peer] = std::chrono::microseconds(command.delay.us);
     }
 
-    /// Whether everything that `peer` sends is held back.
+    /// Returns true if all data from `peer` is held back.
     bool isInboundCut(NodeId peer) const { return m_in.contains(peer); }
-    /// Whether no new connection with `peer` can form. On an existing connection each direction is cut separately.
+    /// Returns true if no new connection to `peer` can be established. On an existing connection, each direction is cut
+    /// separately.
     bool blocksDialing(NodeId peer) const { return m_in.contains(peer) || m_out.contains(peer); }
-    /// The delay of everything that `peer` sends.
+    /// Returns the delay applied to data from `peer`.
     std::chrono::microseconds delayFrom(NodeId peer) const {
         const auto it = m_delays.find(peer);
         return it == m_delays.end() ? std::chrono::microseconds{} : it->second;

@@ -1,4 +1,4 @@
-// The addresses of the ensemble's servers, from the configuration in force and the proposed one.
+// The addresses of the servers in the active and proposed configurations.
 #pragma once
 
 #include <map>
@@ -9,7 +9,7 @@ namespace qs::host {
 
 class Members {
 public:
-    /// `self`: this server. Its line is kept when a later configuration has none for it.
+    /// `self` is this server. Its entry is kept even if a later configuration removes it.
     Members(NodeId self, const config::ServerList& list) : m_self(self), m_servers(list.servers) {}
 
     void update(const config::ServerList& active, const config::ServerList* proposed) {
@@ -20,12 +20,12 @@ public:
     }
 
     const std::map<NodeId, config::ServerLine>& all() const { return m_servers; }
-    /// The line of `server`; null: neither configuration has one.
+    /// Returns the entry for `server`, or null if it is in neither configuration.
     const config::ServerLine* find(NodeId server) const {
         const auto it = m_servers.find(server);
         return it == m_servers.end() ? nullptr : &it->second;
     }
-    /// The line of this server. Requires: it belongs to an ensemble.
+    /// Returns this server's entry. The server must belong to an ensemble.
     const config::ServerLine& own() const { return m_servers.at(m_self); }
 
 private:

@@ -10,9 +10,9 @@ namespace qs::host {
 
 namespace {
 
-constexpr std::chrono::milliseconds LeaderListenGrace{80};  ///< time that an elected leader gets to begin listening
+constexpr std::chrono::milliseconds LeaderListenGrace{80};  ///< time allowed for a new leader to start listening
 constexpr std::size_t MaxLinks = 256;
-/// Limit for the bytes by which a learner falls behind once it is up to date. Beyond it, it synchronizes anew.
+/// Maximum number of bytes that an up-to-date learner may lag. Beyond this, it must resynchronize.
 constexpr std::size_t MaxLagBytes = std::size_t{256} << 20U;
 
 void warnAbout(const Stream& stream, std::string_view text) {
@@ -37,7 +37,7 @@ std::string QuorumConnectionManager::resolveOwnAddress() {
     const auto at = resolve(m_loop, m_members.own().quorum, m_config.listenOnAllAddresses);
     if (!at) return at.error().message();
     m_own = *at;
-    m_listener.reset();  // a leader opens it again, at the new address
+    m_listener.reset();  // a leader reopens it at the new address
     return {};
 }
 
@@ -112,8 +112,8 @@ void QuorumConnectionManager::onAccepted(const StreamPtr& stream) {
     begin(connection);
 }
 
-/// Closes accepted connections whose learner has not sent its id within initLimit. If there is no room for another
-/// connection, also closes the oldest one without an id.
+/// Closes accepted connections that have not sent a server ID within initLimit. At the connection limit, also closes
+/// the oldest unidentified one.
 void QuorumConnectionManager::dropUnidentified() {
     const auto maxWait = std::chrono::microseconds(m_config.tick.us * m_config.initLimit);
     const auto now = std::chrono::steady_clock::now();
@@ -193,8 +193,8 @@ bool QuorumConnectionManager::resume() {
     return !m_paused.empty() && !m_timeSlicer.acceptsInput();
 }
 
-/// Whether the learner has a connection on which it was heard within the last tick. A learner that connects again has
-/// closed the old one, or has died. Without this rule anybody could end a follower's connection by using its id.
+/// Returns true if the learner has a connection that received data within the last tick. A learner that reconnects has
+/// either closed its old connection or died. Without this check, anyone could disconnect a follower by claiming its ID.
 bool QuorumConnectionManager::hasLiveConnection(NodeId learner) const {
     const auto since = std::chrono::steady_clock::now() - std::chrono::microseconds(m_config.tick.us);
     return std::ranges::any_of(m_links, [&](const auto& each) {
@@ -203,7 +203,7 @@ bool QuorumConnectionManager::hasLiveConnection(NodeId learner) const {
     });
 }
 
-/// Admits the learners that wait and no longer have a live rival, and looks again later if others still wait.
+/// Admits the waiting learners that no longer have another live connection, and schedules a retry for the rest.
 void QuorumConnectionManager::admitWaitingLearners() {
     std::vector<std::uint32_t> waiting;
     for (const auto& [connection, link] : m_links)
@@ -279,8 +279,8 @@ void QuorumConnectionManager::send(std::uint32_t connection, const zab::QuorumPa
         [this, connection] { asio::post(m_loop, [this, connection] { sendNextSnapshotChunk(connection); }); });
 }
 
-/// Sends the next piece of a snapshot, and after the last one the packets behind it. Runs whenever the system has taken
-/// the piece before, so that a snapshot takes little memory and nobody waits for all of it.
+/// Sends the next chunk of a snapshot, and after the last chunk, the packets queued behind it. Runs whenever the kernel
+/// has accepted the previous chunk, so a snapshot uses little memory and does not block the event loop.
 void QuorumConnectionManager::sendNextSnapshotChunk(std::uint32_t connection) {
     const auto it = m_links.find(connection);
     if (it == m_links.end() || !it->second.snapshot) return;

@@ -1,5 +1,5 @@
-// Connections between a leader and its learners. Converts between bytes and packets, and assigns an accepted connection
-// to a learner by its first packet. Source: ZooKeeper 3.8 LearnerHandler, Learner; zookeeper-protocol.md 3.
+// Manages the connections between a leader and its learners. It encodes and decodes packets, and identifies a learner
+// by its first packet. Source: ZooKeeper 3.8 LearnerHandler, Learner; zookeeper-protocol.md 3.
 #pragma once
 
 #include <algorithm>
@@ -31,26 +31,27 @@ public:
 
     QuorumConnectionManager(asio::io_context& loop, const config::ZooConfig& config, const wire::SenderInfo& sender,
                             const Members& members, const LinkFaults& faults, TimeSlicer& timeSlicer, OnInput onInput);
-    /// Resolves this server's own quorum address, which can block on a name server. Closes the quorum port if it is
-    /// open; setListening() then opens it at the new address. Returns the system's error message; empty: success.
+    /// Resolves this server's quorum address, which may block on DNS. Closes the quorum port so that setListening()
+    /// reopens it at the new address. Returns an error message, or an empty string on success.
     std::string resolveOwnAddress();
-    /// Opens or closes the quorum port. Requires: resolveOwnAddress() has succeeded. Returns the system's error
-    /// message; empty: success.
+    /// Opens or closes the quorum port. resolveOwnAddress() must have succeeded. Returns an error message, or an empty
+    /// string on success.
     std::string setListening(bool on);
     void dial(NodeId peer);
     void cancelDial(NodeId peer);
     void close(std::uint32_t connection);
-    /// Gathers the packet until flush().
+    /// Buffers the packet until flush().
     void send(std::uint32_t connection, const zab::QuorumPacket& packet);
-    /// Also breaks the connections of learners that have fallen too far behind.
+    /// Sends the buffered packets and disconnects learners that have fallen too far behind.
     void flush();
-    /// Goes on with the packets for which the last turn had no time. Returns whether some wait for another one.
+    /// Processes packets left over from the last time slice. Returns true if some need another slice.
     bool resume();
-    /// Applies the simulated faults of the link to `peer`. To be called when they have changed.
+    /// Applies the simulated faults for the link to `peer`. Call this when they change.
     void applyFaults(NodeId peer);
-    /// Breaks all connections with `peer`.
+    /// Resets all connections to `peer`.
     void reset(NodeId peer);
-    /// The name of a connection in the trace; nullopt: it does not exist, or its learner has not sent its id yet.
+    /// Returns a connection's name in the trace, or nullopt if it does not exist or its learner has not sent its ID
+    /// yet.
     std::optional<control::LinkName> nameOf(std::uint32_t connection) const;
 
 private:
@@ -60,13 +61,14 @@ private:
         bool fromLeader = false;  ///< the other end is the leader
         wire::QuorumPacketDecoder packets;
         std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
-        std::chrono::steady_clock::time_point lastReceived = since;  ///< time of the last bytes
-        /// The introduction of a learner that waits, because another connection of the same learner lives.
+        std::chrono::steady_clock::time_point lastReceived = since;
+        /// The learner's first packet, held while the same learner has another live connection.
         std::optional<zab::QuorumPacket> firstPacket = {};
-        std::unique_ptr<codec::SnapshotStream> snapshot = {};  ///< the rest of a snapshot on its way; null: none is
-        std::vector<std::string> afterSnapshot = {};           ///< packets that leave after the snapshot, in pieces
-        std::size_t maxUnsent = SIZE_MAX;  ///< limit in bytes; initLimit bounds a learner that is not up to date
-        bool isPaused = false;             ///< `packets` may hold some that wait for a turn, and nothing is read
+        std::unique_ptr<codec::SnapshotStream> snapshot = {};  ///< the rest of the snapshot being sent, or null
+        std::vector<std::string> afterSnapshot = {};           ///< packets to send after the snapshot, in chunks
+        /// In bytes; a learner that is still syncing is bounded by initLimit instead.
+        std::size_t maxUnsent = SIZE_MAX;
+        bool isPaused = false;  ///< reading is paused, and `packets` may be waiting for a time slice
     };
 
     void onDialed(NodeId peer, const StreamPtr& stream);
@@ -81,7 +83,7 @@ private:
     void admit(std::uint32_t connection, zab::QuorumPacket firstPacket);
     void onEnd(std::uint32_t connection);
     void sendNextSnapshotChunk(std::uint32_t connection);
-    /// Limit for the data of a packet in bytes: ZooKeeper's limit, which is twice jute.maxbuffer, or more.
+    /// Returns the maximum packet payload in bytes. It is at least ZooKeeper's limit of twice jute.maxbuffer.
     std::size_t maxPacketBytes() const { return m_config.maxBuffer + std::max(m_config.maxBuffer, MinExtraBytes); }
 
     static constexpr std::size_t MinExtraBytes = 1U << 20U;
@@ -96,14 +98,14 @@ private:
     asio::ip::tcp::endpoint m_own;
     std::unique_ptr<Listener> m_listener;
     std::map<NodeId, std::unique_ptr<Dialer>> m_dialers;
-    std::set<NodeId> m_parked;  ///< peers to dial as soon as the link to them is no longer cut
+    std::set<NodeId> m_parked;  ///< peers to dial once their link is healed
     std::map<std::uint32_t, Link> m_links;
-    std::vector<StreamPtr> m_unflushed;  ///< streams to be written by flush(), even after close()
-    std::deque<std::uint32_t> m_paused;  ///< connections that wait for a turn, the next one first
-    tree::TxnPtr m_proposed;  ///< transaction of the last PROPOSAL, which goes to each follower; null after flush()
-    std::string m_proposal;   ///< that packet in bytes
+    std::vector<StreamPtr> m_unflushed;  ///< streams that flush() must write, even after close()
+    std::deque<std::uint32_t> m_paused;  ///< connections waiting for a time slice, in order
+    tree::TxnPtr m_proposed;  ///< transaction of the last PROPOSAL, cached for all followers; null after flush()
+    std::string m_proposal;   ///< the encoded form of that PROPOSAL
     std::uint32_t m_last = 0;
-    asio::steady_timer m_admitTimer;  ///< runs while the introduction of a learner waits
+    asio::steady_timer m_admitTimer;  ///< runs while a learner is waiting to be admitted
 };
 
 }  // namespace qs::host

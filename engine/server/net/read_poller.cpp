@@ -11,7 +11,7 @@ namespace qs::host {
 
 namespace {
 
-constexpr std::size_t MaxEventsPerRound = 128;  ///< most connections served in one round
+constexpr std::size_t MaxEventsPerRound = 128;
 
 asio::io_context& ioContext(asio::execution_context& loop) {
     return static_cast<asio::io_context&>(loop);
@@ -75,8 +75,8 @@ void ReadPoller::serve() {
     const int count = ::epoll_wait(m_set.native_handle(), events.data(), static_cast<int>(events.size()), 0);
     m_serving = true;
     for (int i = 0; i < count; ++i) {
-        // An earlier reader of this round may have removed this one. If a new connection has got the same descriptor,
-        // its reader is called, and may find nothing to read.
+        // An earlier reader in this round may have removed this one. If a new connection has reused the descriptor, its
+        // reader is called and may find nothing to read.
         const auto at = static_cast<std::size_t>(events.at(static_cast<std::size_t>(i)).data.fd);
         if (const std::shared_ptr<Reader> reader = m_readers[at]) reader->onReadable();
     }

@@ -1,5 +1,5 @@
-// Tells which connections of an event loop have something to read. It has an epoll set of its own, with which each
-// connection is registered once; Asio would register it again before every wait.
+// Polls an event loop's connections for readability. It uses its own epoll set and registers each connection once,
+// whereas Asio would register it again before every wait.
 #pragma once
 
 #include <asio/any_io_executor.hpp>
@@ -16,8 +16,8 @@ public:
     class Reader {
     public:
         virtual ~Reader() = default;
-        /// Called once in every round in which there are bytes or the end of the stream to read. A round is one call of
-        /// epoll_wait() and of the readers that it names.
+        /// Called once per round while data or end of stream is available. A round is one epoll_wait() call plus the
+        /// callbacks for its results.
         virtual void onReadable() = 0;
     };
 
@@ -25,9 +25,9 @@ public:
     static ReadPoller& of(const asio::any_io_executor& loop);
     explicit ReadPoller(asio::execution_context& loop);
 
-    /// Begins to watch `descriptor`, and keeps `reader` alive until remove(). Returns false if the system refuses.
+    /// Starts watching `descriptor` and keeps `reader` alive until remove(). Returns false on failure.
     bool add(int descriptor, std::shared_ptr<Reader> reader);
-    /// Ends the watch. Must be called before the descriptor is closed.
+    /// Stops watching `descriptor`. Must be called before it is closed.
     void remove(int descriptor);
     /// Calls `f` once all readers of the current round have been called. If no round is in progress, returns false and
     /// never calls `f`.

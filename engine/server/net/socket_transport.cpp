@@ -23,7 +23,7 @@ Transport::Pending SocketTransport::dial(const config::HostPort& to, OnConnectio
 
 Transport::Pending SocketTransport::after(std::chrono::milliseconds pause, std::function<void()> then) {
     auto timer = std::make_shared<asio::steady_timer>(m_loop, pause);
-    // A timer that has run out may be destroyed before its handler runs, and the handler then gets no error.
+    // An expired timer may be destroyed before its handler runs, in which case the handler gets no error.
     timer->async_wait([then = std::move(then), waits = std::weak_ptr(timer)](const asio::error_code& error) {
         if (!error && !waits.expired()) then();
     });

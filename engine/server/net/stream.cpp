@@ -22,13 +22,12 @@ using asio::ip::tcp;
 namespace {
 
 constexpr std::size_t MaxRetainedBytes = std::size_t{64} << 10U;
-constexpr std::chrono::seconds LingerTimeout{5};  ///< after finish(), time for the other end to accept more bytes
-constexpr std::chrono::milliseconds AcceptRetryDelay{
-    50};  ///< pause after a failed accept, for example for lack of descriptors
+constexpr std::chrono::seconds LingerTimeout{5};  ///< time allowed after finish() for the peer to accept more data
+constexpr std::chrono::milliseconds AcceptRetryDelay{50};  ///< for example after running out of file descriptors
 constexpr std::size_t ReadBytes = std::size_t{64} * 1024;
 
-/// An address as ZooKeeper writes it, also in `ip` identities. An IPv4 address that came over an IPv6 socket is written
-/// as IPv4, an IPv6 address with all its groups.
+/// Formats an address as ZooKeeper does, including in `ip` identities. IPv4-mapped addresses are written as IPv4, and
+/// IPv6 addresses are not abbreviated.
 std::string formatAddress(const asio::ip::address& address) {
     if (address.is_v4()) return address.to_string();
     const asio::ip::address_v6 v6 = address.to_v6();
@@ -41,7 +40,7 @@ std::string formatAddress(const asio::ip::address& address) {
     return v6.scope_id() == 0 ? out : fmt::format("{}%{}", out, v6.scope_id());
 }
 
-/// Empties a buffer. The memory of a large one is given back: there may be thousands of connections.
+/// Clears a buffer and frees its memory if it is large, since there may be thousands of connections.
 void clearBuffer(std::string& buffer) {
     buffer.clear();
     if (buffer.capacity() > MaxRetainedBytes) buffer.shrink_to_fit();
@@ -80,7 +79,7 @@ void Stream::stopReading() {
     if (std::exchange(m_reading, false)) m_poller.remove(m_socket.native_handle());
 }
 
-/// Reads into a buffer that all connections share, so that a silent connection needs none of its own.
+/// Reads into a buffer shared by all connections, so idle connections need no buffer of their own.
 void Stream::onReadable() {
     thread_local std::vector<char> buffer(ReadBytes);
     asio::error_code error;
@@ -93,7 +92,7 @@ void Stream::onReadable() {
 }
 
 void Stream::deliver(std::string_view bytes) {
-    const OnBytes onBytes = m_onBytes;  // a copy: the call may replace m_onBytes
+    const OnBytes onBytes = m_onBytes;  // copied because the call may replace m_onBytes
     onBytes(bytes);
 }
 
@@ -108,7 +107,7 @@ bool Stream::setDelay(std::unique_ptr<Delay>& delay, std::chrono::microseconds b
 
 void Stream::delay(std::chrono::microseconds by) {
     if (!setDelay(m_delay, by)) return;
-    // The caller may be going through its connections, which these bytes may end.
+    // Deferred, because the caller may be iterating over connections that this data could close.
     asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->deliverDelayed(); });
 }
 
@@ -117,7 +116,7 @@ void Stream::queueDelayed(std::string bytes, std::string reason) {
     if (m_delay->late.size() == 1) deliverDelayed();
 }
 
-/// Hands out the delayed bytes that are due, in their order.
+/// Delivers the delayed data that is due, in order.
 void Stream::deliverDelayed() {
     std::deque<DelayedData>& late = m_delay->late;
     while (!late.empty() && !m_held && !m_cut && !m_closed && !m_finishing) {
@@ -140,7 +139,7 @@ void Stream::delayWriting(std::chrono::microseconds by) {
     asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->releaseDelayed(); });
 }
 
-/// Writes the delayed bytes that are due, in their order.
+/// Writes the delayed data that is due, in order.
 void Stream::releaseDelayed() {
     while (!m_closed && !m_writeDelay->late.empty()) {
         auto& [due, bytes, reason] = m_writeDelay->late.front();
@@ -161,7 +160,7 @@ void Stream::releaseDelayed() {
 void Stream::cut(bool on) {
     if (m_closed || std::exchange(m_cut, on) == on) return;
     if (on) return stopReading();
-    // The caller may be going through its connections, which these bytes may end.
+    // Deferred, because the caller may be iterating over connections that this data could close.
     asio::post(m_socket.get_executor(), [self = shared_from_this()] {
         if (self->m_delay) self->deliverDelayed();
         self->send();
@@ -170,8 +169,8 @@ void Stream::cut(bool on) {
 }
 
 void Stream::flush() {
-    // A large buffer is given back after each flush. It would grow anew in steps, each of which copies it. The
-    // guess is modest, because one event may be written to thousands of connections at once.
+    // A large buffer is freed after each flush, and regrowing it would copy it repeatedly. The estimate is kept small,
+    // because one event may be written to thousands of connections at once.
     m_expected =
         m_buffered.size() > MaxRetainedBytes / 2 ? std::min(m_buffered.size() * 5 / 4, 2 * MaxRetainedBytes) : 0;
     if (m_writeDelay && m_writeDelay->isActive()) {
@@ -185,7 +184,7 @@ void Stream::flush() {
     send();
 }
 
-/// Moves the bytes behind those that wait to be written, and leaves `bytes` empty.
+/// Moves `bytes` to the end of the write queue and leaves it empty.
 void Stream::release(std::string& bytes) {
     if (m_released.size() > ChunkBytes) {
         m_chunkedBytes += m_released.size();
@@ -238,7 +237,7 @@ void Stream::onWritten(const asio::error_code& error, std::size_t count) {
 void Stream::hold(bool on) {
     if (std::exchange(m_held, on) == on) return;
     if (on) return stopReading();
-    // The caller may be going through its connections, which these bytes may end.
+    // Deferred, because the caller may be iterating over connections that buffered data could close.
     if (m_delay) asio::post(m_socket.get_executor(), [self = shared_from_this()] { self->deliverDelayed(); });
     startReading();
 }
@@ -251,7 +250,7 @@ void Stream::end(const std::string& reason) {
 
 void Stream::close() {
     if (std::exchange(m_closed, true)) return;
-    const StreamPtr self = shared_from_this();  // the functions dropped below may own this stream
+    const StreamPtr self = shared_from_this();  // the callbacks released below may own this stream
     stopReading();
     asio::error_code ignored;
     m_closeTimer.cancel();
@@ -276,8 +275,8 @@ void Stream::finish() {
     send();
 }
 
-/// Tells the other end that no more comes, and reads until it closes. Bytes left unread in close() would reset the
-/// connection, and with it the last answers on their way.
+/// Shuts down the write side and reads until the peer closes. Closing with unread data would reset the connection and
+/// lose the last responses in flight.
 void Stream::endWriting() {
     if (m_shut) return;
     if (unackedBytes() == 0) return close();
@@ -289,14 +288,14 @@ void Stream::endWriting() {
     startReading();
 }
 
-/// Number of bytes that the other end's system has not accepted yet.
+/// Returns the number of bytes that the peer has not acknowledged yet.
 std::size_t Stream::unackedBytes() {
     int inSystem = 0;
     if (::ioctl(m_socket.native_handle(), TIOCOUTQ, &inSystem) != 0) inSystem = 0;
     return unsent() + static_cast<std::size_t>(inSystem);
 }
 
-/// Closes the connection unless the other end accepts some of the last bytes within LingerTimeout.
+/// Closes the connection unless the peer accepts more data within LingerTimeout.
 void Stream::awaitEnd() {
     m_closeTimer.expires_after(LingerTimeout);
     m_closeTimer.async_wait([self = shared_from_this(), before = unackedBytes()](const asio::error_code& error) {
@@ -393,7 +392,7 @@ std::string Listener::open(asio::io_context& loop, const tcp::endpoint& where, c
     auto made = at(loop, where, onAccept);
     asio::error_code ignored;
     const tcp::endpoint before = out ? out->m_state->acceptor.local_endpoint(ignored) : tcp::endpoint();
-    if (!made && out && before.port() == where.port()) {  // one of the addresses may include the other
+    if (!made && out && before.port() == where.port()) {  // the two addresses may overlap
         out.reset();
         made = at(loop, where, onAccept);
         if (!made) {
@@ -449,7 +448,7 @@ struct Dialer::State : std::enable_shared_from_this<Dialer::State> {
         cancel();
         if (f) f(connected ? std::make_shared<Stream>(std::move(socket)) : nullptr);
     }
-    /// Cancels all that is in progress. A connected socket stays open.
+    /// Cancels all pending operations. A connected socket stays open.
     void cancel() {
         timeoutTimer.cancel();
         pause.cancel();
@@ -460,7 +459,7 @@ struct Dialer::State : std::enable_shared_from_this<Dialer::State> {
     tcp::resolver resolver;
     tcp::socket socket;
     asio::steady_timer timeoutTimer;
-    asio::steady_timer pause;  ///< pause between two attempts
+    asio::steady_timer pause;  ///< delay between attempts
     std::chrono::steady_clock::time_point tryUntil;
     OnDone onDone;
 };

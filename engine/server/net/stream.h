@@ -19,7 +19,7 @@ namespace qs::host {
 
 class Stream final : public Connection, public ReadPoller::Reader, public std::enable_shared_from_this<Stream> {
 public:
-    /// Size in bytes above which a buffer does not grow for bytes that must wait: growing copies it.
+    /// Maximum size of a send buffer chunk in bytes. Larger buffers are not grown, because growing copies them.
     static constexpr std::size_t ChunkBytes = std::size_t{1} << 20U;
 
     explicit Stream(asio::ip::tcp::socket socket);
@@ -30,7 +30,7 @@ public:
         if (m_buffered.empty()) m_buffered.reserve(m_expected);
         m_buffered += bytes;
     }
-    /// The same as write(), but does not copy many bytes if no others are gathered.
+    /// Like write(), but avoids copying a large buffer if nothing else is buffered.
     void writeOwned(std::string&& bytes) {
         constexpr std::size_t MinMoveBytes = std::size_t{64} * 1024;
         if (m_buffered.empty() && bytes.size() > MinMoveBytes) {
@@ -47,19 +47,17 @@ public:
     }
     void hold(bool on) override;
     void delay(std::chrono::microseconds by) override;
-    /// Hands out the bytes of the present call again, after the delay. Requires: there is a delay, and nothing waits
-    /// for it.
+    /// Redelivers the bytes of the current callback after the delay. A delay must be set, with nothing queued for it.
     void putBack(std::string_view bytes) { queueDelayed(std::string(bytes), {}); }
-    /// The same as delay() for what is written: flushed bytes leave after `by`.
+    /// Like delay(), but for outgoing data. Flushed bytes are sent after `by`.
     void delayWriting(std::chrono::microseconds by);
-    /// While `on`, nothing is read and nothing leaves, not even the end of the connection after finish(). Calls no
-    /// callback itself.
+    /// While `on` is true, nothing is read or sent, not even the close after finish(). Does not invoke any callback.
     void cut(bool on);
     void close() override;
     void finish() override;
 
     const std::string& address() const override { return m_address; }
-    /// The number of the socket among the open files of this process.
+    /// Returns the socket's file descriptor.
     int descriptor() { return m_socket.native_handle(); }
     std::uint16_t port() const override { return m_port; }
     std::uint16_t localPort() const override { return m_localPort; }
@@ -89,28 +87,28 @@ private:
     std::uint16_t m_port = 0;
     std::uint16_t m_localPort = 0;
     std::string m_buffered;
-    std::size_t m_expected = 0;       ///< bytes that the next flush() may have, judging by the last one
-    std::string m_released;           ///< the last flushed bytes, to be written after m_chunks
-    std::list<std::string> m_chunks;  ///< earlier flushed bytes, to be written after m_inFlight
-    std::size_t m_chunkedBytes = 0;   ///< number of bytes in m_chunks
-    std::string m_inFlight;           ///< bytes that are being written; empty: none
-    std::size_t m_written = 0;        ///< bytes of m_inFlight that the system has taken
+    std::size_t m_expected = 0;       ///< expected size of the next flush(), based on the last one
+    std::string m_released;           ///< the most recently flushed bytes, written after m_chunks
+    std::list<std::string> m_chunks;  ///< earlier flushed bytes, written after m_inFlight
+    std::size_t m_chunkedBytes = 0;   ///< total size of m_chunks
+    std::string m_inFlight;           ///< bytes currently being written
+    std::size_t m_written = 0;        ///< bytes of m_inFlight accepted by the kernel
     OnBytes m_onBytes;
     OnEnd m_onEnd;
     std::function<void()> m_onWritten;
     struct DelayedData {
         std::chrono::steady_clock::time_point due;
-        std::string bytes;  ///< bytes to hand out; empty: the connection ended, for the reason `why`
+        std::string bytes;  ///< data to deliver; if empty, the connection ended because of `reason`
         std::string reason;
     };
     struct Delay {
         asio::steady_timer timer;
         std::chrono::microseconds by{};
         std::deque<DelayedData> late = {};
-        std::size_t size = 0;  ///< number of bytes in `late`; only m_writeDelay counts them
+        std::size_t size = 0;  ///< total bytes in `late`; tracked only for m_writeDelay
         bool isActive() const { return by.count() > 0 || !late.empty(); }
     };
-    /// Sets a delay, and creates it if needed. Returns true if it became shorter, so that bytes may be due.
+    /// Sets a delay, creating it if necessary. Returns true if it became shorter, in which case data may be due.
     bool setDelay(std::unique_ptr<Delay>& delay, std::chrono::microseconds by);
 
     std::unique_ptr<Delay> m_delay;       ///< for received bytes; null if they were never delayed
@@ -119,7 +117,7 @@ private:
     bool m_held = false;
     bool m_cut = false;
     bool m_finishing = false;
-    bool m_shut = false;  ///< everything is written after finish(), and the other end knows that no more comes
+    bool m_shut = false;  ///< all data has been written after finish(), and the write side is shut down
     bool m_closed = false;
 };
 using StreamPtr = std::shared_ptr<Stream>;
@@ -127,19 +125,19 @@ using StreamPtr = std::shared_ptr<Stream>;
 /// Flushes all streams, including any that are added meanwhile, and empties the vector.
 void flushAll(std::vector<StreamPtr>& streams);
 
-/// The endpoint that Java takes of those that a name stands for: the first one of IPv4, if there is one.
+/// Returns the resolved endpoint that Java would use: the first IPv4 address, if there is one.
 asio::ip::tcp::endpoint preferredEndpoint(const asio::ip::tcp::resolver::results_type& found);
-/// The endpoint at which a server listens: the address `at`, or every local address with the same port if `anyAddress`.
-/// Blocks on the resolver.
+/// Resolves the listen address `at`. If `anyAddress` is true, returns the wildcard address with the same port. Blocks
+/// on the resolver.
 Result<asio::ip::tcp::endpoint> resolve(asio::io_context& loop, const config::HostPort& at, bool anyAddress);
 
-/// Accepts connections at one address until it is destroyed. An unspecified address, 0.0.0.0 or ::, stands for all IPv4
-/// and IPv6 addresses, as in ZooKeeper.
+/// Accepts connections on one address until it is destroyed. As in ZooKeeper, a wildcard address (0.0.0.0 or ::) covers
+/// both IPv4 and IPv6.
 class Listener {
 public:
     using OnAccept = std::function<void(StreamPtr)>;
-    /// Opens a listener and replaces `out` by it. Returns the system's error message; empty: success. After an error
-    /// `out` listens where it did before, or is null if that address cannot be opened again.
+    /// Opens a listener and stores it in `out`. Returns an error message, or an empty string on success. On failure,
+    /// `out` listens on its previous address, or is null if that cannot be reopened.
     static std::string open(asio::io_context& loop, const asio::ip::tcp::endpoint& where, const OnAccept& onAccept,
                             std::unique_ptr<Listener>& out);
     ~Listener();  // NOLINT(bugprone-exception-escape)
@@ -152,12 +150,12 @@ private:
     std::shared_ptr<State> m_state;
 };
 
-/// Longest time to wait for a connection to another server.
+/// Timeout for connecting to another server.
 inline constexpr std::chrono::milliseconds DialTimeout{5000};
 
-/// Resolves a host name and connects, within `patience`. On failure `onDone` gets null. A refused connection is tried
-/// again for the duration `again`, because the other server may be about to listen. Destroying the Dialer cancels the
-/// attempt without calling `onDone`; `onDone` may destroy the Dialer.
+/// Resolves a host name and connects within `timeout`. On failure, `onDone` receives null. A refused connection is
+/// retried for `retryFor`, because the other server may be about to listen. Destroying the Dialer cancels the attempt
+/// without calling `onDone`. `onDone` may destroy the Dialer.
 class Dialer {
 public:
     using OnDone = std::function<void(StreamPtr)>;

@@ -30,7 +30,7 @@ void TimeSlicer::endRound() {
     if (hasTime()) m_spent = {};
 }
 
-/// A timer fires only after the loop has asked the system for input, which a posted function need not wait for.
+/// Uses a timer because, unlike a posted function, it fires only after the event loop has polled for input.
 void TimeSlicer::schedule() {
     if (std::exchange(m_isScheduled, true)) return;
     m_timer.expires_after({});
@@ -47,7 +47,7 @@ void TimeSlicer::runSlice() {
     const Clock::time_point end = begin + (begin - m_roundBegin.value_or(begin));
     runTasks();
     while (m_roundBegin) {
-        m_callbacks.flush();  // sending is most of the work for events, so it counts for this turn
+        m_callbacks.flush();  // sending is most of the cost of watch events, so it counts toward this slice
         if (m_callbacks.now() >= end) break;
         runTasks();
     }

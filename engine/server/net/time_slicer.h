@@ -1,6 +1,5 @@
-// The turns of the work that does not come straight from a client: packets of other servers, reports of the disk, the
-// replica's chores. One client can cause seconds of it. Once it has taken a Slice, the rest waits until the event loop
-// has served the clients.
+// Time-slices background work: peer packets, disk completions and the replica's deferred work. One client can cause
+// seconds of such work, so after each TimeBudget it yields to the event loop to let clients be served.
 #pragma once
 
 #include <asio/steady_timer.hpp>
@@ -11,40 +10,40 @@
 
 namespace qs::host {
 
-/// Time for one kind of work in one round of the event loop.
+/// Time allowed for one kind of work per event loop iteration.
 inline constexpr std::chrono::milliseconds TimeBudget{2};
 
 class TimeSlicer {
 public:
-    /// Does work that waits, as far as the turn allows. Returns whether some is left.
+    /// Does as much pending work as the time slice allows. Returns true if work remains.
     using Work = std::function<bool()>;
 
     using Clock = std::chrono::steady_clock;
-    /// The functions through which the turns reach the server.
+    /// Callbacks into the server.
     struct Callbacks {
-        std::function<void()> serveClients;  ///< serves the waiting clients before a turn
-        std::function<void()> flush;         ///< sends the output so far
-        std::vector<Work> tasks;             ///< each is the first one in turn
+        std::function<void()> serveClients;  ///< runs before each time slice
+        std::function<void()> flush;         ///< sends the buffered output
+        std::vector<Work> tasks;             ///< run in rotating order
         std::function<Clock::time_point()> now = Clock::now;
     };
 
-    /// `maxHold`: see hold().
+    /// See hold() for `maxHold`.
     TimeSlicer(asio::io_context& loop, Clock::duration maxHold, Callbacks callbacks);
 
     bool hasTime() const { return m_spent <= TimeBudget; }
-    /// Whether packets and reports of the disk may be passed on now.
+    /// Returns true if peer packets and disk completions may be processed now.
     bool acceptsInput() const { return hasTime() && !m_isHeld; }
-    /// While `on`, they wait for the chores (node::Replica::isPreparingCommit()). After `maxHold` they pass although
-    /// it is still on.
+    /// While `on` is true, peer packets and disk completions wait for deferred work
+    /// (node::Replica::isPreparingCommit()), but for no longer than `maxHold`.
     void hold(bool on);
-    /// While `on`, a turn lasts as long as the round before it, so that busy clients at most double the time of the
-    /// work.
+    /// While `on` is true, a time slice lasts as long as the preceding event loop iteration, so busy clients at most
+    /// double the time that the work takes.
     void setUrgent(bool on);
-    /// Counts time against the turn.
+    /// Charges `time` to the current time slice.
     void spend(Clock::duration time);
-    /// Ends the turn with a round of the event loop, unless it has used up its time.
+    /// Call this at the end of an event loop iteration. Resets the time slice unless it is used up.
     void endRound();
-    /// Gives the works a turn soon.
+    /// Schedules a time slice.
     void schedule();
 
 private:
@@ -55,11 +54,11 @@ private:
     Clock::duration m_maxHold;
     Callbacks m_callbacks;
     Clock::duration m_spent{};
-    std::optional<Clock::time_point> m_holdBegin;  ///< nullopt: the hold is off
-    /// End of the last turn, or beginning of the hurry if that is later; nullopt: there is no hurry.
+    std::optional<Clock::time_point> m_holdBegin;  ///< nullopt if no hold is requested
+    /// The end of the last time slice or the start of urgent mode, whichever is later. nullopt if not urgent.
     std::optional<Clock::time_point> m_roundBegin;
-    bool m_isHeld = false;       ///< the hold is on, and younger than m_maxHold
-    bool m_isScheduled = false;  ///< m_timer runs. Invariant: true if !hasTime()
+    bool m_isHeld = false;       ///< a hold is requested and has not exceeded m_maxHold
+    bool m_isScheduled = false;  ///< m_timer is running; always true if !hasTime()
 };
 
 }  // namespace qs::host

@@ -1,5 +1,5 @@
-// Connections between servers as ElectionConnectionManager sees them: TCP in a server process (socket_transport.h), and
-// virtual time in the campaign of engine/simulation/operator_fuzz/operator_fuzz.h.
+// The network interface used by ElectionConnectionManager. It is implemented over TCP in a server process
+// (socket_transport.h), and in virtual time by the operator fuzzer (engine/simulation/operator_fuzz/operator_fuzz.h).
 #pragma once
 
 #include <chrono>
@@ -13,38 +13,37 @@
 
 namespace qs::host {
 
-/// One end of a connection: hands out bytes as they arrive, and writes gathered bytes in one go.
+/// One end of a connection. It delivers data as it arrives and buffers writes until flush().
 class Connection {
 public:
     using OnBytes = std::function<void(std::string_view)>;
     using OnEnd = std::function<void(const std::string& reason)>;
 
     virtual ~Connection() = default;
-    /// Begins to read. `onEnd` is called at most once, when the other end closes or the connection breaks; not after
-    /// close() or finish(). Another call of start() replaces both functions.
+    /// Starts reading. `onEnd` is called at most once, when the peer closes or the connection fails, but not after
+    /// close() or finish(). Calling start() again replaces both callbacks.
     virtual void start(OnBytes onBytes, OnEnd onEnd) = 0;
-    /// Sets a function that is called whenever nothing is left to be written.
+    /// Sets a callback that runs whenever the write queue becomes empty.
     virtual void setDrainedCallback(std::function<void()> f) = 0;
-    /// Gathers bytes until flush(). None of them leaves earlier, even if a write is in progress.
+    /// Buffers bytes until flush(). They are never sent earlier, even if a write is in progress.
     virtual void write(std::string_view bytes) = 0;
     virtual void flush() = 0;
-    /// Number of bytes that are still to be written, gathered ones included.
+    /// Returns the number of unsent bytes, including buffered ones.
     virtual std::size_t unsent() const = 0;
-    /// Stops reading and handing out bytes while `on`. Calls no callback itself.
+    /// Pauses reading and delivery while `on` is true. Does not invoke any callback.
     virtual void hold(bool on) = 0;
-    /// Hands out the bytes that are read from now on only after a delay of `by`; 0: at once, unless earlier bytes are
-    /// still delayed.
+    /// Delays the delivery of data read from now on by `by`. With 0, data is delivered immediately, unless earlier data
+    /// is still delayed.
     virtual void delay(std::chrono::microseconds by) = 0;
-    /// Closes the connection at once. No callback runs after that, and all of them are freed.
+    /// Closes the connection immediately and releases all callbacks without running them.
     virtual void close() = 0;
-    /// Hands out nothing more, and closes the connection once everything is flushed and the other end has accepted it,
-    /// or accepts nothing for a while.
+    /// Closes the connection gracefully. Delivery stops, and the connection closes once the peer has accepted all data
+    /// or stops making progress.
     virtual void finish() = 0;
 
-    /// IP address of the other end, as text.
+    /// Returns the peer's IP address as text.
     virtual const std::string& address() const = 0;
     virtual std::uint16_t port() const = 0;
-    /// Port of this end.
     virtual std::uint16_t localPort() const = 0;
 };
 using ConnectionPtr = std::shared_ptr<Connection>;
@@ -52,18 +51,18 @@ using ConnectionPtr = std::shared_ptr<Connection>;
 class Transport {
 public:
     using OnConnection = std::function<void(const ConnectionPtr&)>;
-    /// An attempt to connect, or a pause. Its end cancels what has not happened yet.
+    /// A handle to a connection attempt or a timer. Destroying it cancels the operation.
     using Pending = std::shared_ptr<void>;
 
     virtual ~Transport() = default;
-    /// Accepts connections at `at`, or at every local address with the same port if `anyAddress`. Replaces an earlier
-    /// address of this transport. Returns `at` with the IP address that the host name stands for. Errors: the system's
-    /// message; the transport then listens where it did before.
+    /// Listens on `at`, or on all local addresses with that port if `anyAddress` is true, replacing any previous
+    /// address. Returns `at` with the host name resolved to an IP address. On error, the transport keeps its previous
+    /// address.
     virtual Result<std::string> listen(const config::HostPort& at, bool anyAddress, OnConnection onAccept) = 0;
-    /// `onDone` gets null if no connection comes about. It may end the attempt.
+    /// Connects to `to`. On failure, `onDone` receives null. `onDone` may destroy the handle.
     virtual Pending dial(const config::HostPort& to, OnConnection onDone) = 0;
     virtual Pending after(std::chrono::milliseconds pause, std::function<void()> then) = 0;
-    /// Time since a moment that stays the same.
+    /// Returns the monotonic time.
     virtual std::chrono::microseconds now() const = 0;
 };
 

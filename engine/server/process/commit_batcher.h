@@ -1,6 +1,6 @@
-// Divides the reports of the disk, so that one step of the replica commits little. A long transaction is not reported
-// together with those before it, because it is applied in advance. A transaction with several changes is not reported
-// together with those after it, because its watch events can only take turns until the next commit.
+// Splits disk completions into batches, so that each replica step commits only a little. A long transaction starts a
+// new batch, because it is applied in advance. A transaction with several changes ends its batch, because its watch
+// events can be time-sliced only until the next commit.
 #pragma once
 
 #include <deque>
@@ -11,22 +11,21 @@ namespace qs::host {
 
 class CommitBatcher {
 public:
-    /// `turn`: see node::ReplicaConfig.
+    /// `sliceBudget` is the replica's work budget per time slice; see node::ReplicaConfig.
     explicit CommitBatcher(std::size_t sliceBudget) : m_sliceBudget(sliceBudget) {}
 
-    /// Notes an operation that the replica has just ordered.
+    /// Records an operation that the replica has just submitted.
     void onSubmitted(const zab::Persist& persist, const node::Replica& replica);
-    /// The id of the persist with which the next report ends. Requires: `durable` is above the last result.
+    /// Returns the ID of the last persist in the next batch. `durable` must be greater than the previous result.
     std::uint64_t nextBatchEnd(std::uint64_t durable);
 
 private:
     void endBatchAfter(std::uint64_t persist);
 
     std::size_t m_sliceBudget;
-    std::uint64_t m_reported = 0;  ///< last result of nextBatchEnd()
-    std::deque<std::uint64_t>
-        m_batchEnds;              ///< persists after which a report ends. Invariant: ascending, above m_reported
-    std::size_t m_batchCost = 0;  ///< work for the transactions after the last stop, in the unit of m_sliceBudget
+    std::uint64_t m_reported = 0;           ///< last result of nextBatchEnd()
+    std::deque<std::uint64_t> m_batchEnds;  ///< persist IDs that end a batch; ascending and greater than m_reported
+    std::size_t m_batchCost = 0;            ///< cost of the current batch, in the unit of m_sliceBudget
 };
 
 }  // namespace qs::host

@@ -26,8 +26,8 @@ Result<std::unique_ptr<ControlLink>> ControlLink::open(asio::io_context& loop, s
     const char* named = std::getenv(control::DescriptorVariable);
     if (!named) return std::unique_ptr<ControlLink>();
     const int fd = parseInteger<int>(named).value_or(-1);
-    // No child process may inherit the channel, so the descriptor is closed on exec. The link closes only a duplicate:
-    // if the server starts again in this process, its next link needs the original.
+    // Child processes must not inherit the channel, so set close-on-exec. This object closes only a duplicate, because
+    // an in-process restart of the server needs the original.
     const int own = fd >= 0 && ::fcntl(fd, F_SETFD, FD_CLOEXEC) == 0 ? ::fcntl(fd, F_DUPFD_CLOEXEC, 0) : -1;
     if (own < 0) return Error{control::DescriptorVariable, fmt::format("\"{}\" is not an open file descriptor", named)};
     return std::unique_ptr<ControlLink>(new ControlLink(loop, own, std::move(onEnd)));

@@ -1,5 +1,5 @@
-// The server's end of the control channel (engine/server/control/channel.h) to its supervisor, the process that started
-// it. Reports status and trace, receives orders, and notices when the supervisor is gone.
+// The server's end of the control channel (engine/server/control/channel.h) to its supervisor, the parent process. It
+// sends the status and trace, receives control commands, and detects when the supervisor exits.
 #pragma once
 
 #include <array>
@@ -22,27 +22,26 @@ namespace qs::host {
 
 class ControlLink {
 public:
-    /// Opens the channel on the descriptor whose number is in the environment variable control::DescriptorVariable.
-    /// Returns null if the variable is not set. `onEnd` is called when the supervisor's end is closed. Errors: the
-    /// variable holds no number of an open descriptor.
+    /// Opens the channel on the descriptor given by the environment variable control::DescriptorVariable. Returns null
+    /// if the variable is unset, or an error if it is not an open descriptor. `onEnd` is called when the supervisor
+    /// closes the channel.
     static Result<std::unique_ptr<ControlLink>> open(asio::io_context& loop, std::function<void()> onEnd);
-    /// Sets the function that carries out orders. An order counts as carried out when `onCommand` returns.
+    /// Sets the handler for control commands. A command is complete when `onCommand` returns.
     void setCommandHandler(std::function<void(const control::ControlCommand&)> onCommand) {
         m_onCommand = std::move(onCommand);
     }
 
-    /// The trace level in the environment variable control::TraceVariable; Off if it is not set. Errors name the
-    /// variable.
+    /// Returns the trace level from the environment variable control::TraceVariable, or Off if it is unset. Returns an
+    /// error if the value is invalid.
     static Result<trace::Level> requestedTraceLevel();
-    /// The orders in the environment variable control::CommandsVariable, which are in force from the start; none if it
-    /// is not set. Errors name the variable.
+    /// Returns the startup commands from the environment variable control::CommandsVariable, if it is set. Returns an
+    /// error if one is malformed.
     static Result<std::vector<control::ControlCommand>> initialCommands();
 
-    /// Sends a status without blocking. If the supervisor reads slowly, the newest status replaces one that has not
-    /// left yet.
+    /// Sends a status without blocking. If the supervisor is slow, the newest status replaces any unsent one.
     void sendStatus(const control::Status& status);
-    /// Sends sections of the trace, and blocks until the channel has taken all of them or is closed. Sections that the
-    /// channel has taken arrive even if this process is killed.
+    /// Sends trace sections, blocking until they are all written or the channel closes. Written sections are delivered
+    /// even if this process is killed.
     void sendTrace(const std::string& sections);
 
 private:
@@ -58,11 +57,11 @@ private:
     std::function<void(const control::ControlCommand&)> m_onCommand;
     std::array<char, 256> m_readBuffer{};
     std::string m_line;
-    std::uint64_t m_commandCount = 0;  ///< number of orders received, including malformed ones
-    bool m_donePending = false;        ///< the supervisor must still be told the new m_commandCount
+    std::uint64_t m_commandCount = 0;  ///< commands received, including malformed ones
+    bool m_donePending = false;        ///< the new m_commandCount has not been reported yet
     std::string m_out;
-    std::size_t m_written = 0;  ///< bytes of m_out that the channel has taken
-    bool m_waiting = false;     ///< the channel is full; nothing is written until it can take more
+    std::size_t m_written = 0;  ///< bytes of m_out already written
+    bool m_waiting = false;     ///< the channel is full; waiting for it to become writable
     bool m_closed = false;
     std::optional<control::Status> m_pendingStatus;
 };

@@ -13,10 +13,10 @@ namespace qs::host {
 
 namespace {
 
-/// Shortest duration assumed for a sync when a Slow disk is simulated: some disks report success at once.
+/// Minimum sync duration assumed when simulating a slow disk, since some disks complete a sync immediately.
 constexpr std::chrono::steady_clock::duration MinSyncTime = std::chrono::milliseconds(1);
 
-constexpr std::size_t MaxInlineTxns = 4;  ///< most transactions that submit() writes itself
+constexpr std::size_t MaxInlineTxns = 4;
 
 using Time = std::chrono::steady_clock::time_point;
 
@@ -66,7 +66,7 @@ void DiskThread::submit(std::vector<zab::Persist>& persists) {
     m_wake.notify_one();
 }
 
-/// Whether submit() should write these operations itself. Requires: the disk thread is not writing, and m_mutex is
+/// Returns true if submit() should write these operations inline. The disk thread must be idle, and m_mutex must be
 /// locked.
 bool DiskThread::canWriteInline(const std::vector<zab::Persist>& persists) const {
     return !m_directory.syncsLogs() && !m_faults.load().any() && m_store.isOpen() && persists.size() <= MaxInlineTxns &&
@@ -136,7 +136,7 @@ void DiskThread::run() {
     }
 }
 
-/// Waits for operations and moves them to `work`. Returns false when the thread must end.
+/// Waits for operations and moves them to `work`. Returns false when the thread must exit.
 bool DiskThread::waitForWork(std::vector<Work>& work) {
     std::unique_lock lock(m_mutex);
     const auto isEnough = [this] { return m_stopping || m_urgent || m_waiting.size() >= m_wakeThreshold; };
@@ -182,7 +182,7 @@ void DiskThread::setFault(trace::DiskChanged what) {
     m_faults = faults;
 }
 
-/// The error that the simulated faults cause for `op`; empty: none.
+/// Returns the error that the simulated faults cause for `op`, or an empty string if there is none.
 std::string DiskThread::injectedError(const storage::FileOp& op) const {
     const trace::DiskFaults faults = m_faults;
     const auto fails = [](int code) { return std::string("injected fault: ") + std::strerror(code); };

@@ -1,7 +1,7 @@
-// The thread that writes to the disk. Carries out the replica's zab::Persist operations in order, and reports the last
-// one that is durable. Operations that wait while the disk is busy share one sync (group commit); Gathering decides how
-// long a sync waits for more operations. If logs are not synced, submit() itself writes a few transactions, which is
-// faster than waking the thread.
+// The disk writer thread. It executes the replica's zab::Persist operations in order and reports the last durable one.
+// Operations that queue up while the disk is busy share one sync (group commit), and GroupCommitPolicy decides how long
+// to wait for more. If logs are not synced, submit() writes small batches inline, which is faster than waking the
+// thread.
 #pragma once
 
 #include <atomic>
@@ -22,25 +22,25 @@ namespace qs::host {
 
 class DiskThread {
 public:
-    /// Functions called on the disk thread or within submit(). They must not call submit().
+    /// Callbacks that run on the disk thread or inside submit(). They must not call submit().
     struct Callbacks {
         std::function<void(std::uint64_t id)> durable;          ///< persists up to and including `id` are durable
         std::function<void(const std::string& reason)> failed;  ///< the disk has failed; nothing more is written
     };
     DiskThread(DataDirectory directory, storage::Store store, Callbacks callbacks);
-    /// Waits until the thread has written and reported everything that was ordered, or has failed, then ends it.
-    /// Abandons a snapshot that is being written.
+    /// Waits until everything submitted has been written and reported, or the disk has failed, and then stops the
+    /// thread. Abandons any snapshot in progress.
     ~DiskThread();
 
-    /// Passes the operations to the disk, to be written in this order, and empties the vector.
+    /// Submits the operations, to be written in order, and clears the vector.
     void submit(std::vector<zab::Persist>& persists);
-    /// Writes a snapshot on a thread of its own, so that operations ordered meanwhile do not wait for it. Does nothing
-    /// while another snapshot is being written. Requires: the last transaction of `snapshot` was ordered before.
+    /// Writes a snapshot on a separate thread, so that other operations do not wait for it. Does nothing if a snapshot
+    /// is already in progress. The snapshot's last transaction must already have been submitted.
     void saveSnapshot(zab::SnapshotPtr snapshot);
-    /// Simulates one more fault of the disk, or none any more. Full: operations that need space fail. NoFiles: no file
-    /// can be created. Failing: syncs fail. Slow: each sync takes `factor` times as long.
+    /// Adds a simulated disk fault or clears all faults. With Full, operations that need space fail. With NoFiles, no
+    /// file can be created. With Failing, syncs fail. With Slow, each sync takes `factor` times as long.
     void setFault(trace::DiskChanged what);
-    /// Durations in ms since the start or the last resetTimes().
+    /// Durations in milliseconds since startup or the last resetTimes().
     struct Times {
         node::Summary logSyncs;
         node::Summary snapshots;
@@ -51,7 +51,7 @@ public:
 private:
     struct SnapshotWritten {
         Zxid zxid;
-        std::string problem;  ///< error message; empty: success
+        std::string problem;  ///< error message, or empty on success
     };
     using Work = std::variant<zab::Persist, SnapshotWritten>;
 
@@ -70,21 +70,21 @@ private:
     Callbacks m_callbacks;
     std::mutex m_mutex;
     std::condition_variable m_wake;
-    std::vector<Work> m_waiting;      ///< work for the thread; guarded by m_mutex, as are the fields marked "guarded"
-    std::size_t m_wakeThreshold = 1;  ///< guarded; number of waiting operations that wakes the thread
-    bool m_urgent = false;            ///< guarded; an operation other than AppendTxn waits
-    bool m_writing = false;           ///< guarded; the thread is writing, or has given up after an error
-    bool m_failed = false;            ///< guarded; a write within submit() has failed
-    bool m_stopping = false;          ///< guarded; the thread must end once nothing waits
+    std::vector<Work> m_waiting;      ///< work queue; guarded by m_mutex, like the fields marked "guarded"
+    std::size_t m_wakeThreshold = 1;  ///< guarded; queue length that wakes the thread
+    bool m_urgent = false;            ///< guarded; an operation other than AppendTxn is queued
+    bool m_writing = false;           ///< guarded; the thread is writing or has stopped after an error
+    bool m_failed = false;            ///< guarded; an inline write has failed
+    bool m_stopping = false;          ///< guarded; the thread must exit once the queue is empty
     bool m_snapshotting = false;      ///< guarded; a snapshot is being written, or still has its temporary name
     /// The history was truncated or replaced while a snapshot of it was being written, so the snapshot must be dropped.
     bool m_snapshotIsStale = false;
-    GroupCommitPolicy m_groupCommit;                       ///< used by the disk thread alone
-    std::chrono::steady_clock::time_point m_lastWriteEnd;  ///< end of the last write; used by the disk thread alone
+    GroupCommitPolicy m_groupCommit;                       ///< disk thread only
+    std::chrono::steady_clock::time_point m_lastWriteEnd;  ///< disk thread only
     std::atomic<bool> m_abandonSnapshot = false;
     mutable std::mutex m_timesMutex;
     Times m_times;                              ///< guarded by m_timesMutex
-    std::atomic<trace::DiskFaults> m_faults{};  ///< changed by one thread alone
+    std::atomic<trace::DiskFaults> m_faults{};  ///< written by only one thread
     std::thread m_snapshotThread;
     std::thread m_thread;
 };

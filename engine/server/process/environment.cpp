@@ -16,7 +16,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// Total size of the files in a directory. A file that disappears during the count adds nothing.
+/// Returns the total size of the files in a directory, skipping files that disappear meanwhile.
 std::uint64_t bytesIn(const fs::path& directory) {
     std::uint64_t out = 0;
     std::error_code error;
@@ -32,7 +32,7 @@ std::optional<std::uint64_t> openDescriptors() {
     std::error_code error;
     const fs::directory_iterator all("/proc/self/fd", error);
     if (error) return std::nullopt;
-    return std::distance(begin(all), end(all)) - 1;  // one of them is the iterator's own
+    return std::distance(begin(all), end(all)) - 1;  // exclude the iterator's own descriptor
 }
 
 std::optional<std::uint64_t> maxDescriptors() {
@@ -41,7 +41,7 @@ std::optional<std::uint64_t> maxDescriptors() {
     return limit.rlim_cur;
 }
 
-/// The entries of ZooKeeper's answer to envi that have a meaning without Java, with their values.
+/// Returns the entries of ZooKeeper's envi response that are meaningful without Java.
 std::vector<std::pair<std::string, std::string>> enviEntries() {
     std::vector<std::pair<std::string, std::string>> out;
     utsname system{};

@@ -1,4 +1,4 @@
-// Collects the facts about this process that four-letter words report: its configuration, files and environment.
+// Collects the process information that four-letter words report: configuration, files and environment.
 #pragma once
 
 #include "engine/server/replica/process_environment.h"
@@ -6,8 +6,7 @@
 
 namespace qs::host {
 
-/// Reads the present values at each call. `own`: this server's line in the configuration of the ensemble; null:
-/// standalone.
+/// Reads the current values. `own` is this server's entry in the ensemble configuration, or null in standalone mode.
 node::ProcessEnvironment collectEnvironment(const config::ZooConfig& config, const config::ServerLine* own);
 
 }  // namespace qs::host

@@ -1,6 +1,6 @@
-// quorumscope-replica: one server process, a drop-in replacement for a server of ZooKeeper 3.8. Exit codes: 0 after
-// SIGTERM, SIGINT or the end of its supervisor; 1 after a failure while it ran, for example of the disk; 2 if it could
-// not start, for example because of bad input.
+// quorumscope-replica is a drop-in replacement for a ZooKeeper 3.8 server. It exits with 0 after SIGTERM, SIGINT or its
+// supervisor's exit, with 1 after a runtime failure such as a disk error, and with 2 if it cannot start, for example
+// because of invalid input.
 #include <sched.h>
 #include <sys/resource.h>
 
@@ -54,27 +54,26 @@ Result<NodeId> readMyId(const config::ZooConfig& config) {
     return read->id;
 }
 
-/// Runs as SCHED_BATCH: a server that is woken does not preempt the one that woke it. That saves context switches when
-/// all cores are busy, and delays nothing when one is free. A process that was started in another scheduling class
-/// keeps it.
+/// Switches to SCHED_BATCH, so that a server that wakes up does not preempt the one that woke it. This saves context
+/// switches when all cores are busy and adds no delay otherwise. A process started with a non-default policy keeps it.
 void useBatchScheduling() {
     if (::sched_getscheduler(0) != SCHED_OTHER) return;
     const sched_param none{};
     ::sched_setscheduler(0, SCHED_BATCH, &none);  // a failure costs only context switches
 }
 
-/// Allows this process as many open files, and so as many clients, as the system lets it take. Java does the same; the
-/// usual soft limit is 1024.
+/// Raises the open file limit, and with it the number of clients, to the hard limit, as Java does. The usual soft limit
+/// is 1024.
 void raiseOpenFileLimit() {
     rlimit limit{};
     if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
     limit.rlim_cur = limit.rlim_max;
-    ::setrlimit(RLIMIT_NOFILE, &limit);  // a failure leaves the soft limit
+    ::setrlimit(RLIMIT_NOFILE, &limit);  // on failure, the soft limit stays unchanged
 }
 
 using ServeResult = std::variant<int, zab::RestartReplica::Source>;
 
-/// Runs the server. Returns its exit code, or the history with which it must start again.
+/// Runs the server. Returns its exit code, or the history to restart with.
 ServeResult serve(const config::ZooConfig& config, NodeId self, const std::string& inputs,
                   host::Server::HistoryScope history) {
     asio::io_context loop(1);
@@ -131,7 +130,7 @@ ServeResult serve(const config::ZooConfig& config, NodeId self, const std::strin
     return Failed;
 }
 
-/// Puts back what the server held before it ran alone. Returns its exit code if that fails.
+/// Restores the server's files from before standalone mode. Returns an exit code if that fails.
 std::optional<int> restorePreStandaloneHistory(const config::ZooConfig& config) {
     host::logLine(host::Level::Warn,
                   "the ensemble has moved on without the writes that this server accepted in standalone mode. "
@@ -151,21 +150,21 @@ bool holdsOtherData(const std::string& path) {
     return count > 0 && !replay::isStartOfInputLog(start);
 }
 
-/// Returns true if `path` leads into a directory that holds the server's snapshots or logs.
+/// Returns true if `path` is inside a directory that holds the server's snapshots or logs.
 bool isAmongDataFiles(const std::string& path, const config::ZooConfig& config) {
     const auto entry = io::DirectoryEntry::resolve(path);
     return entry && (entry->isIn(host::versionDirectory(config.dataDir)) ||
                      entry->isIn(host::versionDirectory(config.dataLogDir)));
 }
 
-/// Reads the configuration file and runs the server, again with another history if it asks for one. Returns its exit
-/// code.
+/// Reads the configuration file and runs the server, restarting it with a different history on request. Returns the
+/// exit code.
 int serve(const std::string& file, const std::string& inputs) {
     if (holdsOtherData(inputs))
         return failStartup({inputs, "--record-inputs would overwrite a file that is not an input log"});
     auto history = host::Server::HistoryScope::Recent;
     while (true) {
-        const auto text = readText(file);  // each time, because a reconfiguration changes the file
+        const auto text = readText(file);  // reread each time, because a reconfiguration changes the file
         if (!text) return failStartup(text.error());
         const auto config = config::parseZooConfig(*text, file, readText);
         if (!config) return failStartup(config.error());

@@ -65,7 +65,7 @@ void Recorder::durable(std::uint64_t id) {
     m_persists.recordDurable(m_self, id, m_journal);
 }
 
-/// Records only the first SnapData of a snapshot: on a real connection all pieces travel as one.
+/// Records only the first SnapData of a snapshot, because a real connection sends all pieces as one.
 void Recorder::sent(NodeId to, std::uint32_t connection, const zab::QuorumPacket& packet) {
     const auto link = m_links.find(connection);
     const auto* piece = std::get_if<zab::SnapData>(&packet);
@@ -136,7 +136,7 @@ std::string Recorder::take() {
     m_writer->write(m_journal.takeBatch());
     m_streamBytes += m_out.size();
     std::string out = std::exchange(m_out, {});
-    // A new stream cannot refer to records of this one. So it must wait until no persist and no vote is pending.
+    // A new stream cannot refer to records in this one, so wait until no persist or vote is pending.
     if (m_streamBytes > m_repeated + m_maxStreamBytes && m_persists.idle() && m_votesWaiting == 0) startNewStream();
     return out;
 }

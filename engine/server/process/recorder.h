@@ -1,5 +1,5 @@
-// Writes the trace of one server process for its supervisor: records of the driver, and the events that the replica
-// emits. The output consists of the sections described in engine/server/control/channel.h.
+// Writes one server process's trace for its supervisor, including the driver's records and the replica's events. The
+// output format is described in engine/server/control/channel.h.
 #pragma once
 
 #include <map>
@@ -16,45 +16,44 @@ namespace qs::host {
 
 class Recorder {
 public:
-    /// Records the start of the process. `longest`: size in bytes above which a stream ends as soon as no persist and
-    /// no vote is pending. Another stream then begins, so that the transactions of the old one need not be kept.
+    /// Records the start of the process. Once a stream exceeds `maxStreamBytes` and no persist or vote is pending, a
+    /// new stream begins, so that the old one's transactions can be freed.
     Recorder(NodeId self, const trace::EnsembleSettings& setting, std::size_t maxStreamBytes = std::size_t{32} << 20U);
 
-    /// Records what the process has found on its disk. All these records have the same time. The cause of these and the
-    /// following records, up to the next updateClock(), is the start of the process.
+    /// Records what the process found on disk, using one timestamp for all records. The process start is the cause of
+    /// all records until the next updateClock().
     void recovered(const storage::Recovered& found);
-    /// Sets the time of the following records to the present, and clears their cause.
+    /// Sets the time of subsequent records to now and clears their cause.
     void updateClock();
 
-    // Inputs of the replica. Each one is the cause of the records after it. After durable(), however, the records have
-    // the same cause as the operation that became durable.
-    /// `connection`: 0 for votes.
+    // Replica inputs. Each is the cause of the records that follow it, except that records after durable() inherit the
+    // cause of the operation that became durable.
+    /// `connection` is 0 for votes.
     void received(NodeId from, std::uint32_t connection, const zab::PeerMessage& message);
     void timerFired(TimerKind timer);
-    /// A quorum connection between this server and `peer` has opened; either of them may have dialled.
+    /// Records that a quorum connection to `peer` was opened by either side.
     void opened(NodeId peer, std::uint32_t connection, control::LinkName link);
-    /// A quorum connection has ended, or the replica closes it. A cause that is set already stays.
+    /// Records that a quorum connection was closed by either side. Keeps the current cause if one is set.
     void closed(NodeId peer, std::uint32_t connection);
     void durable(std::uint64_t id);
 
-    // Effects of the replica, snapshots, and the failure that ends the process.
+    // Replica effects, snapshots and fatal errors.
     void sent(NodeId to, std::uint32_t connection, const zab::QuorumPacket& packet);
     void submitted(const zab::Persist& persist);
     void timerSet(const zab::SetTimer& set);
     void timerCancelled(TimerKind timer);
-    /// A client's request is an input, and so the cause of the records after it, unless there is a cause already.
+    /// A client request is an input, so it becomes the cause of subsequent records unless a cause is already set.
     void emitted(const trace::EmittedEvent& what);
     void snapshotStarted(Zxid zxid);
     void failed(const std::string& reason);
 
-    // Votes: the connection that they use, and whether they leave or are lost. voteSent() returns the id of a vote,
-    // which voteReleased() and voteDropped() take.
+    // Election traffic. voteSent() returns an ID to pass to voteReleased() or voteDropped().
     void electionConnected(NodeId peer, control::LinkName link);
     std::uint64_t voteSent(NodeId to, const zab::Notification& vote, bool queued);
     void voteReleased(std::uint64_t vote);
     void voteDropped(std::uint64_t vote, trace::DropReason reason);
 
-    /// Notes that no leader truncates the history below `zxid`. A new stream then repeats less of it.
+    /// Records that no leader will truncate the history below `zxid`, so a new stream can repeat less of it.
     void committed(Zxid zxid) { m_committed = zxid; }
     /// Returns the sections written since the last call; may be empty.
     std::string take();
@@ -70,20 +69,20 @@ private:
     NodeId m_self;
     trace::EnsembleSettings m_setting;
     std::size_t m_maxStreamBytes;
-    std::size_t m_streamBytes = 0;  ///< size of the current stream in bytes
-    /// Bytes at the beginning of the current stream that repeat the stream before; m_maxStreamBytes does not count
-    /// them.
+    std::size_t m_streamBytes = 0;
+    /// Bytes at the start of the current stream that repeat the previous one. They do not count toward
+    /// m_maxStreamBytes.
     std::size_t m_repeated = 0;
-    /// Zxid below which no leader truncates the history, see committed().
+    /// See committed().
     Zxid m_committed;
     std::size_t m_votesWaiting = 0;
-    std::uint64_t m_lastCall = 0;  ///< seq of the last ClientCall record that is the cause of others; 0: there is none
-    std::uint64_t m_started = 0;   ///< seq of the NodeStarted record; 0: the record is in an earlier stream
+    std::uint64_t m_lastCall = 0;  ///< sequence number of the last ClientCall used as a cause, or 0
+    std::uint64_t m_started = 0;   ///< sequence number of NodeStarted, or 0 if it is in an earlier stream
     trace::Journal m_journal;
     std::string m_out;
     std::optional<trace::StreamWriter> m_writer;
     zab::PersistTrace m_persists;
-    /// Running timers, each with the seq of its TimerSet record; 0: the record is in an earlier stream.
+    /// Running timers with the sequence number of their TimerSet record, or 0 if it is in an earlier stream.
     std::map<TimerKind, std::uint64_t> m_timers;
     std::map<std::uint32_t, Link> m_links;
     std::map<NodeId, Link> m_voteLinks;

@@ -18,8 +18,8 @@ namespace qs::host {
 
 namespace {
 
-/// Time to wait for the lock on the data directory. A killed server releases it a moment after its process seems to
-/// be gone.
+/// How long to wait for the data directory lock. A killed server may hold it briefly after its process appears to be
+/// gone.
 constexpr std::chrono::seconds LockTimeout{2};
 
 std::int64_t wallMs() {
@@ -27,14 +27,14 @@ std::int64_t wallMs() {
     return std::chrono::duration_cast<std::chrono::milliseconds>(since).count();
 }
 
-/// A random number that is not 0.
+/// Returns a nonzero random number.
 std::uint64_t randomId() {
     std::random_device noise;
     return std::uniform_int_distribution<std::uint64_t>{1}(noise);
 }
 
-/// Time for which the chores may hold back the packets of other servers. Their PINGs come every half tick, and keep the
-/// quorum and the sessions of their clients alive.
+/// Returns how long deferred work may hold back peer packets. PINGs arrive every half tick and keep the quorum and the
+/// peers' client sessions alive.
 TimeSlicer::Clock::duration maxHold(const config::ZooConfig& config) {
     return config.isEnsemble() ? std::chrono::microseconds(config.tick.us / 4) : TimeSlicer::Clock::duration::max();
 }
@@ -62,7 +62,7 @@ Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::Zo
                 return Error{config.file,
                              fmt::format("server IDs must be between 1 and {} when tracing is on", NodeId::MaxTraced)};
     }
-    // The sessions of server 255 begin like the owners of TTL znodes.
+    // Session IDs from server 255 would collide with the owner encoding of TTL znodes.
     if (config.isEnsemble() && config.extendedTypes && self.value == NodeId::Max)
         return Error{config.file, "the server ID must be at most 254 when extendedTypesEnabled is set"};
     auto directory = openDirectory(config, LockTimeout);
@@ -75,7 +75,7 @@ Result<std::unique_ptr<Server>> Server::start(asio::io_context& loop, config::Zo
     std::unique_ptr<Recorder> recorder;
     if (supervisor.level != trace::Level::Off) {
         recorder = std::make_unique<Recorder>(self, settingOf(replica.zab));
-        supervisor.trace(recorder->take());  // before reading the disk, which can take long
+        supervisor.trace(recorder->take());  // before reading the disk, which can be slow
     }
     const storage::HistoryLimit recent{zab::Config{}.commitLogCount};
     // A trace contains every transaction above the snapshot.
@@ -155,7 +155,8 @@ Server::Server(asio::io_context& loop, const config::ZooConfig& config, const no
 
 Server::~Server() = default;
 
-/// The address for clients: from this server's line in the configuration, else from clientPort. Port 0: there is none.
+/// Returns the client address from this server's configuration entry, or else from clientPort. The port is 0 if there
+/// is none.
 config::HostPort Server::clientAddress() const {
     const bool inList = m_election && m_members.own().client;
     return inList ? *m_members.own().client : m_config.client.value_or(config::HostPort{});
@@ -175,8 +176,8 @@ std::string Server::listen() {
     return at(client, m_clients.listen(client));
 }
 
-/// Applies a change of the configuration to members, ports and files. Connected clients stay connected even if the
-/// client port changes. The server fails if it cannot keep the configuration for its next start.
+/// Applies a configuration change to the members, ports and files. Existing clients stay connected even if the client
+/// port changes. The server fails if it cannot save the configuration for its next start.
 void Server::onEnsembleChanged(const zab::EnsembleChanged& ensemble) {
     const config::ServerLine before = m_members.own();
     const config::HostPort clientBefore = clientAddress();
@@ -255,7 +256,7 @@ void Server::feed(const node::Input& input) {
     if (std::exchange(m_originReadMs, at.ms()) != at.ms()) m_originMs = wallMs() - at.ms();
     m_replica.setClockOrigin(m_originMs);
     node::Effects effects =
-        std::exchange(m_effects, {});  // taken, because carrying out the effects may call feed() again
+        std::exchange(m_effects, {});  // moved out, because executing the effects may call feed() again
     m_replica.step(input, at, effects);
     m_clients.scheduleSlices(m_replica.yieldedConnections());
     if (m_supervisor.inputs) {
@@ -266,7 +267,7 @@ void Server::feed(const node::Input& input) {
         execute(effect);
     effects.clear();
     m_effects = std::move(effects);
-    // ClientConnectionManager counts the time for clients. A long step for one of them delays the other work, too.
+    // ClientConnectionManager accounts for client time, but a long client step also delays other work.
     const std::chrono::microseconds taken((now() - at).us);
     if (std::holds_alternative<zab::Input>(input) || taken > TimeBudget) m_timeSlicer.spend(taken);
     m_timeSlicer.hold(m_replica.isPreparingCommit());
@@ -312,7 +313,7 @@ void Server::execute(node::Effect& effect) {
                 m_quorum->close(e.connection);
             },
             [&](zab::Emit& e) {
-                // Why this server looks for a leader again.
+                // Log why this server is starting a new election.
                 if (std::holds_alternative<trace::Notice>(e.event.event)) logLine(Level::Info, e.event.text->english);
                 if (m_recorder) m_recorder->emitted(e.event);
             },
@@ -366,7 +367,7 @@ void Server::onDurable(std::uint64_t id) {
     reportDurable();
 }
 
-/// Tells the replica what is durable, as far as the turn allows. Returns whether more is.
+/// Reports durable persists to the replica as far as the time slice allows. Returns true if more remain.
 bool Server::reportDurable() {
     while (m_outbox.persisted() < m_durable && m_timeSlicer.acceptsInput()) {
         const std::uint64_t id = m_commitBatcher.nextBatchEnd(m_durable);
@@ -381,7 +382,7 @@ bool Server::reportDurable() {
     return m_outbox.persisted() < m_durable;
 }
 
-/// Lets the replica do one turn of its chores. Returns whether more are left.
+/// Runs one slice of the replica's deferred work. Returns true if more remains.
 bool Server::runDeferredWork() {
     if (m_replica.hasDeferredWork() && m_timeSlicer.hasTime()) feed(node::ClientSlice{});
     return m_replica.hasDeferredWork();
@@ -404,8 +405,7 @@ void Server::wakeAt(TimerKind kind, VirtualTime time) {
     });
 }
 
-/// Keeps a copy of the disk before the leader's snapshot replaces data that differs from the leader's: the leader may
-/// be the one that is wrong.
+/// Backs up diverged data before the leader's snapshot replaces it, since the leader may be the one that is wrong.
 void Server::backUpDivergedData() {
     for (const std::filesystem::path& each : versionDirectories(m_config.dataDir, m_config.dataLogDir)) {
         const std::filesystem::path copy = unusedSiblingPath(each, ".other");
@@ -449,7 +449,7 @@ void Server::updateStatus() {
     logLine(Level::Info, fmt::format("{}, last zxid {:#x}", line, now.lastZxid.value));
 }
 
-/// Schedules one flush after all inputs that are waiting already, so that their output leaves together.
+/// Schedules one flush after all pending inputs, so that their output is sent together.
 void Server::flushSoon() {
     if (std::exchange(m_flushing, true)) return;
     const auto flushNow = [this] {

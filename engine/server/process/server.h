@@ -1,5 +1,5 @@
-// One server process: runs the same node::Replica as the simulator, but on real sockets, a real disk and the monotonic
-// clock. One thread runs the event loop; DiskThread writes to the disk on two more.
+// A server process. It runs the same node::Replica as the simulator, but with real sockets, a real disk and the
+// monotonic clock. One thread runs the event loop, and DiskThread uses two more.
 #pragma once
 
 #include <array>
@@ -27,40 +27,40 @@ namespace qs::host {
 
 class Server {
 public:
-    /// The process that started this server: functions that receive the server's reports, and the first orders to the
-    /// server. Without a supervisor all members but `inputs` keep their defaults.
+    /// Callbacks and initial commands from the process that started this server. Without a supervisor, all members
+    /// except `inputs` keep their defaults.
     struct Supervisor {
-        /// Receives the status whenever role, phase or service has changed. May be empty.
+        /// Receives the status whenever the role, phase or serving state changes. May be empty.
         std::function<void(const control::Status&)> status = {};
-        /// Receives the sections of the trace (engine/server/control/channel.h) before the messages and answers that
-        /// they record leave the process. May be empty if `level` is Off.
+        /// Receives trace sections (engine/server/control/channel.h) before the messages and responses they describe
+        /// are sent. May be empty if `level` is Off.
         std::function<void(const std::string&)> trace = {};
         trace::Level level = trace::Level::Off;
-        std::vector<control::ControlCommand> commands = {};  ///< orders in force from the start
+        std::vector<control::ControlCommand> commands = {};  ///< applied at startup
         /// Receives each input of the replica, as a frame of engine/server/replay/input_log.h. May be empty.
         std::function<void(const std::string&)> inputs = {};
     };
 
-    /// The part of the log that start() keeps in memory: the newest transactions, which followers may need, or all
-    /// above the snapshot.
+    /// How much of the log start() keeps in memory: only the newest transactions, which followers may need, or
+    /// everything after the snapshot.
     enum class HistoryScope : std::uint8_t { Recent, Whole };
 
-    /// Reads the data directory, opens the ports and starts the replica. `self`: the id of this server; 1 if it is
-    /// standalone. With a trace, ids must be from 1 to NodeId::MaxTraced, and reconfiguration is disabled, because a
-    /// trace describes one fixed ensemble. Errors name the file, address or setting at fault.
+    /// Reads the data directory, opens the ports and starts the replica. `self` is this server's ID, or 1 in standalone
+    /// mode. With tracing, IDs must be between 1 and NodeId::MaxTraced, and reconfiguration is disabled, because a
+    /// trace describes a fixed ensemble. Errors identify the offending file, address or setting.
     static Result<std::unique_ptr<Server>> start(asio::io_context& loop, config::ZooConfig config, NodeId self,
                                                  HistoryScope scope, Supervisor supervisor);
     ~Server();
     Server(const Server&) = delete;
     Server& operator=(const Server&) = delete;
 
-    /// Carries out an order of the supervisor.
+    /// Executes a control command from the supervisor.
     void executeCommand(const control::ControlCommand& command);
 
-    /// The reason why the server has failed and stopped the loop; empty: it has not failed.
+    /// Returns the error that stopped the event loop, or an empty string if the server has not failed.
     const std::string& failure() const { return m_failure; }
-    /// The history with which the server must be started again, because it has stopped the loop for that; nullopt: it
-    /// has not.
+    /// Returns the history to restart with if the server stopped the event loop to request a restart, otherwise
+    /// nullopt.
     std::optional<zab::RestartReplica::Source> restartRequest() const { return m_restartRequest; }
 
 private:
@@ -96,8 +96,8 @@ private:
     ReadPoller& m_poller;
     const config::ZooConfig m_config;
     const Clock::time_point m_begin;
-    std::int64_t m_originMs = 0;       ///< m_begin by the wall clock, which may be set at any time
-    std::int64_t m_originReadMs = -1;  ///< now() when m_originMs was read, as it is once a millisecond
+    std::int64_t m_originMs = 0;       ///< wall clock time of m_begin; changes if the wall clock is set
+    std::int64_t m_originReadMs = -1;  ///< now() when m_originMs was last refreshed, at most once per millisecond
     wire::SenderInfo m_sender;
     Members m_members;
     node::Replica m_replica;
@@ -111,21 +111,21 @@ private:
     std::unique_ptr<ElectionConnectionManager> m_election;
     std::unique_ptr<QuorumConnectionManager> m_quorum;
     std::unique_ptr<DiskThread> m_disk;           ///< null until begin()
-    std::vector<zab::Persist> m_pendingPersists;  ///< persists that the disk thread has not received yet
+    std::vector<zab::Persist> m_pendingPersists;  ///< persists not yet submitted to the disk thread
     machine::Outbox<zab::PeerMessage> m_outbox;
-    std::uint64_t m_durable = 0;  ///< id of the last persist that is durable; the replica may not know it yet
+    std::uint64_t m_durable = 0;  ///< ID of the last durable persist; may not have been reported to the replica yet
     CommitBatcher m_commitBatcher{ClientConnectionManager::SliceBudget};
     std::size_t m_sinceSnapshot = 0;
     bool m_flushing = false;
     control::Status m_status;
-    bool m_loggedDivergence = false;   ///< the log says that this server holds other data than the leader
-    bool m_loggedForeignData = false;  ///< the log says that the data belongs to another ensemble
+    bool m_loggedDivergence = false;   ///< the current divergence from the leader has been logged
+    bool m_loggedForeignData = false;  ///< the ensemble ID mismatch has been logged
     Supervisor m_supervisor;
-    std::unique_ptr<Recorder> m_recorder;              ///< writes the trace; null: there is no trace
+    std::unique_ptr<Recorder> m_recorder;              ///< null if tracing is off
     std::unique_ptr<replay::Header> m_inputLogHeader;  ///< first frame for Supervisor::inputs; null after begin()
     std::string m_failure;
     std::optional<zab::RestartReplica::Source> m_restartRequest;
-    node::Effects m_effects;  ///< an empty buffer, kept for its memory
+    node::Effects m_effects;  ///< empty buffer, reused to avoid allocations
 };
 
 }  // namespace qs::host

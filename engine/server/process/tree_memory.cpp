@@ -16,15 +16,15 @@ namespace qs::host {
 
 namespace {
 
-// Bytes for one call of madvise(). Between two calls other threads can map memory.
+// Bytes per madvise() call. Other threads can map memory between calls.
 constexpr std::size_t ChunkBytes = std::size_t{8} << 20U;
-constexpr std::size_t ArenaAlignment = std::size_t{64} << 20U;  // size and alignment of an area for the allocator
+constexpr std::size_t ArenaAlignment = std::size_t{64} << 20U;  // size and alignment unit of an allocator arena
 
 std::size_t roundedUp(std::size_t bytes) {
     return (bytes + ArenaAlignment - 1) / ArenaAlignment * ArenaAlignment;
 }
 
-/// Reserves addresses without memory, beginning at a multiple of Unit; null: there are none.
+/// Reserves address space aligned to ArenaAlignment without committing memory. Returns null on failure.
 char* reserve(std::size_t bytes) {
     void* const found = ::mmap(nullptr, bytes + ArenaAlignment, PROT_READ | PROT_WRITE,
                                MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
@@ -37,8 +37,8 @@ char* reserve(std::size_t bytes) {
     return out;
 }
 
-/// Gets memory for all pages of an area. Stops early when the process ends, or if madvise() fails, for example on a
-/// system without MADV_POPULATE_WRITE.
+/// Prefaults all pages of an area. Stops early if the process is exiting or madvise() fails, for example without
+/// MADV_POPULATE_WRITE support.
 void touch(char* address, std::size_t bytes, const std::stop_token& stop) {
     for (std::size_t at = 0; at < bytes && !stop.stop_requested(); at += ChunkBytes)
         if (::madvise(address + at, std::min(ChunkBytes, bytes - at), MADV_POPULATE_WRITE) != 0) return;
@@ -47,7 +47,7 @@ void touch(char* address, std::size_t bytes, const std::stop_token& stop) {
 }  // namespace
 
 void reserveTreeMemory(std::uint64_t snapshotBytes) {
-    static bool expected = false;  // a server that reads its disk again uses the same memory
+    static bool expected = false;  // a server that reloads its disk reuses the same memory
     if (snapshotBytes < ArenaAlignment || expected) return;
     const std::size_t bytes =
         roundedUp(snapshotBytes + snapshotBytes / 2);  // small znodes take more space in memory than in the file

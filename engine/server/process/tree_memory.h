@@ -1,13 +1,13 @@
-// Gets memory for a large tree while its snapshot is read. Getting it page by page would cost the reader more time than
-// filling it, so a separate thread touches the pages ahead of the reader.
+// Prefaults memory for a large tree while its snapshot is being read. Page faults would take the reader longer than
+// filling the pages, so a separate thread touches them ahead of it.
 #pragma once
 
 #include <cstdint>
 
 namespace qs::host {
 
-/// Prepares memory for a snapshot of `snapshotBytes`. Does nothing for a small snapshot, if memory was prepared before,
-/// or in a build without mimalloc. Reserved memory that the tree does not fill costs only address space.
+/// Prepares memory for a snapshot of `snapshotBytes`. Does nothing for a small snapshot, after the first use, or in a
+/// build without mimalloc. Unused reserved memory costs only address space.
 void reserveTreeMemory(std::uint64_t snapshotBytes);
 
 }  // namespace qs::host

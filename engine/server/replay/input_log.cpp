@@ -203,8 +203,8 @@ Result<zab::DurableState> readDurable(Reader& r, bool extendedTypes) {
 
 // --- Messages ------------------------------------------------------------------------------------------------------
 
-/// Whether a leader sent the packet. PING and REVALIDATE go both ways, so their content decides. A learner's PING
-/// without sessions counts as a leader's, which has the same content.
+/// Returns true if a leader sent the packet. PING and REVALIDATE go both ways, so their content decides. A learner's
+/// PING without sessions is identical to a leader's and is treated as one.
 bool isFromLeader(const zab::QuorumPacket& packet) {
     return std::visit(overload{
                           [](const zab::LearnerInfo&) { return false; },
@@ -259,7 +259,7 @@ Result<zab::PeerMessage> readMessage(Reader& r, Kind kind) {
         return zab::PeerMessage{*vote};
     }
     wire::QuorumPacketDecoder packets(kind == Kind::FromLeader, MaxPacketBytes);
-    packets.admit();  // the packet is any one of its connection
+    packets.admit();  // this need not be the connection's first packet
     packets.feed(bytes);
     auto packet = packets.next();
     if (!packet) return Error{{}, packets.errorMessage().empty() ? "truncated packet" : packets.errorMessage()};

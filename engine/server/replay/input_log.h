@@ -1,6 +1,5 @@
-// Input log: every input of one replica, with a fingerprint of its effects, written by the driver of the replica. A
-// replica is deterministic, so the same inputs have the same effects again on any computer.
-// The log consists of frames with an i32 length in front:
+// The input log records every input of a replica with a fingerprint of its effects. A replica is deterministic, so the
+// same inputs produce the same effects on any machine. The log consists of frames with an i32 length prefix:
 //
 //   begin  ustring "quorumscope inputs 7", the configuration, the durable state at start, i64 fingerprint of the first
 //          effects
@@ -27,17 +26,17 @@ struct Step {
     std::uint64_t fingerprint = 0;
 };
 
-/// Fingerprint of the effects that a driver carries out. Emit does not count, as it only reports.
+/// Returns a fingerprint of the effects that a driver executes. Emit is excluded because it only reports.
 std::uint64_t fingerprintOf(const node::Effects& effects, const zab::Config& config);
 
-/// Encode whole frames. Requires: the step's input comes from a driver, so it is neither Propose nor SendPacket.
+/// Encodes a complete frame. A step's input must come from a driver, so it cannot be Propose or SendPacket.
 std::string encode(const Header& begin);
 std::string encode(const Step& step);
 
 /// Returns true if `start`, the first 64 bytes of a file, is the start of an input log of any version.
 bool isStartOfInputLog(std::string_view start);
 
-/// Decode one frame without its length. Errors: the frame is cut short or holds something else.
+/// Decodes one frame without its length prefix. Returns an error if it is truncated or malformed.
 Result<Header> decodeHeader(std::string_view frame);
 Result<Step> decodeStep(std::string_view frame);
 

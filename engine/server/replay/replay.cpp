@@ -10,7 +10,7 @@ namespace qs::replay {
 
 namespace {
 
-/// The next frame; nullopt at the end of the log and for an incomplete frame.
+/// Returns the next frame, or nullopt at the end of the log or at an incomplete frame.
 std::optional<std::string_view> nextFrame(std::string_view& rest) {
     codec::Reader r(rest);
     const auto length = static_cast<std::uint32_t>(r.i32());

@@ -1,4 +1,4 @@
-// Replay: feeds the recorded inputs of a replica to a new replica, and compares its effects with those recorded.
+// Feeds a replica's recorded inputs to a new replica and compares the effects with the recording.
 #pragma once
 
 #include <optional>
@@ -12,16 +12,16 @@
 namespace qs::replay {
 
 struct Outcome {
-    std::uint64_t steps = 0;  ///< inputs that had the recorded effects
-    VirtualTime end;          ///< time of the last input with the recorded effects, since the process started
+    std::uint64_t steps = 0;  ///< number of inputs whose effects matched
+    VirtualTime end;          ///< time of the last matching input, since process start
     NodeId self;              ///< the recorded replica
-    /// Description of the first input whose effects differ from the recorded ones, with its new effects; the replay
-    /// ends there. The start of the replica can be described, too. nullopt: all effects are as recorded.
+    /// Describes where the replay first diverged (at startup or at an input) and the new effects. nullopt if all
+    /// effects matched.
     std::optional<std::string> difference;
 };
 
-/// `log`: an input log (input_log.h), which may end in an incomplete frame if its process was killed. Errors: damage,
-/// with its byte offset.
+/// Replays an input log (input_log.h). The log may end with an incomplete frame if its process was killed. Returns an
+/// error with the byte offset if it is corrupt.
 Result<Outcome> replay(std::string_view log);
 
 }  // namespace qs::replay

@@ -33,7 +33,7 @@ private:
     VirtualTime m_startedAt;
     std::optional<VirtualTime> m_lookingSince;            ///< start of the current election
     std::optional<VirtualTime> m_downSince;               ///< start of the first election since the peer last served
-    std::list<std::pair<Zxid, std::uint64_t>> m_digests;  ///< recent tree digests, for the word hash
+    std::list<std::pair<Zxid, std::uint64_t>> m_digests;  ///< recent tree digests, for the hash command
     std::int64_t m_traceMask = 306;  ///< set by stmk and shown by gtmk, with ZooKeeper's default; has no effect
 };
 

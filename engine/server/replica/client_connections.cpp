@@ -24,7 +24,7 @@ bool shouldTrace(trace::Level level, const codec::Request& request, bool forward
     return level == trace::Level::Full && !std::holds_alternative<codec::PingRequest>(request);
 }
 
-/// A rejected write other than a multi has no name, because ZooKeeper 3.8 turns it into an error before it names it.
+/// A rejected write other than a multi has no name, because ZooKeeper 3.8 converts it to an error before naming it.
 const char* operationNameOf(const PendingRequest& r) {
     const bool rejected = r.forwarded && r.error != ErrorCode::Ok;
     return rejected && !std::holds_alternative<tree::MultiRequest>(r.frame.request) ? NoOperation

@@ -93,11 +93,11 @@ public:
     void replyToFirst(ClientConnection& c, StepContext& ctx);
     static void send(ClientConnection& c, std::string bytes, StepContext& ctx);
 
-    /// Whether the connection must wait for a ClientSlice. It yields once any clients have exhausted the step's budget.
+    /// Returns true if the connection must wait for a ClientSlice, which happens once the step's budget is exhausted.
     bool mustYield(ClientConnection& c, const WorkBudget& budget);
     /// Handles a ClientSlice.
     void resume(ConnectionId id, StepContext& ctx);
-    /// Makes the connection yield, and ignores its ClientTurns until unpark().
+    /// Makes the connection yield, and ignores its ClientSlice inputs until unpark().
     void park(ClientConnection& c);
     void unpark(ClientConnection& c);
     /// The connections that yielded, or were parked or unparked, in this step.

@@ -8,7 +8,7 @@ SessionId sessionOf(const LeaderQueue::Entry& entry) {
     return std::visit([](const auto& each) { return each.session; }, entry.packet);
 }
 
-/// The operation of a request, if it is an `Op`; else null.
+/// Returns the request's operation if it is an `Op`, otherwise null.
 template <class Op>
 const Op* operationAs(const LeaderQueue::Entry& entry) {
     const auto* request = std::get_if<zab::Request>(&entry.packet);

@@ -1,6 +1,6 @@
-// The requests and REVALIDATEs that have reached a leader behind a long write. To their senders the wait is a delay of
-// the link. A short packet goes before the long writes of other sessions, so that it waits for one of them at most. The
-// packets of a session keep their order, and so do the syncs of a server, whose answers name nothing.
+// Queues the requests and REVALIDATEs that reach the leader during a long write. To senders, this looks like network
+// delay. A short packet overtakes other sessions' long writes, so it waits for at most one. Packets of the same session
+// stay in order, as do syncs from the same server, whose responses carry no ID.
 #pragma once
 
 #include <list>
@@ -15,21 +15,22 @@ public:
     using Packet = std::variant<zab::Request, zab::Revalidate>;
     struct Entry {
         NodeId from;
-        std::uint32_t link = 0;  ///< quorum connection that the packet came on; it is lost with that
+        /// Quorum connection that delivered the packet; the packet is dropped if it closes.
+        std::uint32_t link = 0;
         Packet packet;
-        bool isLong = false;        ///< the packet is a write whose validation takes turns
-        std::size_t overtaken = 0;  ///< a long write: number of short packets that have gone before it
+        bool isLong = false;        ///< a write whose validation spans several time slices
+        std::size_t overtaken = 0;  ///< for a long write, the number of short packets that have overtaken it
     };
 
     bool empty() const { return m_entries.empty(); }
     void push(Entry next);
-    /// Requires: not empty().
+    /// The queue must not be empty.
     Entry pop();
-    /// Drops the writes of the session that came from this server, but not the end of the session.
+    /// Drops the session's writes from server `from`, except closeSession.
     void dropWrites(NodeId from, SessionId session);
 
 private:
-    std::list<Entry> m_entries;  ///< the next one first
+    std::list<Entry> m_entries;  ///< in processing order
 };
 
 }  // namespace qs::node

@@ -9,7 +9,7 @@ using tree::ErrorCode;
 
 namespace {
 
-/// Work for finding a znode by its path.
+/// The cost of looking up a znode by path.
 constexpr std::size_t ZnodeLookupCost = 4 * ZnodeVisitCost;
 
 ErrorCode checkReadable(const Listing::Task& task, const tree::Znode* znode) {
@@ -82,7 +82,7 @@ bool Listing::parts(const Task& task, const codec::MultiReadRequest& request) {
 }
 
 bool Listing::part(const Task& task, const codec::MultiReadRequest::Part& request) {
-    constexpr std::size_t NameOverhead = 64;  // bytes that each name counts besides its own
+    constexpr std::size_t NameOverhead = 64;  // bytes counted per name in addition to its length
     const std::string& path = std::visit([](const auto& each) -> const std::string& { return each.path; }, request);
     if (m_next) return names(task, path, NameOverhead);
     m_workDone += ZnodeLookupCost + path.size();
@@ -115,8 +115,8 @@ bool Listing::names(const Task& task, const std::string& parent, std::size_t ext
     return endNames();
 }
 
-/// Adds a name to the list, where it counts `extra` bytes and `work` besides its length. Returns false if there is no
-/// room, or no time: then the list goes on with this name.
+/// Adds a name, charging `extra` bytes and `work` in addition to its length. Returns false if the size limit is
+/// exceeded or the budget is used up. In the latter case, the list resumes with this name.
 bool Listing::add(const Task& task, std::string_view name, std::size_t extra, std::size_t work) {
     if (!hasTime()) m_next = name;
     if (m_next || !fits(task, name.size() + extra)) return false;
@@ -131,7 +131,7 @@ bool Listing::fits(const Task& task, std::size_t bytes) {
     return m_error == ErrorCode::Ok;
 }
 
-/// Ends the list unless it goes on later. Returns whether it has ended.
+/// Ends the list and returns true, unless the list will be resumed.
 bool Listing::endNames() {
     if (!m_next) m_reply.endNames();
     return !m_next;

@@ -1,6 +1,6 @@
-// The answer to a read whose work grows with the tree: getChildren, getAllChildrenNumber, getEphemerals or multiRead.
-// It is made a little at a time. Source: ZooKeeper 3.8.6 FinalRequestProcessor, which makes it at once and has no limit
-// for its length.
+// Incrementally builds the response to a read whose cost grows with the tree: getChildren, getAllChildrenNumber,
+// getEphemerals or multiRead. Source: ZooKeeper 3.8.6 FinalRequestProcessor, which builds it in one step and does not
+// limit its size.
 #pragma once
 
 #include <functional>
@@ -10,18 +10,18 @@
 
 namespace qs::node {
 
-/// Work for looking at one znode, in the unit of ReplicaConfig::turn.
+/// The cost of visiting one znode, in work units (see WorkBudget).
 inline constexpr std::size_t ZnodeVisitCost = 64;
-/// The same for a child of this znode, whose path is compared for each one.
+/// Returns the cost of visiting a child of `parent`, whose path is compared for each child.
 inline std::size_t childVisitCost(std::string_view parent) {
     return ZnodeVisitCost + parent.size() / 8;
 }
 
 class Listing {
 public:
-    /// The read and its circumstances. They must be the same in each call of advance().
+    /// The read and its context, which must be the same in every call to advance().
     struct Task {
-        const codec::Request& request;  ///< Requires: answers(request)
+        const codec::Request& request;  ///< must satisfy handles()
         const tree::Tree& tree;
         SessionId session;
         std::function<bool(const tree::AclList&)> mayRead;
@@ -30,21 +30,21 @@ public:
 
     static bool handles(const codec::Request& request);
 
-    /// Goes on until the answer is complete, or about `most` more work is done. Requires: !isDone().
+    /// Continues until the response is complete or about `maxWork` units are spent. isDone() must be false.
     void advance(const Task& task, std::size_t maxWork);
-    /// The work so far, in the unit of ReplicaConfig::turn.
+    /// Returns the work done so far, in work units.
     std::size_t work() const { return m_workDone; }
     bool isDone() const { return m_isDone; }
-    /// NoNode, NoAuth, or MarshallingError for an answer that is too long; Ok: none so far. A part of a multiRead that
-    /// fails is no error.
+    /// Returns NoNode, NoAuth, MarshallingError if the response is too large, or Ok. A failed part of a multiRead does
+    /// not count as an error.
     tree::ErrorCode error() const { return m_error; }
-    /// The frame of the reply, in one piece for each call of advance() at most. Requires: isDone().
+    /// Returns the reply frame, in at most one chunk per advance() call. isDone() must be true.
     std::list<std::string> frame(std::int32_t xid, Zxid zxid) && {
         return std::move(m_reply).frame({xid, zxid, m_error});
     }
 
 private:
-    // These functions return whether they have come to the end, which may be an error.
+    // These functions return true when they have finished, possibly with an error.
     bool children(const Task& task, const codec::GetChildrenRequest& request);
     bool descendants(const Task& task, const std::string& path);
     bool ephemerals(const Task& task, const std::string& prefix);
@@ -60,12 +60,12 @@ private:
     codec::ReplyWriter m_reply;
     tree::ErrorCode m_error = tree::ErrorCode::Ok;
     bool m_isDone = false;
-    std::optional<std::string> m_next;  ///< name or path with which an unfinished list or count goes on
-    std::size_t m_parts = 0;            ///< multiRead: number of parts that are complete
-    std::int32_t m_count = 0;           ///< getAllChildrenNumber: znodes so far
-    std::size_t m_size = 0;       ///< bytes of data and names so far. Invariant: above Task::longest only with an error
-    std::size_t m_workDone = 0;   ///< see work()
-    std::size_t m_workLimit = 0;  ///< limit for m_workDone in the present call of advance()
+    std::optional<std::string> m_next;  ///< name or path at which an unfinished list or count resumes
+    std::size_t m_parts = 0;            ///< completed parts of a multiRead
+    std::int32_t m_count = 0;           ///< znodes counted for getAllChildrenNumber
+    std::size_t m_size = 0;             ///< bytes of data and names so far; exceeds Task::maxBytes only after an error
+    std::size_t m_workDone = 0;
+    std::size_t m_workLimit = 0;  ///< limit on m_workDone for the current advance() call
 };
 
 }  // namespace qs::node

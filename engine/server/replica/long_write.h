@@ -1,5 +1,5 @@
-// The next proposal of a leader, if making it takes turns. A long write is first validated, and a long transaction is
-// applied to the leader's tree of all proposals. Nothing else is proposed meanwhile.
+// A leader's next proposal when preparing it takes several time slices. The write is validated first, and the
+// transaction is then applied to the leader's speculative tree. Nothing else is proposed in the meantime.
 #pragma once
 
 #include <memory>
@@ -19,27 +19,27 @@ public:
         tree::TxnBody body;
     };
     struct Applied {
-        /// The transaction, which has no digest yet. A copy of the replica shares it, and finds the same digest.
+        /// The transaction, without its digest yet. Copies of the replica share it and compute the same digest.
         std::shared_ptr<tree::Txn> txn;
-        std::size_t size = 0;  ///< bytes of the transaction without its digest
+        std::size_t size = 0;  ///< size in bytes, excluding the digest
         tree::Outcome outcome = {};
     };
-    /// The result of a turn; std::monostate: more turns are needed.
+    /// The result of one time slice. std::monostate means that more slices are needed.
     using SliceResult = std::variant<std::monostate, Validated, Applied>;
 
-    /// Whether the request is a write with more than `changes` ACL entries, or whose parts or new quota are work for
-    /// more changes (see tree::changeCost()).
+    /// Returns true if the request is a write with more than `changes` ACL entries, or whose parts or new quota cost
+    /// more than `changes` changes (see tree::changeCost()).
     static bool exceedsChanges(const zab::Request& request, std::size_t changes);
 
     bool isInProgress() const { return !std::holds_alternative<std::monostate>(m_stage); }
-    /// Requires: the request is a write, and no reconfiguration.
+    /// Starts validating `request`, which must be a write other than a reconfiguration.
     void validate(zab::Request request) { m_stage = Validating{std::move(request)}; }
-    /// `size`: see Applied.
+    /// Starts applying `txn`. `size` excludes the digest.
     void apply(const tree::Tree& speculative, const std::shared_ptr<tree::Txn>& txn, std::size_t size) {
         m_stage = Applying{{speculative, txn}, {txn, size}};
     }
-    /// Goes on for about `changes` changes. `speculative` changes only with the result Applied.
-    /// Requires: isInProgress(), and nobody else has changed `speculative` since.
+    /// Continues for about `changes` changes. `speculative` is modified only when the result is Applied. A write must
+    /// be in progress, and `speculative` must not have been modified elsewhere since it began.
     SliceResult advance(tree::Tree& speculative, const tree::ValidationOptions& rules, std::size_t changes);
 
 private:

@@ -1,5 +1,5 @@
-// Facts about the server process that the replica itself cannot know, for the four-letter words conf, dirs, envi and
-// mntr. A field that is nullopt has no line in the answer; simulated replicas have no process.
+// Information about the server process that the replica cannot know itself, for the four-letter words conf, dirs, envi
+// and mntr. Fields that are nullopt are omitted from the response, as they are for simulated replicas.
 #pragma once
 
 #include <cstdint>
@@ -24,12 +24,12 @@ struct ProcessEnvironment {
     std::vector<std::pair<std::string, std::string>> environment;
     std::optional<std::uint64_t> openDescriptors;
     std::optional<std::uint64_t> maxDescriptors;
-    // Figures since the start of the process, or since the last srst.
-    std::optional<Summary> logSyncs;                  ///< durations of the syncs of the transaction log, in ms
-    std::optional<Summary> snapshots;                 ///< durations of the writing of snapshots, in ms
-    std::optional<std::uint64_t> connectionsRefused;  ///< connections beyond a limit
-    std::optional<std::uint64_t> connectionsDropped;  ///< connections that the client closed, or that broke
-    std::optional<std::uint64_t> sessionlessExpired;  ///< connections closed because no session was asked for in time
+    // Metrics since process start or the last srst.
+    std::optional<Summary> logSyncs;                  ///< transaction log sync times, in ms
+    std::optional<Summary> snapshots;                 ///< snapshot write times, in ms
+    std::optional<std::uint64_t> connectionsRefused;  ///< connections rejected because of a limit
+    std::optional<std::uint64_t> connectionsDropped;  ///< connections closed by the client or broken
+    std::optional<std::uint64_t> sessionlessExpired;  ///< connections that timed out before requesting a session
 };
 
 }  // namespace qs::node

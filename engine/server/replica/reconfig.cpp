@@ -15,10 +15,11 @@ using tree::ErrorCode;
 
 namespace {
 
-/// Greatest length of a configuration text in bytes. Notifications carry the text, and their size is limited.
+/// Maximum size of a configuration text. It is carried by election notifications, whose size is limited.
 constexpr std::size_t MaxConfigBytes = std::size_t{64} * 1024;
 
-/// The requested configuration. `beyond`: a joining server has an id above NodeId::Max and is left out of `list`.
+/// The requested configuration. `idOutOfRange` is set if a joining server's ID exceeds NodeId::Max, in which case it is
+/// omitted from `list`.
 struct RequestedConfig {
     ServerList list;
     bool idOutOfRange = false;
@@ -46,8 +47,7 @@ std::vector<config::HostPort> addressesOf(const ServerLine& line) {
     return out;
 }
 
-/// Whether `host` is a name that every computer has for itself. Servers with such an address may be on different
-/// computers.
+/// Returns true for loopback and wildcard addresses. Servers that share such an address may be on different machines.
 bool isLocalAddress(const std::string& host) {
     return host == "localhost" || host == "0.0.0.0" || host.starts_with("127.") || host == "::" || host == "::1";
 }
@@ -67,7 +67,7 @@ ConfigOrError parseNewMembers(std::string_view text) {
     return RequestedConfig{std::move(list).value(), false};
 }
 
-/// Adds the server of a line "server.N=..." to `out`. nullopt: no error.
+/// Adds the server from a "server.N=..." line to `out`. Returns an error code, or nullopt on success.
 std::optional<ErrorCode> addJoiningServer(std::string_view joiner, RequestedConfig& out) {
     const auto halves = splitAndTrim(joiner, '=');
     if (halves.size() != 2) return ErrorCode::BadArguments;

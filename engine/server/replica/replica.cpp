@@ -61,7 +61,7 @@ bool Replica::hasDeferredWork() const {
 void Replica::runDeferredWork(StepContext& ctx) {
     m_watches.sweep(m_budget.slice());
     m_reads.runLongReads(ctx);
-    m_budget.reset();  // The remaining work gets a time slice of its own.
+    m_budget.reset();  // The remaining work gets its own time slice.
     if (m_writes.canAdmit(m_budget)) return m_writes.admitNext(ctx);
     if (m_watches.hasPendingEvents()) return m_watches.sendPendingEvents(SendMode::Sliced, ctx);
     if (m_replication.mustApplyAhead(m_budget)) return m_replication.applyAhead(ctx);

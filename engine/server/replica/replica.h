@@ -45,11 +45,12 @@ public:
     bool awaitsLeader(ConnectionId connection) const;
     /// The connections that yielded in the last step and need a ClientSlice.
     const std::vector<ConnectionId>& yieldedConnections() const { return m_connections.yielded(); }
-    /// Whether the connection waits for deferred work, which completes its long read or admits its write. A ClientSlice
-    /// for the connection has no effect until yieldedConnections() lists it again.
+    /// Returns true if the connection is waiting for deferred work to complete its long read or admit its write. A
+    /// ClientSlice for it has no effect until yieldedConnections() lists it again.
     bool awaitsDeferredWork(ConnectionId connection) const;
-    /// Whether deferred work waits for a ClientSlice without a connection. Deferred work includes long reads, delayed
-    /// writes, long transactions, watch events, expired sessions, the container scan and freeing dead watches.
+    /// Returns true if deferred work is waiting for a ClientSlice without a connection. Deferred work includes long
+    /// reads, delayed writes, long transactions, watch events, expired sessions, the container scan and freeing dead
+    /// watches.
     bool hasDeferredWork() const;
     /// Whether the transaction has more changes than fit into one time slice.
     bool isLong(const tree::Txn& txn) const { return m_replication.isLong(txn, m_budget); }
@@ -64,7 +65,7 @@ public:
     ConnectionId connectionOf(SessionId session) const { return m_sessions.connectionOf(session); }
     /// Returns the session timeout of the connection, or SessionlessTimeout if it has no session.
     VirtualTime idleTimeout(ConnectionId connection) const;
-    /// Returns the response to the four-letter word of an EnvironmentRequest. For mntr, returns only the process
+    /// Returns the response to the four-letter word in an EnvironmentRequest. For mntr, returns only the process
     /// metrics.
     std::string describe(std::string_view word, const ProcessEnvironment& environment) const {
         return AdminCommands::describe(word, environment, m_config, peer().core());

@@ -21,23 +21,24 @@ struct ReplicaConfig {
     zab::Config zab;
     std::int64_t clockOriginMs = 0;  ///< wall clock at virtual time 0, in ms since 1970
     tree::ValidationOptions rules;
-    bool leaderServes = true;  ///< false: the leader of an ensemble accepts no clients
+    bool leaderServes = true;  ///< if false, the leader of an ensemble accepts no clients
     /// Enables read-only mode. A replica that has found no leader for 2 s, or for a tick if that is longer, serves
     /// reads to clients that accept a read-only server.
     bool readOnlyMode = false;
     VirtualTime containerCheckInterval = VirtualTime::ofMs(60000);
     std::size_t containersPerCheck = 10000;
-    std::optional<std::int32_t> minSessionTimeoutMs;  ///< shortest session timeout granted; nullopt: 2 ticks
-    std::optional<std::int32_t> maxSessionTimeoutMs;  ///< longest session timeout granted; nullopt: 20 ticks
+    std::optional<std::int32_t> minSessionTimeoutMs;  ///< defaults to 2 ticks
+    std::optional<std::int32_t> maxSessionTimeoutMs;  ///< defaults to 20 ticks
     std::size_t maxFrame = codec::MaxFrame;           ///< largest request in bytes; jute.maxbuffer
     /// The whitelist of four-letter words, or nullopt to allow all.
     std::optional<std::set<std::string, std::less<>>> fourLetterWords;
-    trace::Level traceLevel = trace::Level::Full;  ///< detail of the trace about clients; Off: only events of the peer
-    int minVoters = 1;                             ///< fewest voters that a reconfiguration may leave
+    /// How much client activity to trace; with Off, only peer events are traced.
+    trace::Level traceLevel = trace::Level::Full;
+    int minVoters = 1;          ///< minimum number of voters after a reconfiguration
     bool standalone = false;    ///< a server without an ensemble; four-letter words report it as such
-    std::string superDigest;    ///< digest identity "super:hash" of the superuser; empty: none
+    std::string superDigest;    ///< the superuser's digest identity, "super:hash"; empty if there is none
     std::string sessionSecret;  ///< see codec::sessionPassword()
-    PasswordHash passwordHash = PasswordHash::Sha1;  ///< hash of all digest identities
+    PasswordHash passwordHash = PasswordHash::Sha1;  ///< hash algorithm for digest identities
     bool acceptsHashedAuth = false;                  ///< see tree::HashedScheme
     /// The size of a time slice in work units (see WorkBudget). The simulator does not need time slices.
     std::size_t sliceBudget = std::numeric_limits<std::size_t>::max();

@@ -24,7 +24,7 @@ public:
     /// Restarts the timeout of the connection's session.
     void touch(const ClientConnection& c, StepContext& ctx);
 
-    /// Handle a committed createSession or closeSession. `connection` is the session's connection, or a null id.
+    /// Handles a committed createSession or closeSession. `connection` is the session's connection, or a null id.
     void onCreated(SessionId session, std::int32_t timeoutMs, ConnectionId connection, StepContext& ctx);
     void onClosed(SessionId session, ConnectionId connection, StepContext& ctx);
     void onPing(NodeId from, const zab::Ping& ping, StepContext& ctx);

@@ -36,7 +36,7 @@ void SessionTracker::setClosing(SessionId session) {
     if (it != m_sessions.end()) it->second.closing = true;
 }
 
-/// Prolongs all sessions by the delay, and by one to two ticks, in which learners report the sessions they have heard.
+/// Extends all sessions by the delay, plus one to two ticks for the learners to report their active sessions.
 void SessionTracker::extendAll(VirtualTime late) {
     for (auto& [session, entry] : m_sessions)
         entry.expiresAt.us += (late.us / m_tick.us + 2) * m_tick.us;

@@ -18,30 +18,29 @@ public:
     explicit SessionTracker(VirtualTime tick) : m_tick(tick) {}
 
     void clear() { m_sessions.clear(); }
-    /// Begins to track a session: a new one, or one that a new leader takes over with its full timeout.
+    /// Starts tracking a session with its full timeout. The session is either new or taken over by a new leader.
     void add(SessionId session, std::int32_t timeoutMs, NodeId owner, VirtualTime now);
     void remove(SessionId session) { m_sessions.erase(session); }
     /// Restarts the timeout of a session. Returns false if the session is unknown or being closed.
     bool touch(SessionId session, std::int32_t timeoutMs, VirtualTime now);
     bool active(SessionId session) const;
-    /// The server that holds the session's connection; no node: not known yet.
+    /// Returns the server that owns the session's connection. The result is unset if the owner is not known yet.
     NodeId owner(SessionId session) const;
     void setOwner(SessionId session, NodeId owner);
     void setClosing(SessionId session);
-    /// Marks the sessions whose timeout has passed as closing, and returns them in order of their ids. A server that
-    /// was held up until `now` has not heard yet which sessions lived on meanwhile, so a late call first prolongs them
-    /// all.
+    /// Marks timed-out sessions as closing and returns them in ID order. If this call is late, the server was stalled
+    /// and may have missed heartbeats, so it first extends all sessions.
     std::vector<SessionId> expire(VirtualTime now);
     std::size_t size() const { return m_sessions.size(); }
-    /// Calls f(session, expiresAt) for every session, in order of their ids.
+    /// Calls f(session, expiresAt) for every session, in ID order.
     template <class F>
     void forEach(F&& f) const {
         for (const auto& [session, entry] : m_sessions)
             f(session, entry.expiresAt);
     }
-    /// The time from which expire() counts a timeout that ends at `t` as passed: the next multiple of a tick after `t`.
+    /// Returns the expiry bucket for a timeout that ends at `t`: the next multiple of a tick after `t`.
     VirtualTime bucket(VirtualTime t) const { return VirtualTime{(t.us / m_tick.us + 1) * m_tick.us}; }
-    /// Makes expire() due at the next multiple of a tick, and returns the time until then.
+    /// Schedules expire() for the next multiple of a tick and returns the time until then.
     VirtualTime untilNextTick(VirtualTime now) {
         m_due = bucket(now);
         return m_due - now;

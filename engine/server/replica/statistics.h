@@ -1,6 +1,5 @@
-// Counters that a server keeps for its four-letter words. `srst` resets those of the server, `crst` those of its
-// connections. No decision depends on them. Source: ZooKeeper 3.8.0 ServerStats, ServerCnxn, BufferStats,
-// ServerMetrics.
+// Counters for the four-letter words. `srst` resets the server's counters, and `crst` the per-connection ones. They
+// never affect behavior. Source: ZooKeeper 3.8.0 ServerStats, ServerCnxn, BufferStats, ServerMetrics.
 #pragma once
 
 #include <algorithm>
@@ -14,7 +13,7 @@
 
 namespace qs::node {
 
-/// Summary of some numbers, such as latencies in milliseconds. All fields are 0 before the first add().
+/// Summary statistics for a series of values, such as latencies. All fields are 0 before the first add().
 struct Summary {
     std::int64_t last = 0;
     std::int64_t min = 0;
@@ -56,7 +55,7 @@ struct ConnectionStatistics {
     const char* lastOperation = NoOperation;
     std::int32_t lastCxid = -1;
     Zxid lastZxid{UINT64_MAX};
-    std::int64_t lastResponseMs = 0;  ///< time of the last answer on the server's monotonic clock
+    std::int64_t lastResponseMs = 0;  ///< time of the last response, by the server's monotonic clock
     Summary latency;                  ///< in ms
 };
 
@@ -65,11 +64,11 @@ struct Statistics {
     std::uint64_t sent = 0;
     Summary latency;  ///< in ms
     LastMinMax responseSizes;
-    LastMinMax proposalSizes;  ///< since this server began to lead
+    LastMinMax proposalSizes;  ///< since this server became leader
     Summary reads;             ///< latencies in ms of requests that create no transaction
     Summary updates;           ///< latencies in ms of requests that create a transaction
 
-    // Counters of mntr.
+    // Counters for mntr.
     std::uint64_t bytesReceived = 0;
     std::uint64_t connectionRequests = 0;
     std::uint64_t connectionRevalidations = 0;  ///< connect requests that name a session
@@ -86,11 +85,10 @@ struct Statistics {
     std::uint64_t commitsReceived = 0;    ///< learner: COMMIT and INFORM packets
     std::uint64_t responseBytes = 0;
     std::uint64_t watchBytes = 0;
-    Summary elections;    ///< time from the beginning of each search for a leader to its end, in ms
-    Summary outages;      ///< time from the beginning of each search for a leader to service, in ms
-    Summary propagation;  ///< time from the making of a transaction by the leader to its delivery here, in ms
-    /// Number of clients that heard of each change, by the kind of their event. A change that nobody heard of is left
-    /// out.
+    Summary elections;    ///< duration of each election, in ms
+    Summary outages;      ///< time from the start of an election until the server is serving, in ms
+    Summary propagation;  ///< time from a transaction's creation on the leader to its delivery here, in ms
+    /// Number of watchers notified per change, by event type. Changes without watchers are not counted.
     std::map<tree::WatchEventType, Summary> watchers;
 
     // These functions update the counters of both the server and a connection.

@@ -1,6 +1,7 @@
-// File operations as values; a driver carries them out in order. All names are relative to dataDir/version-2, but a
-// driver may keep the logs in dataLogDir/version-2. A loss of power keeps the changes to a file up to its last Fsync,
-// and the changes to names up to the last SyncDirectory. It may keep all, some or none of the later changes.
+// File operations represented as values, which a driver executes in order. Names are relative to dataDir/version-2,
+// although a driver may keep the logs in dataLogDir/version-2. After a power failure, changes to a file are preserved
+// up to its last Fsync, and changes to names up to the last SyncDirectory. Any of the later changes may or may not
+// survive.
 #pragma once
 
 #include <cstdint>
@@ -11,11 +12,10 @@
 
 namespace qs::storage {
 
-/// Creates an empty file, which replaces an existing file of that name.
+/// Creates an empty file, replacing any existing file with that name.
 struct Create {
     std::string name;
 };
-/// Adds bytes at the end of the file.
 struct Append {
     std::string name;
     std::string bytes;
@@ -27,7 +27,7 @@ struct Truncate {
 struct Fsync {
     std::string name;
 };
-/// Renames a file, and replaces a file named `to` atomically.
+/// Renames a file, atomically replacing any file named `to`.
 struct Rename {
     std::string from;
     std::string to;
@@ -44,20 +44,19 @@ inline bool isSync(const FileOp& op) {
 inline bool createsFile(const FileOp& op) {
     return std::holds_alternative<Create>(op);
 }
-/// Whether the operation needs free space, so that it fails on a full disk.
+/// Returns true if the operation needs free space and therefore fails on a full disk.
 inline bool needsSpace(const FileOp& op) {
     return createsFile(op) || std::holds_alternative<Append>(op);
 }
 
 struct Step {
     FileOp op;
-    /// Once the operation is done, every zab::Persist with an id up to this one is durable; 0: the operation makes none
-    /// durable.
+    /// When the operation completes, all zab::Persist IDs up to this one are durable. 0 if it completes no persist.
     std::uint64_t durable = 0;
 };
 using Steps = std::vector<Step>;
 
-/// All files of the directory, by name.
+/// The contents of all files in the directory, by name.
 using Files = std::map<std::string, std::string>;
 
 }  // namespace qs::storage

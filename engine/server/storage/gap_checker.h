@@ -1,24 +1,29 @@
-// Holes: places in the logs where transactions may be missing, and whether a start may pass over them.
+// Detects gaps in the transaction logs and decides whether recovery may continue past them.
 //
-// The rule for all that a start finds missing or damaged: it may lack only what nobody was told to be on this disk.
+// The rule is that missing or corrupt data is tolerated only if it was never acknowledged as durable. There are three
+// cases:
 //
-// 1. At the end of the newest log. A loss of power may keep any sectors of the write that was under way and lose the
-//    others. Nobody was told of that write, so it is cut off at its first damaged record. A sector that is missing
-//    before a later write is damage and refused, because a write begins only once the one before it is synced
-//    (codec/txn_log.h). Rot is refused, too, unless it looks like a write that was cut short.
-// 2. At the end of an older log. ZooKeeper leaves a torn record there and goes on in a new file. It is cut off if the
-//    next transaction has its zxid; otherwise it counts as a hole, refused unless the digests clear it.
-// 3. Between two transactions. None is missing if their zxids are consecutive, or if the second begins a log that names
-//    the first as the one before it. Our logs name it. If a log names another one, a log is missing, and the start is
-//    refused. What remains is the work of ZooKeeper:
-//    - A gap within an epoch. Its leaders use up the zxid of a request that they cannot read; ours never do. Refused
-//      unless the digests clear it.
-//    - A new epoch at the beginning of a log that names nothing. The logs of whole epochs may be missing before it.
-//      Passed over unless the digests tell so; but refused like a gap where the logs stand for a damaged snapshot.
+// 1. At the end of the newest log. A power failure may preserve any subset of the sectors of the write in progress.
+//    That write was never acknowledged, so the log is truncated at its first corrupt record. A missing sector before a
+//    later write is an error, because a write starts only after the previous one is synced (codec/txn_log.h). Other
+//    corruption is also an error, unless it looks like a torn write.
 //
-// The digests: a transaction carries the digest of the leader's tree after it. If the tree here has the same digest, no
-// change to a znode is missing, which clears all holes before that transaction. If the digests agree before a hole and
-// never again behind it, a change is missing there.
+// 2. At the end of an older log. ZooKeeper leaves a torn record there and continues in a new file. The record is
+//    discarded if the next transaction has its zxid. Otherwise it is a gap, which is an error unless the digests clear
+//    it.
+//
+// 3. Between two transactions. Nothing is missing if their zxids are consecutive, or if the second one starts a log
+//    whose header names the first as its predecessor, as Quorumscope's logs do. If the header names a different
+//    predecessor, a log is missing and recovery fails. Only ZooKeeper produces the remaining cases:
+// - A gap within an epoch. A ZooKeeper leader consumes a zxid for a request that it cannot parse. This is an error
+//   unless the digests clear it.
+// - A new epoch at the start of a log that names no predecessor. Logs for entire epochs may be missing. This is
+//   accepted unless the digests prove a loss, but is treated like any other gap if the logs are replacing a corrupt
+//   snapshot.
+//
+// Each transaction carries the digest of the leader's tree after it. If the local tree has the same digest, no znode
+// change is missing, which clears all earlier gaps. If the digests match before a gap and never again after it, a
+// change is missing.
 #pragma once
 
 #include <optional>
@@ -32,38 +37,39 @@ namespace qs::storage {
 
 class GapChecker {
 public:
-    /// A transaction in the logs.
+    /// The position of a transaction in the logs.
     struct Position {
-        std::string text;  ///< file and offset, for errors
+        std::string text;  ///< file and offset, for error messages
         Zxid zxid;
-        bool first = false;               ///< it is the first of its file
-        std::optional<Zxid> predecessor;  ///< for such a one: the transaction that the file names as the one before
+        bool first = false;               ///< this is the first transaction in its file
+        std::optional<Zxid> predecessor;  ///< if `first`, the preceding transaction named in the file header
     };
-    /// Refuses every hole that begins before `zxid`, unless a digest clears it: the logs alone hold what was before.
+    /// Treats every gap that starts before `zxid` as an error unless a digest clears it, because no snapshot covers
+    /// that range.
     void requireCompleteUpTo(Zxid zxid) { m_completeUpTo = zxid; }
-    /// Looks for a hole between `last` and the next transaction. Returns an error if one is missing for certain.
+    /// Checks for a gap between `last` and the next transaction. Returns an error if a transaction is definitely
+    /// missing.
     std::optional<Error> check(Zxid last, const Position& next);
-    /// Notes that the log read last ends in an incomplete write. `damage`: where that shows.
+    /// Records that the last log read ends with a torn write, which `damage` describes.
     void recordTornTail(Error damage) { m_torn = std::move(damage); }
-    /// Compares the digest that a transaction carries with the one of the tree after it. Requires: the calls are in the
-    /// order of the zxids.
+    /// Compares a transaction's digest with that of the local tree after it. Must be called in zxid order.
     void compareDigest(const tree::Txn& txn, std::uint64_t digest);
-    /// Whether there are holes that no digest has cleared.
+    /// Returns true if there are gaps that no digest has cleared.
     bool hasUnclearedGaps() const { return !m_gaps.empty(); }
-    /// The first hole for which the start must be refused; nullopt: there is none. Requires: compareDigest() was called
+    /// Returns the error for the first fatal gap, or nullopt if there is none. compareDigest() must have been called
     /// for all transactions.
     std::optional<Error> firstError() const;
 
 private:
     struct Gap {
-        Zxid next;             ///< transaction behind the hole
-        bool isFatal = false;  ///< the start must be refused unless a digest clears the hole
+        Zxid next;             ///< first transaction after the gap
+        bool isFatal = false;  ///< recovery must fail unless a digest clears the gap
         Error error;
     };
 
-    std::vector<Gap> m_gaps;      ///< in the order of the logs
-    Zxid m_completeUpTo;          ///< as requireCompleteUpTo() got it
-    std::optional<Error> m_torn;  ///< the log before ends in an incomplete write
+    std::vector<Gap> m_gaps;      ///< in log order
+    Zxid m_completeUpTo;          ///< see requireCompleteUpTo()
+    std::optional<Error> m_torn;  ///< set if the previous log ends with a torn write
     bool m_agreed = true;         ///< whether the last digests compared were equal
 };
 

@@ -102,14 +102,14 @@ void MemoryFiles::loseFile(const std::string& name) {
     QS_CHECK(it != m_written.end());
     const std::uint32_t number = it->second;
     m_written.erase(it);
-    // A loss of power may undo a rename. It brings back neither this file nor one that had its name before.
+    // A power failure may undo a rename, but must not restore this file or an earlier one with its name.
     const auto isGone = [&](const std::string& each, std::uint32_t inode) { return each == name || inode == number; };
     std::erase_if(m_synced, [&](const auto& entry) { return isGone(entry.first, entry.second); });
     for (Entry& entry : m_changes)
         if (isGone(entry.added, entry.inode)) entry.added.clear();
 }
 
-/// Puts zeros in place of some sectors of the bytes behind the first `synced` pieces.
+/// Zeroes random sectors after the first `synced` pieces.
 void MemoryFiles::loseSectors(Bytes& bytes, std::size_t synced, Rng rng) {
     std::size_t offset = 0;
     for (std::size_t i = 0; i < synced; ++i)

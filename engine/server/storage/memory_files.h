@@ -1,8 +1,7 @@
-// MemoryFiles: a directory in memory that can lose what was not synced, as a file system may.
-// Source: the persistence model of ALICE (OSDI'14). After a loss of power, a file has its synced content and some
-// prefix of its later changes. Any sectors of the appended bytes may read as zeros, because a disk writes sectors in an
-// order of its own, and the new size can survive without them. The directory has its synced names and any subset of its
-// later changes.
+// An in-memory directory that can lose unsynced changes, like a real file system.
+// Source: the persistence model of ALICE (OSDI'14). After a power failure, a file has its synced content plus some
+// prefix of its later changes. Any appended sector may read as zeros, because a disk can reorder sector writes and the
+// new size can survive without them. The directory has its synced names plus any subset of its later changes.
 #pragma once
 
 #include <memory>
@@ -16,32 +15,32 @@ namespace qs::storage {
 /// Copies share file contents.
 class MemoryFiles {
 public:
-    /// Requires: the files that the operation names exist (the target of Create and Rename need not).
+    /// Executes `op`. The files it names must exist, except for the target of Create or Rename.
     void execute(const FileOp& op);
-    /// All files as a process sees them. A crash of the process alone does not change them.
+    /// Returns all files as a process sees them. A process crash does not change them.
     Files read() const;
-    /// Fault: replaces the bytes of a file, durably and without a file operation. Requires: the file exists.
+    /// Injects a fault by durably replacing the contents of an existing file.
     void overwrite(const std::string& name, std::string bytes);
-    /// Fault: removes a file, durably and without a file operation. No loss of power brings back this file, nor an
-    /// earlier file of the same name. Requires: the file exists.
+    /// Injects a fault by durably removing an existing file. A later power failure restores neither this file nor an
+    /// earlier one with the same name.
     void loseFile(const std::string& name);
-    /// Fault: loses power. The files that remain are durable.
+    /// Simulates a power failure. Whatever survives is durable.
     void losePower(Rng& rng);
 
 private:
     using Bytes = PersistentVector<std::shared_ptr<const std::string>>;
     struct Change {
-        std::shared_ptr<const std::string> appended;  ///< bytes appended; null: the file is truncated to `size`
+        std::shared_ptr<const std::string> appended;  ///< if null, the file is truncated to `size`
         std::uint64_t size = 0;
     };
     struct Inode {
         Bytes synced;
-        std::vector<Change> changes;  ///< changes since the last Fsync, in their order
+        std::vector<Change> changes;  ///< changes since the last Fsync, in order
     };
-    /// One change of the directory.
+    /// One change to the directory.
     struct Entry {
-        std::string removed;  ///< name removed; empty: none
-        std::string added;    ///< name added, for `inode`; empty: none
+        std::string removed;  ///< name removed, if any
+        std::string added;    ///< name added for `inode`, if any
         std::uint32_t inode = 0;
     };
     using Directory = std::map<std::string, std::uint32_t>;
@@ -58,7 +57,7 @@ private:
     std::uint32_t m_lastInode = 0;
     Directory m_synced;
     Directory m_written;
-    std::vector<Entry> m_changes;  ///< changes of the directory since the last SyncDirectory
+    std::vector<Entry> m_changes;  ///< directory changes since the last SyncDirectory
 };
 
 }  // namespace qs::storage

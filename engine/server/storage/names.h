@@ -1,5 +1,5 @@
-// Names of the files in dataDir/version-2 and dataLogDir/version-2. Source: ZooKeeper 3.8 Util.makeLogName,
-// makeSnapshotName; the names that begin with "install." or "truncate." are ours, see store.h.
+// File names in dataDir/version-2 and dataLogDir/version-2. Source: ZooKeeper 3.8 Util.makeLogName, makeSnapshotName.
+// Names that start with "install." or "truncate." are specific to Quorumscope; see store.h.
 #pragma once
 
 #include <optional>
@@ -18,14 +18,14 @@ inline constexpr std::string_view TruncatePrefix = "truncate.";
 inline constexpr std::string_view TemporarySuffix = ".tmp";
 inline constexpr std::string_view AcceptedEpochName = "acceptedEpoch";
 inline constexpr std::string_view CurrentEpochName = "currentEpoch";
-/// Ours: the last epoch that a standalone server has begun. The epochs of a member stay in the files above.
+/// Quorumscope only. Holds the last epoch started in standalone mode. Ensemble epochs stay in the files above.
 inline constexpr std::string_view StandaloneEpochName = "aloneEpoch";
-/// Ours: three decimal numbers with a blank between them: EnsembleId::value, proposedIn, and 1 for agreed, else 0.
+/// Quorumscope only. Holds three space-separated decimal numbers: EnsembleId::value, proposedIn, and agreed (1 or 0).
 inline constexpr std::string_view EnsembleIdName = "ensembleId";
 
-/// File name of prefix and zxid in hexadecimal digits: "log." + "100000001".
+/// Returns the prefix followed by the zxid in hexadecimal, such as "log.100000001".
 std::string makeFileName(std::string_view prefix, Zxid zxid);
-/// The zxid after the prefix; nullopt when the name has another form.
+/// Returns the zxid after the prefix, or nullopt if the name does not have that form.
 std::optional<Zxid> zxidFromName(std::string_view name, std::string_view prefix);
 
 }  // namespace qs::storage

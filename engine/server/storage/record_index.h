@@ -1,5 +1,5 @@
-// RecordIndex: zxid and end offset of each record in one log file. It takes only four bytes a record, because a log can
-// have very many records.
+// Indexes the zxid and end offset of each record in a log file. It uses only four bytes per record, because a log can
+// be very large.
 #pragma once
 
 #include <cstdint>
@@ -14,18 +14,18 @@ class StateEncoding;
 
 namespace qs::storage {
 
-/// Records in the order of the file. Copies share the unchanged part.
+/// Records are in file order. Copies share unchanged data.
 class RecordIndex {
 public:
     RecordIndex();
 
     bool empty() const { return m_sizes.empty(); }
-    /// Zxid of the last record; zero when empty.
+    /// Returns the zxid of the last record, or zero if there is none.
     Zxid last() const { return m_runs.empty() ? Zxid{} : m_runs.back().last(); }
-    /// Offset in the file after the last record, or after the file's header when empty.
+    /// Returns the file offset after the last record, or after the header if there is none.
     std::uint64_t end() const { return m_end; }
 
-    /// Adds the next record, which ends at offset `end`. Requires: end > end().
+    /// Adds the next record, which ends at offset `end`. `end` must be greater than end().
     void add(Zxid zxid, std::uint64_t end);
     /// Removes all records above `zxid`.
     void truncateAfter(Zxid zxid);

@@ -39,7 +39,7 @@ private:
     const Files& m_files;
 };
 
-/// The zxid in the name of a compressed snapshot; nullopt: `name` is another file.
+/// Returns the zxid in the name of a compressed snapshot, or nullopt for any other file.
 std::optional<Zxid> zxidOfCompressed(std::string_view name) {
     for (const std::string_view ending : {".gz", ".snappy"})
         if (name.ends_with(ending)) return zxidFromName(name.substr(0, name.size() - ending.size()), SnapshotPrefix);
@@ -97,7 +97,7 @@ private:
         if (good()) m_error = e;
     }
 
-    /// Reads a file from its beginning, piece by piece. A read error becomes the error of the recovery.
+    /// Returns a reader that streams a file from its beginning. A read error fails the recovery.
     codec::ByteSource read(const std::string& name) {
         return [this, name, offset = std::uint64_t{0}](std::span<char> into) mutable {
             auto count = m_folder.read(name, offset, into);
@@ -110,7 +110,7 @@ private:
         };
     }
 
-    /// Sorts the files by their names: files to read, files that an unfinished replacement or truncation removes
+    /// Classifies files by name into those to read, those that an unfinished replacement or truncation removes
     /// (m_dead), and leftovers.
     void classifyFiles() {
         std::string marker;
@@ -118,8 +118,8 @@ private:
             const auto install = zxidFromName(name, InstallSnapshotPrefix);
             const auto limit = zxidFromName(name, TruncatePrefix);
             if (!install && !limit) continue;
-            // A file install.snapshot.Z or truncate.Z marks an unfinished operation. A store finishes one such
-            // operation before it begins the next, so two such files cannot come from a crash.
+            // An install.snapshot.Z or truncate.Z file marks an unfinished operation. A store finishes one such
+            // operation before starting the next, so a crash cannot leave two markers.
             if (!marker.empty())
                 fail(name, {{}, fmt::format("conflicts with {}: only one such operation can be in progress", marker)});
             marker = name;
@@ -155,7 +155,7 @@ private:
     }
     bool hasPendingInstallLog() const { return m_names.contains(makeFileName(InstallLogPrefix, *m_install)); }
 
-    /// Notes that the snapshot at `zxid` cannot be read, so that the logs must hold all that it held.
+    /// Records that the snapshot at `zxid` is unreadable, so the logs must cover everything it contained.
     void onBadSnapshot(Zxid zxid, Error reason) {
         if (m_damage) return;
         m_damage = std::move(reason);
@@ -168,7 +168,7 @@ private:
         if (zxid.value != 0) m_base.last = tree::placeholderTxn(zxid);
     }
 
-    /// Begins with the newest compressed snapshot. Returns false if it cannot be read.
+    /// Loads the newest compressed snapshot. Returns false if it cannot be read.
     bool loadCompressed() {
         const auto& [zxid, name] = *m_compressed.rbegin();
         if (!name.ends_with(".gz") || m_limit != NoLimit) {
@@ -221,7 +221,7 @@ private:
         setError(m_damage);
     }
 
-    /// Reads the log file that can hold the snapshot's last transaction, and every newer log file.
+    /// Reads the log file that may contain the snapshot's last transaction, and all newer log files.
     void loadLogs() {
         if (!good()) return;
         m_snapshotZxid = m_lastZxid = m_base.zxid();
@@ -238,8 +238,8 @@ private:
     void loadLog(Segment& segment, bool lastFile) {
         const bool installing = m_install && hasPendingInstallLog();
         const std::string name = makeFileName(installing ? InstallLogPrefix : LogPrefix, segment.first);
-        // During a truncation the last live file may not end in a torn record, because a file that the truncation
-        // removes may have followed it.
+        // During a truncation, the last live file must not end with a torn record, because it may have been followed by
+        // a file that the truncation removes.
         ++m_logsRead;
         codec::LogReader log(read(name), !lastFile || m_limit == NoLimit);
         std::size_t begin = codec::LogHeaderBytes;
@@ -256,8 +256,8 @@ private:
             fail(name, *log.error());
             return;
         }
-        // Even a log without a whole record names the transaction before it, unless the write of its header was cut
-        // short, too. The header then ends in a zero, and the zxid read from it in 0xff.
+        // Even a log without a complete record names its predecessor, unless the header itself is torn. In that case,
+        // the header ends with a zero byte, and the decoded zxid ends with 0xff.
         const bool names = log.previousZxid() && (log.previousZxid()->value & 0xffU) != 0xffU;
         if (segment.records.empty() && names)
             setError(m_gaps.check(m_lastZxid, {name, segment.first, true, log.previousZxid()}));
@@ -267,7 +267,7 @@ private:
         m_gaps.recordTornTail({name + ", " + log.torn()->location.english, log.torn()->text});
     }
 
-    /// `before`: the transaction that the log names as the one before its first.
+    /// `before` is the predecessor named in the log's header.
     void addTxn(const std::string& name, std::size_t offset, const tree::TxnPtr& txn, std::optional<Zxid> before) {
         const Zxid zxid = txn->zxid;
         if (zxid == m_snapshotZxid) {
@@ -295,7 +295,7 @@ private:
         m_log.dropFront(count);
     }
 
-    /// Applies the transactions to a copy of the tree if only their digests can tell whether some are missing.
+    /// If there are uncleared gaps, applies the transactions to a copy of the tree to check their digests.
     void checkGaps() {
         if (!good()) return;
         if (m_gaps.hasUnclearedGaps()) {
@@ -308,7 +308,7 @@ private:
         setError(m_gaps.firstError());
     }
 
-    /// Removes those log files, from index `begin` on, that hold no whole record, or only records that a truncation
+    /// Removes the log files from index `begin` onward that have no complete record, or only records that a truncation
     /// removes.
     void dropEmptyLogs(std::size_t begin) {
         for (std::size_t i = m_segments.size(); i-- > begin;) {
@@ -321,8 +321,8 @@ private:
         }
     }
 
-    /// Reads a file that consists of decimal numbers with a blank between them, and maybe a line end. Returns false if
-    /// there is no such file. `wanted`: the error if the file holds something else.
+    /// Reads a file of space-separated decimal numbers with an optional trailing newline. Returns false if the file
+    /// does not exist. Fails with `errorText` if it is malformed.
     bool readNumbers(std::string_view name, const char* errorText, auto&... each) {
         const std::string file(name);
         if (!m_names.contains(file)) return false;
@@ -360,7 +360,7 @@ private:
         zab::DurableState state;
         const Epoch logged = m_lastZxid.epoch();
         state.acceptedEpoch = accepted.value_or(std::max(logged, current.value_or(Epoch{})));
-        // A standalone server leaves acceptedEpoch as it was, and logs transactions of later epochs.
+        // A standalone server leaves acceptedEpoch unchanged but logs transactions in later epochs.
         if (m_standaloneEpoch) state.acceptedEpoch = std::max(state.acceptedEpoch, logged);
         state.currentEpoch = current.value_or(accepted ? Epoch{} : logged);
         if (state.acceptedEpoch < state.currentEpoch)
@@ -406,18 +406,18 @@ private:
     const bool m_extendedTypes;
     std::set<std::string> m_names;
     std::optional<Error> m_error;
-    std::optional<Error> m_damage;  ///< damage of the newest snapshot, if an older one is read in its place
+    std::optional<Error> m_damage;  ///< set if the newest snapshot is corrupt and an older one is used
     Zxid m_mustReach;               ///< zxid of that snapshot, which the logs must reach
     std::optional<Zxid> m_install;
     Zxid m_limit = NoLimit;
     bool m_isNew = false;
     std::vector<Zxid> m_snapshots;
     std::map<Zxid, std::string> m_compressed;  ///< names of compressed snapshots (snapshot.compression.method)
-    std::string m_decompressed;  ///< content of the newest one, to be written as a file of its own; empty: none
+    std::string m_decompressed;  ///< content of the newest compressed snapshot, to be saved uncompressed; may be empty
     std::vector<Segment> m_segments;
     std::vector<std::string> m_dead;       ///< logs and snapshots that a replacement or truncation removes
-    std::vector<std::string> m_leftovers;  ///< files of interrupted writes, and a log without records; to be removed
-    std::vector<Truncate> m_torn;          ///< cuts off the incomplete writes at the ends of logs
+    std::vector<std::string> m_leftovers;  ///< files to remove: interrupted writes and empty logs
+    std::vector<Truncate> m_torn;          ///< truncations that remove torn log tails
     Truncate m_cut;
     std::optional<Epoch> m_standaloneEpoch;
     zab::Snapshot m_base;

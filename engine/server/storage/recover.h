@@ -1,8 +1,8 @@
-// Recovery: reads a replica's directory back into the durable state of a ZAB peer.
-// Source: ZooKeeper 3.8 FileTxnSnapLog.restore, QuorumPeer.loadDataBase; zookeeper-protocol.md 6. Departs where
-// ZooKeeper would start with a part of the history: a log with damage or a hole is refused, but for the torn end of a
-// log and some gaps that ZooKeeper itself leaves (gap_checker.h has the rule). An older snapshot replaces a damaged one
-// only with logs that reach from it to the damaged one without a hole.
+// Recovers the durable state of a ZAB peer from a replica's directory.
+// Source: ZooKeeper 3.8 FileTxnSnapLog.restore, QuorumPeer.loadDataBase; zookeeper-protocol.md 6. Unlike ZooKeeper, it
+// never starts with a partial history. Corruption or a gap in a log is an error, except for a torn tail and certain
+// gaps that ZooKeeper itself leaves (see gap_checker.h). An older snapshot replaces a corrupt one only if the logs
+// cover the range between them without a gap.
 #pragma once
 
 #include <limits>
@@ -17,50 +17,48 @@
 namespace qs::storage {
 
 struct Recovered {
-    /// Durable state of the peer. The last transaction of its snapshot comes from the log; if that record is gone, a
-    /// stand-in takes its place (tree/stand_in.h).
+    /// The peer's durable state. The snapshot's last transaction comes from the log, or is a placeholder if that record
+    /// is gone (tree/stand_in.h).
     zab::DurableState state;
     Store store;
-    /// Steps to carry out before the peer starts. They finish what a crash interrupted, cut off torn ends of logs,
-    /// remove leftover files, and sync the newest log, whose last bytes may be in the page cache only. For a new
-    /// replica they write snapshot.0.
+    /// Steps to execute before the peer starts. They complete interrupted operations, truncate torn log tails, remove
+    /// leftover files and sync the newest log, whose tail may be only in the page cache. For a new replica, they write
+    /// snapshot.0.
     Steps repairs;
-    std::size_t sinceSnapshot = 0;       ///< number of logged transactions above the newest snapshot
+    std::size_t sinceSnapshot = 0;       ///< number of logged transactions after the newest snapshot
     std::uint32_t logs = 0;              ///< number of log files read
-    bool torn = false;                   ///< the last record was incomplete and is dropped
-    std::optional<Error> snapshotError;  ///< damage of the newest snapshot, which an older one and the logs replace
+    bool torn = false;                   ///< the last record was incomplete and was dropped
+    std::optional<Error> snapshotError;  ///< set if the newest snapshot was corrupt and an older one was used
     bool unfinished = false;             ///< a truncation or snapshot replacement was interrupted; repairs finish it
-    Epoch standaloneEpoch;               ///< last epoch that a standalone server has begun with these files; 0: none
+    Epoch standaloneEpoch;               ///< last epoch started in standalone mode, or 0
 };
 
-/// A directory whose files are read in pieces, because together they may be far larger than the replica's state.
+/// A directory whose files are read incrementally, because together they may be far larger than the replica's state.
 class DirectoryReader {
 public:
     virtual ~DirectoryReader() = default;
-    /// Names of all files. Errors: the directory cannot be listed, or a file lies in the wrong one of dataDir and
-    /// dataLogDir; the error names the directory or file.
+    /// Returns the names of all files. Returns an error if the directory cannot be listed, or if a file is in dataDir
+    /// instead of dataLogDir or vice versa.
     virtual Result<std::vector<std::string>> names() const = 0;
-    /// Fills `into` with the file's bytes from `offset` on. Returns their number, which is less than the size of `into`
-    /// only at the end of the file. Requires: `name` is one of names(). Errors: the file cannot be read; the error
-    /// names it.
+    /// Reads into `into` from `offset` and returns the number of bytes read, which is short only at the end of the
+    /// file. `name` must be one of names(). Returns an error if the file cannot be read.
     virtual Result<std::size_t> read(const std::string& name, std::uint64_t offset, std::span<char> into) const = 0;
 };
 
-/// Limit for the transactions that recovery holds in memory: at most twice `transactions`. At least the last
-/// `transactions` stay in the history; older ones may be applied to the tree that the history begins with. They stay on
-/// disk, after DurableState::reloadableFrom.
+/// Limits the transactions that recovery holds in memory to twice `transactions`. At least the last `transactions` stay
+/// in the history. Older ones may be folded into the base tree, but remain on disk after DurableState::reloadableFrom.
 struct HistoryLimit {
     std::size_t transactions = std::numeric_limits<std::size_t>::max();
 };
 
-/// Logs without a snapshot, as ZooKeeper before 3.5.3 may leave them.
+/// How to treat logs without a snapshot, which ZooKeeper before 3.5.3 can leave behind.
 enum class LogsWithoutSnapshot : std::uint8_t {
     Reject,
-    Accept,  ///< they are read if they begin with the first transaction of all
+    Accept,  ///< only if they start with the very first transaction
 };
 
-/// Recovers from a directory. An empty one is a new replica, which starts with the tree `fresh`. `extendedTypes`: see
-/// tree::kindOf(). Errors name the file and, for damage in a file, its offset.
+/// Recovers from a directory. An empty directory yields a new replica with the tree `fresh`. For `extendedTypes`, see
+/// tree::kindOf(). Errors include the file name and, for corruption, the offset.
 Result<Recovered> recover(const DirectoryReader& folder, HistoryLimit keep, const tree::Tree& fresh = tree::Tree(),
                           LogsWithoutSnapshot policy = LogsWithoutSnapshot::Reject, bool extendedTypes = true);
 Result<Recovered> recover(const Files& files, const tree::Tree& fresh = tree::Tree());

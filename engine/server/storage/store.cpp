@@ -13,7 +13,7 @@ namespace qs::storage {
 
 namespace {
 
-/// Most transactions that a quiet server keeps in memory.
+/// Maximum number of session-only transactions that a standalone server holds in memory.
 constexpr std::size_t MaxHeldTxns = 10'000;
 
 void writeFile(const std::string& name, std::string bytes, Steps& steps) {
@@ -70,7 +70,7 @@ void finishTruncation(Zxid zxid, const std::vector<std::string>& dead, const Tru
 
 Steps Store::write(std::span<const zab::Persist> persists) {
     Steps steps;
-    std::string batch;  // records for one common Append
+    std::string batch;  // records that share one Append
     for (std::size_t i = 0; i < persists.size(); ++i) {
         const std::uint64_t id = persists[i].id;
         std::visit(
@@ -139,7 +139,7 @@ void Store::append(const tree::Txn& txn, std::string& batch, Steps& steps) {
 void Store::truncate(Zxid zxid, std::uint64_t id, Steps& steps) {
     QS_CHECK(!m_snapshots.empty() && m_snapshots.front() <= zxid);
     if (lastZxid() <= zxid && m_snapshots.back() <= zxid) {
-        steps.push_back({SyncDirectory{}, id});  // nothing to cut, but the peer waits for the id
+        steps.push_back({SyncDirectory{}, id});  // nothing to truncate, but the peer is waiting for this ID
         return;
     }
     steps.push_back({Create{makeFileName(TruncatePrefix, zxid)}});
@@ -220,8 +220,7 @@ void Store::purge(Steps& steps) {
         steps.push_back({Remove{makeFileName(SnapshotPrefix, m_snapshots.front())}});
         m_snapshots.erase(m_snapshots.begin());
     }
-    // The log that holds the last transaction of the oldest snapshot stays: that transaction identifies the snapshot's
-    // history.
+    // Keep the log with the oldest snapshot's last transaction, which identifies that snapshot's history.
     while (m_segments.size() > 1 && m_segments[1].first <= m_snapshots.front()) {
         steps.push_back({Remove{makeFileName(LogPrefix, m_segments.front().first)}});
         m_segments.erase(m_segments.begin());
@@ -229,8 +228,8 @@ void Store::purge(Steps& steps) {
     if (steps.size() > before) steps.push_back({SyncDirectory{}});
 }
 
-/// Frees the record index of each log file that lies wholly below the newest MinRetainedSnapshots snapshots, because no
-/// truncation goes below the oldest of these.
+/// Frees the record index of each log file that entirely precedes the newest MinRetainedSnapshots snapshots, because no
+/// truncation goes back that far.
 void Store::freeOldIndexes() {
     if (m_snapshots.size() < MinRetainedSnapshots) return;
     const Zxid oldest = m_snapshots[m_snapshots.size() - MinRetainedSnapshots];

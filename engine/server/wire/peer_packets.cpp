@@ -27,7 +27,7 @@ tree::Data dataOf(const Writer& w) {
     return tree::Data(w.bytes());
 }
 
-/// Data of a DIFF, TRUNC or SNAP: an id, or null without one, as from Apache's leaders.
+/// Returns the payload of a DIFF, TRUNC or SNAP: the ensemble ID, or null if there is none, as with Apache ZooKeeper.
 tree::Data dataOf(const zab::EnsembleId& id) {
     Writer w;
     if (id.value == 0) return nullptr;
@@ -37,8 +37,8 @@ tree::Data dataOf(const zab::EnsembleId& id) {
 
 /// Writes the type and body of a request, in the layout of a client's frame.
 void writeRequest(Writer& w, const zab::Request& request) {
-    // A refused request has lost its bytes. Another request takes its place, which the leader refuses for the same
-    // reason: a create without a body is malformed, and deleteContainer of the root is a bad argument.
+    // The original bytes of a rejected request are gone, so send a substitute that the leader rejects for the same
+    // reason. A create without a body is malformed, and deleteContainer on the root is a bad argument.
     constexpr std::int32_t WithoutBody = static_cast<std::int32_t>(codec::Opcode::Create);
     const auto asClient = [&](const codec::Request& r) {
         // The first 8 bytes are the length and the xid of the client's frame.
@@ -69,7 +69,7 @@ RawPacket rawOf(const zab::QuorumPacket& packet, const SenderInfo& sender) {
             w.i64(sender.self.value);
             w.i32(ProtocolVersion);
             w.i64(static_cast<std::int64_t>(m.configVersion));
-            // Ours alone: Apache's leaders ignore what follows the version.
+            // A Quorumscope extension. Apache ZooKeeper leaders ignore anything after the version.
             if (m.currentEpoch) w.i32(static_cast<std::int32_t>(m.currentEpoch->value));
             if (m.currentEpoch && m.id) writeEnsembleId(w, *m.id);
             const PacketType type = m.observer ? PacketType::ObserverInfo : PacketType::FollowerInfo;
@@ -307,7 +307,8 @@ std::optional<zab::QuorumPacket> QuorumPacketDecoder::decode(const RawPacket& ra
     return fail("unknown packet type");
 }
 
-/// The id in the data of a DIFF, TRUNC or SNAP; value 0 without data. nullopt: the data is something else.
+/// Returns the ensemble ID in a DIFF, TRUNC or SNAP, with value 0 if there is no payload. Returns nullopt if the
+/// payload is malformed.
 std::optional<zab::EnsembleId> QuorumPacketDecoder::idOf(const RawPacket& raw) {
     if (!raw.data) return zab::EnsembleId{};
     Reader r(*raw.data);

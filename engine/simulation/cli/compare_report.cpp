@@ -13,7 +13,7 @@ namespace qs::campaign {
 
 namespace {
 
-/// All figures of one system.
+/// All metrics of one system.
 struct SystemMetrics {
     explicit SystemMetrics(const compare::System& system, const compare::Plan& plan)
         : available(compare::availabilityOf(system.history(), plan.load.deadline, {}, system.simulator().now())),
@@ -119,7 +119,7 @@ std::string latencyText(const compare::Latency& latency) {
     return latency.count == 0 ? "none" : millis(latency.median) + " median, p99 " + millis(latency.p99);
 }
 
-/// The clients at each distance from a quorum, a line each; empty: it never changed.
+/// Returns one line per node and quorum round-trip time, or an empty string if the round-trip times never changed.
 std::string distanceText(const compare::System& system) {
     if (system.distances().size() < 2) return {};
     std::string out = "  by quorum round-trip time:\n";
@@ -162,7 +162,7 @@ std::string toJson(const compare::Comparison& comparison) {
 }
 
 std::string historyJsonLines(const compare::System& system) {
-    /// Has one operation at a time. One whose operation has no known outcome never has another.
+    /// A Jepsen process runs one operation at a time. It is retired after an operation with an unknown outcome.
     struct Process {
         std::string client;
         VirtualTime freeAt;

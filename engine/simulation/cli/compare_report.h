@@ -1,4 +1,4 @@
-// The result of a comparison as text: words, JSON, and the history of its clients for other checkers.
+// Formats the result of a comparison as text or JSON, and exports client histories for external checkers.
 #pragma once
 
 #include <string>
@@ -9,9 +9,9 @@ namespace qs::campaign {
 
 std::string describe(const compare::Comparison& comparison);
 std::string toJson(const compare::Comparison& comparison);
-/// One JSON object a line for each start and each end of an operation, in the order of their times, as Jepsen's
-/// checkers and Porcupine take them: {"process","type","f","key","value","time"}, with nanoseconds. `type` is invoke,
-/// ok, fail (it is not done) or info (it may be done).
+/// Returns one JSON object per line for each invocation and completion, in chronological order. The format is the one
+/// that Jepsen's checkers and Porcupine read: {"process","type","f","key","value","time"}, with time in nanoseconds.
+/// `type` is invoke, ok, fail (did not take effect) or info (may have taken effect).
 std::string historyJsonLines(const compare::System& system);
 
 }  // namespace qs::campaign

@@ -1,5 +1,5 @@
-// The bytes of a file that is read as a whole. A regular file is mapped into memory, so that it may be larger than the
-// memory. A pipe is read up to a limit, and a device is refused.
+// The contents of an input file. A regular file is memory-mapped, so it may be larger than RAM. A pipe is read up to a
+// size limit. Devices are rejected.
 #pragma once
 
 #include <memory>
@@ -12,8 +12,8 @@ namespace qs::campaign {
 
 class InputFile {
 public:
-    /// `kind`: what the file should be, for errors. `longest`: the size limit for a pipe. Fails if the file cannot be
-    /// read, is a device, or is a pipe that exceeds the limit.
+    /// `kind` names the expected file type in error messages, and `maxPipeBytes` is the size limit for a pipe. Fails if
+    /// the file cannot be read, is a device, or is a pipe that exceeds the limit.
     static Result<InputFile> open(const std::string& file, const std::string& kind, std::size_t maxPipeBytes);
     /// Valid as long as this object or a copy of it exists.
     std::string_view bytes() const { return {m_bytes.get(), m_size}; }

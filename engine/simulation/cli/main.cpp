@@ -1,6 +1,11 @@
-// quorumscope-sim: runs the Lab without a window, explores its futures, and reads recorded traces and inputs. Exit
-// codes: 0 ok; 1 an expectation failed, or too little happened in a seed of a swarm; 2 bad input, or an output file
-// cannot be written; 3 a check found a violation, a QS_CHECK failed, or a replay differs.
+// quorumscope-sim: runs the simulator headless, fuzzes and model-checks the protocols, and reads recorded traces and
+// input logs.
+//
+// Exit codes:
+// 0: success
+// 1: an expectation failed, or a fuzz seed had too little activity
+// 2: invalid input, or an output file could not be written
+// 3: an invariant was violated, a QS_CHECK failed, or a replay diverged
 #include <CLI/CLI.hpp>
 #include <clocale>
 #include <ctime>
@@ -31,9 +36,9 @@ using namespace qs;
 constexpr int ExpectationFailed = 1;
 constexpr int BadInput = 2;
 constexpr int Violation = 3;
-constexpr std::size_t MaxPipeBytes = std::size_t{1} << 31;  ///< trace or log that comes from a pipe
+constexpr std::size_t MaxPipeBytes = std::size_t{1} << 31;  ///< Size limit for a trace or log read from a pipe.
 constexpr std::uint64_t MaxTraceRecords = 10'000'000;       ///< `run` keeps the trace in memory until the end.
-/// Number of failures shrunk per swarm; the others most likely have the same cause.
+/// The number of failures to shrink per campaign. Any others most likely have the same cause.
 constexpr std::size_t MaxFailuresToShrink = 3;
 #ifdef QS_MUTANTS
 constexpr const char* Program = "quorumscope-sim-mutants";
@@ -46,7 +51,7 @@ int reportError(const std::string& text) {
     return BadInput;
 }
 
-/// Writes a file; does nothing for an empty path. Reports a failure and returns false.
+/// Writes a file, or does nothing if the path is empty. On failure, prints the error and returns false.
 bool writeFile(const std::string& path, const std::string& bytes) {
     if (path.empty()) return true;
     const std::optional<Error> error = io::saveFile(path, bytes);
@@ -59,8 +64,8 @@ bool writeFile(const std::string& path, const std::string& bytes) {
 struct RunOptions {
     std::string file;
     std::optional<std::uint64_t> seed;
-    std::vector<std::string> settings;  ///< parameter values, each as NAME=VALUE
-    std::string branch;                 ///< name of the branch to run; empty: all branches
+    std::vector<std::string> settings;  ///< Parameter overrides, each as NAME=VALUE.
+    std::string branch;                 ///< The branch to run, or empty for all branches.
     std::string trace;
     std::string traceJson;
     std::string transcript;
@@ -72,7 +77,7 @@ bool writeTrace(const RunOptions& options, scenario::Runner& runner) {
     if (!options.trace.empty()) trace::StreamWriter(stream, runner.simulator().setting()).write(batch);
     std::string json;
     if (!options.traceJson.empty()) {
-        trace::Tables tables;  // those of the Lab forget what is old
+        trace::Tables tables;  // The simulator's own tables evict old entries.
         tables.setRoles(runner.simulator().setting().paxos);
         tables.append(batch.texts, batch.txns);
         json = campaign::toJsonLines(batch, tables);
@@ -80,8 +85,8 @@ bool writeTrace(const RunOptions& options, scenario::Runner& runner) {
     return writeFile(options.trace, stream) && writeFile(options.traceJson, json);
 }
 
-/// Plays one branch, writes the trace files that the options name, appends to `transcript` and prints the result.
-/// Returns the exit code.
+/// Runs one branch, writes the requested trace files, appends to `transcript` and prints the result. Returns the exit
+/// code.
 int runBranch(const RunOptions& options, const scenario::Scenario& s, std::string& transcript) {
     using TranscriptMode = scenario::Runner::TranscriptMode;
     const bool keepsTrace = !options.trace.empty() || !options.traceJson.empty();
@@ -89,7 +94,7 @@ int runBranch(const RunOptions& options, const scenario::Scenario& s, std::strin
     if (keepsTrace) runner.limitTrace(MaxTraceRecords, "for --trace and --trace-json");
     while (!runner.finished()) {
         runner.step();
-        // A saved run of a day has more records, commands and answers than memory may hold.
+        // A day-long recording can produce more records, commands and responses than fit in memory.
         if (!keepsTrace) runner.takeBatch();
         runner.takeCommands();
         runner.takeResponses();
@@ -101,13 +106,13 @@ int runBranch(const RunOptions& options, const scenario::Scenario& s, std::strin
     return runner.report().exitCode();
 }
 
-/// CLI11 would read a negative number, and one that is too large, as some huge one. Returns the problem with the text;
-/// empty: there is none.
+/// Returns an error message, or an empty string if `text` is a valid seed. CLI11 would silently convert a negative or
+/// out-of-range number to a huge one.
 std::string validateSeed(const std::string& text) {
     return scenario::parseNumber(text) ? "" : "expected a seed from 0 to 18446744073709551615, found " + text;
 }
 
-/// Reads a scenario with the parameter values of --set.
+/// Reads a scenario and applies the --set overrides.
 Result<scenario::Scenario> readScenario(const std::string& file, const std::vector<std::string>& values = {}) {
     scenario::Settings settings;
     for (const std::string& set : values) {
@@ -193,7 +198,7 @@ int replayInputs(const std::string& file) {
     return outcome->difference ? Violation : 0;
 }
 
-// --- swarm ---------------------------------------------------------------------------------------------------------
+// --- fuzz ----------------------------------------------------------------------------------------------------------
 
 struct FuzzArguments {
     campaign::FuzzOptions options;
@@ -203,7 +208,7 @@ struct FuzzArguments {
     bool json = false;
 };
 
-/// Parses "A..B". Reports an invalid range and returns false.
+/// Parses "A..B". If the range is invalid, prints an error and returns false.
 bool parseSeeds(const std::string& range, std::uint64_t& first, std::uint64_t& last) {
     const auto dots = range.find("..");
     const auto from = dots == std::string::npos ? std::nullopt : scenario::parseNumber(range.substr(0, dots));
@@ -214,7 +219,8 @@ bool parseSeeds(const std::string& range, std::uint64_t& first, std::uint64_t& l
     return to.has_value();
 }
 
-/// Id of the check that must detect the mutant; empty: none is active. One violation of it is enough.
+/// Returns the ID of the invariant that must catch the mutant, or an empty string if no mutant is active. The campaign
+/// stops at the first violation of that invariant.
 std::string killingInvariant(const std::string& mutant) {
     for (const Mutant& m : mutants())
         if (m.name == mutant) return std::string(m.killedBy);
@@ -232,7 +238,7 @@ bool writeFailures(const std::string& folder, const campaign::FuzzResult& result
     if (folder.empty() || result.failures.empty()) return true;
     if (!createDirectory(folder)) return false;
     for (const auto& failure : result.failures) {
-        if (failure.scenario.empty()) continue;  // a finding about the campaign itself has no scenario
+        if (failure.scenario.empty()) continue;  // Violations of campaign-level checks have no scenario.
         if (!writeFile(folder + "/" + campaign::fileNameOf(failure), failure.scenario)) return false;
     }
     return true;
@@ -259,7 +265,7 @@ int fuzz(FuzzArguments args, const std::string& mutant) {
     return result.invalidSeeds.empty() ? 0 : ExpectationFailed;
 }
 
-// --- operators -----------------------------------------------------------------------------------------------------
+// --- fuzz-ops ------------------------------------------------------------------------------------------------------
 
 struct FuzzOpsArguments {
     campaign::OperatorFuzzOptions options;
@@ -278,7 +284,7 @@ int fuzzOps(FuzzOpsArguments args, const std::string& mutant) {
     return result.failures.empty() ? 0 : Violation;
 }
 
-// --- explore -------------------------------------------------------------------------------------------------------
+// --- model-check ---------------------------------------------------------------------------------------------------
 
 struct ModelCheckArguments {
     explorer::ModelCheckOptions options;
@@ -337,8 +343,8 @@ int compareSystems(const CompareArguments& args) {
 
 // --- list ----------------------------------------------------------------------------------------------------------
 
-/// Folder of the shipped scenarios. Looks in the current directory, then in the data of the installed program, then in
-/// the source tree that contains the program.
+/// Returns the directory of the built-in scenarios. Searches the current directory, then the installed data directory,
+/// then the source tree that contains the executable.
 std::string findScenarioDirectory() {
     namespace fs = std::filesystem;
     const fs::path wanted = "resources/scenarios";
@@ -518,7 +524,7 @@ int dispatch(int argc, char** argv) {
 
 int main(int argc, char** argv) {
     io::prepareStandardStreams();
-    // The program sets the user's locale, as the window does. A trace must not depend on the locale (M-01).
+    // Use the user's locale, as the GUI does. A trace must not depend on the locale (M-01).
     std::setlocale(LC_ALL, "");
     try {
         return io::finishStandardOutput(Program, dispatch(argc, argv));

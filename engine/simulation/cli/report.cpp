@@ -41,14 +41,15 @@ std::string formatHundredths(std::int64_t hundredths) {
     return fmt::format("{}.{:02}", hundredths / 100, hundredths % 100);
 }
 
-/// Reason why an ensemble of this protocol with this number of voters cannot reach the goal; empty: it can.
+/// Returns why the goal is unreachable with this protocol and number of voters, or an empty string if it is reachable.
 std::string unreachableReason(const Goal& goal, int voters, Protocol protocol) {
     if (goal.protocol != protocol) return "requires a different protocol";
     if (goal.voters != 0 && goal.voters != voters) return fmt::format("requires {} voters", goal.voters);
     return std::string(goal.unreachableReason);
 }
 
-/// All reached goals in one line, then one line for each other goal. Of Paxos only its own goals.
+/// Lists the goals reached on one line, then each remaining goal on its own line. For Paxos, lists only the Paxos
+/// goals.
 std::string goalsText(const GoalCounts& counts, int voters, Protocol protocol) {
     std::string reached;
     std::string missed;
@@ -91,7 +92,7 @@ std::string totalsText(const Totals& t, Protocol protocol) {
         syncCount(t, trace::SyncMode::Snap));
 }
 
-/// The checks on the runs, then those on the campaign itself.
+/// Returns the per-run checks followed by the campaign-level checks.
 std::vector<trace::CheckerStatus> allChecks(const FuzzResult& r) {
     std::vector<trace::CheckerStatus> out = r.totals.checks;
     out.insert(out.end(), r.meta.statuses().begin(), r.meta.statuses().end());

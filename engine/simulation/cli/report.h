@@ -1,4 +1,4 @@
-// Reports on the results of the fuzzers and the model checker, as text and as JSON.
+// Formats the results of the fuzzers and the model checker as text or JSON.
 #pragma once
 
 #include <string>
@@ -9,12 +9,13 @@
 
 namespace qs::campaign {
 
-/// Name of the scenario file for a failing seed: "seed-7.scenario".
+/// Returns the name of the scenario file for a failing seed, such as "seed-7.scenario".
 std::string fileNameOf(const SeedResult& failure);
-/// The result as several lines of text. `replay` is a command line that runs a single seed once "--seeds S..S" is
+/// Formats the result as multi-line text. `replay` is a command line that reruns a single seed when "--seeds S..S" is
 /// appended.
 std::string describe(const FuzzResult& result, const std::string& replay);
-/// The result as one JSON object. `folder`: the folder with the scenarios of the failures; empty: none were written.
+/// Formats the result as one JSON object. `folder` is the directory that holds the failing scenarios, or empty if none
+/// were saved.
 std::string toJson(const FuzzResult& result, const std::string& replay, double cpuSeconds, const std::string& folder);
 
 std::string describe(const OperatorFuzzResult& result, const std::string& replay);

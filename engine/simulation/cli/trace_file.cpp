@@ -12,7 +12,7 @@ namespace qs::campaign {
 
 namespace {
 
-constexpr std::size_t RecordsPerBatch = 10000;  ///< records read at a time
+constexpr std::size_t RecordsPerBatch = 10000;
 
 using BatchHandler = std::function<void(trace::Batch&, const trace::Tables&)>;
 

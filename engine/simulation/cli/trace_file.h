@@ -1,4 +1,4 @@
-// Reads a trace file again: prints its records, or lets the checks judge them.
+// Reads a trace file to print its records or check them against the invariants.
 #pragma once
 
 #include <optional>
@@ -11,18 +11,18 @@
 
 namespace qs::campaign {
 
-/// Prints one line for each record, as text ("17  1.250 s  node 3  leads epoch 2") or as a JSON object. Stops at damage
-/// in the stream and returns it as an error.
+/// Prints one line per record, as text (sequence number, time, node and event) or as a JSON object. Stops and returns
+/// an error if the stream is corrupt.
 std::optional<Error> printTrace(std::string_view stream, bool json, std::ostream& out);
 
 struct TraceCheckResult {
     std::uint64_t records = 0;
     VirtualTime end;
     std::vector<trace::CheckerStatus> checks;
-    std::vector<trace::Violation> violations;  ///< violations, in the order of their records
-    bool partial = false;  ///< the trace began later than its ensemble, so the checks could not judge it
+    std::vector<trace::Violation> violations;  ///< In record order.
+    bool partial = false;  ///< Recording started after the ensemble did, so the trace could not be checked.
 };
-/// Runs all checks on the whole stream. Errors: those of trace::StreamReader.
+/// Runs all checkers on the whole stream. Returns any error from trace::StreamReader.
 Result<TraceCheckResult> checkTrace(std::string_view stream);
 
 }  // namespace qs::campaign

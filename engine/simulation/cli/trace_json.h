@@ -1,5 +1,5 @@
-// The trace as JSON: one object in a line for each record, with texts, enumerators and transactions written out. It is
-// for programs that read a trace without its tables; engine/trace/stream/stream_writer.h has the complete format.
+// Exports a trace as JSON Lines, one object per record, with strings, enumerators and transactions expanded inline so
+// that consumers do not need the trace tables. See engine/trace/stream/stream_writer.h for the complete format.
 #pragma once
 
 #include <string>
@@ -8,7 +8,7 @@
 
 namespace qs::campaign {
 
-/// One line of JSON for each record of the batch. Requires: `tables` holds all entries up to the end of the batch.
+/// Returns one line of JSON per record. `tables` must contain all entries up to the end of the batch.
 std::string toJsonLines(const trace::Batch& batch, const trace::Tables& tables);
 
 }  // namespace qs::campaign

@@ -15,7 +15,7 @@ VirtualTime endOf(const Operation& op) {
     return op.outcome == Outcome::Ok ? op.completedAt : VirtualTime::never();
 }
 
-/// The operations of one register that had begun at that moment, without the answers that came later.
+/// Returns one register's history as of `time`. Operations that completed later are marked as pending.
 History upTo(VirtualTime time, const History& history) {
     History out;
     for (const Operation& op : history) {
@@ -26,7 +26,7 @@ History upTo(VirtualTime time, const History& history) {
     return out;
 }
 
-/// The first moment at which the history contradicts itself. Requires: it does so in the end.
+/// Returns the earliest time at which the history is no longer linearizable. The full history must not be linearizable.
 VirtualTime firstAnomalyTime(const History& history) {
     std::vector<VirtualTime> responses;
     for (const Operation& op : history)
@@ -36,8 +36,8 @@ VirtualTime firstAnomalyTime(const History& history) {
                                          [&](VirtualTime time) { return !findContradiction(upTo(time, history)); });
 }
 
-/// The operations of `value` that prove that it was there before `last` began and after `first` had ended: one of them
-/// if possible, else two.
+/// Returns the operations that prove that the register held `value` both after `first` and before `last`. Uses one
+/// operation if possible, otherwise two.
 History witnesses(const History& history, const std::string& value, VirtualTime first, VirtualTime last) {
     const Operation* earliest = nullptr;
     const Operation* latest = nullptr;
@@ -54,7 +54,7 @@ History witnesses(const History& history, const std::string& value, VirtualTime 
 History findRegisterAnomaly(const History& history) {
     const History known = upTo(firstAnomalyTime(history), history);
     const auto [one, other] = *findContradiction(known);
-    // The limits between which operations of the other value contradict those of this one.
+    // The interval in which operations on the other value conflict with operations on this one.
     VirtualTime firstEnd = one == InitialValue ? VirtualTime{-1} : VirtualTime::never();
     VirtualTime lastBegin{-1};
     const Operation* first = nullptr;
@@ -80,8 +80,8 @@ History findRegisterAnomaly(const History& history) {
     return out;
 }
 
-/// The first old read, behind the first answer that tells of its value and the write that took its place. Empty: no
-/// read is old.
+/// Returns the first stale read, preceded by the first operation that observed its value and by the write that replaced
+/// that value. Returns an empty history if no read is stale.
 History firstStaleRead(const History& history) {
     const std::vector<VirtualTime> ages = readStaleness(history);
     const auto age = std::ranges::find_if(ages, [](VirtualTime each) { return each > VirtualTime{}; });
@@ -94,9 +94,10 @@ History firstStaleRead(const History& history) {
         if (op.key != read.key || op.outcome != Outcome::Ok) continue;
         const bool hasValue = op.value == read.value || std::ranges::count(op.siblings, read.value) > 0;
         if (hasValue && (!shown || op.completedAt < shown->completedAt)) shown = &op;
-        if (op.isWrite && op.completedAt == replacedAt) missed = &op;  // the last one to begin
+        if (op.isWrite && op.completedAt == replacedAt) missed = &op;  // Keep the one invoked last.
     }
-    if (read.value.empty() || read.value == InitialValue) return {*missed, read};  // older than all operations
+    // The value predates all operations.
+    if (read.value.empty() || read.value == InitialValue) return {*missed, read};
     return {*shown, *missed, read};
 }
 
@@ -121,7 +122,7 @@ History findMonotonicityAnomaly(const History& history, const Lineage& lineage) 
         KnownVersion version;
         const Operation* by = nullptr;
     };
-    std::map<std::tuple<NodeId, bool, std::uint32_t>, Seen> newest;  // by client and register
+    std::map<std::tuple<NodeId, bool, std::uint32_t>, Seen> newest;  // Keyed by client and register.
     for (const Operation& op : history) {
         if (op.outcome != Outcome::Ok) continue;
         Seen& seen = newest[{op.node, op.isWrite, op.key}];

@@ -1,5 +1,4 @@
-// The few operations that break a promise about the order of reads and writes, so that one can follow why a verdict is
-// not a stronger one.
+// Extracts the few operations that violate a consistency level, to explain why a history does not meet that level.
 #pragma once
 
 #include "engine/simulation/compare/history.h"
@@ -7,12 +6,12 @@
 
 namespace qs::compare {
 
-/// Two to four operations of one register that are not linearizable, in the order in which they began. If the history
-/// has old reads, the last operation is the first of them, behind the write that it missed. Else they are those of the
-/// first contradiction that was complete. Empty: the history is linearizable.
+/// Returns two to four operations on one register that are not linearizable, in invocation order, or an empty history
+/// if there are none. If there are stale reads, the result ends with the first stale read, preceded by the write that
+/// it missed. Otherwise it contains the operations of the earliest conflict.
 History findLinearizabilityAnomaly(const History& history);
-/// The operation with which a client first went back to an older version of a register, behind the one that had shown
-/// it the newer version. Empty: no client did.
+/// Returns the first case of a client going back to an older version of a register: the operation that saw the newer
+/// version, then the one that saw the older version. Returns an empty history if no client went back.
 History findMonotonicityAnomaly(const History& history, const Lineage& lineage);
 
 }  // namespace qs::compare

@@ -10,8 +10,8 @@ namespace qs::compare {
 
 namespace {
 
-/// The sides into which cut links divide the servers: within a side, each reaches another one in both directions. One
-/// side: there is no such cut.
+/// Returns the partition sides: the connected components of the links that work in both directions. A single side means
+/// that there is no partition.
 std::vector<NodeSet> partitionSides(const sim::Simulator& simulator) {
     std::vector<NodeSet> out;
     for (const NodeId node : simulator.membership().all().nodes()) {
@@ -28,7 +28,7 @@ std::vector<NodeSet> partitionSides(const sim::Simulator& simulator) {
     return out;
 }
 
-/// All registers exist before the workload begins, so a server that does not find one shows an old state.
+/// All registers exist before the workload starts, so NoNode on a read counts as a successful read of stale state.
 Outcome outcomeOf(const client::NamedResponse& response, bool isWrite) {
     if (response.withdrawn) return Outcome::Withdrawn;
     if (response.connectionLoss) return Outcome::Unknown;
@@ -36,7 +36,7 @@ Outcome outcomeOf(const client::NamedResponse& response, bool isWrite) {
     return isOk ? Outcome::Ok : Outcome::Failed;
 }
 
-/// Notes what a read has shown. Siblings stand on a line each, the newest first.
+/// Stores the result of a read. Siblings arrive one per line, newest first.
 void storeReadResult(Operation& read, const std::string& data) {
     std::size_t end = data.find('\n');
     read.value = data.substr(0, end);
@@ -58,7 +58,7 @@ System::System(const SystemPlan& plan)
     collect();
 }
 
-/// Returns false if the Lab has refused the command.
+/// Returns false if the simulator rejected the command.
 bool System::submit(const command::Command& command, const std::string& text) {
     const auto done = m_simulator.execute(command, trace::CommandSource::Scenario);
     if (!done) {
@@ -74,7 +74,7 @@ bool System::submit(const command::Command& command, const std::string& text) {
     return true;
 }
 
-/// Lets the client of that request ask for something else about the same znode.
+/// Sends a different request from the same client for the same znode.
 bool System::submitRequest(command::ClientVerb verb, const command::ClientRequest& like) {
     command::ClientRequest out;
     out.client = like.client;
@@ -83,14 +83,15 @@ bool System::submitRequest(command::ClientVerb verb, const command::ClientReques
     return submit(out, command::format(out));
 }
 
-/// The client that reads at this server now. A read-only server takes no session of the ensemble. So there the program
-/// of `reader` opens a second, read-only session, as with any ZooKeeper client. It keeps the first one, and returns to
-/// it as soon as the server has a leader. Source: ZooKeeper 3.8.6 ReadOnlyZooKeeperServer.validateSession().
+/// Returns the client that currently reads from this server. A read-only server rejects global sessions, so the
+/// application behind `reader` opens a second, read-only session, as any ZooKeeper client would. It keeps the first
+/// session and switches back as soon as the server has a leader. Source: ZooKeeper 3.8.6
+/// ReadOnlyZooKeeperServer.validateSession().
 std::string System::currentReader(NodeId node, const std::string& reader) {
     std::string& readOnlyClient = m_readOnlyClients[node];
     if (m_readOnly.contains(node) && readOnlyClient.empty()) {
         command::ClientStart start = m_clients.at(reader);
-        const std::string name = "local" + toString(node);  // ZooKeeper calls such a session local
+        const std::string name = "local" + toString(node);  // ZooKeeper calls this a local session.
         start.name = name;
         for (int number = 2; m_clients.contains(start.name); ++number)
             start.name = fmt::format("{}-{}", name, number);
@@ -104,7 +105,8 @@ std::string System::currentReader(NodeId node, const std::string& reader) {
     return m_readOnly.contains(node) && !readOnlyClient.empty() ? readOnlyClient : reader;
 }
 
-/// A write waits for a read of its own if siblings are kept: it replaces only what its client has read.
+/// If the system keeps siblings, each write is preceded by a read, because a write replaces only the versions that its
+/// client has read.
 void System::execute(const TimedCommand& entry) {
     const auto parsed = command::parse(entry.command);
     if (!parsed) {
@@ -142,7 +144,7 @@ void System::recordStoppedServers() {
     }
 }
 
-/// A cut that makes no sides, such as one in a single direction, counts as none.
+/// Link failures that do not divide the servers, such as a one-way cut, do not count as a partition.
 void System::updatePartitions() {
     std::vector<NodeSet> sides = partitionSides(m_simulator);
     if (!m_partitions.empty() && m_partitions.back().until.isNever()) {
@@ -163,7 +165,7 @@ std::size_t System::atRisk() const {
 }
 
 void System::runUntil(VirtualTime until) {
-    if (until <= m_simulator.now()) return;  // as in a scenario, nothing happens between two commands at one instant
+    if (until <= m_simulator.now()) return;  // As in a scenario, nothing runs between two commands with the same time.
     for (;;) {
         const std::optional<VirtualTime> next = m_simulator.nextEventAt();
         const bool isOver = !next || *next > until;
@@ -180,7 +182,7 @@ void System::runUntil(VirtualTime until) {
     collect();
 }
 
-/// A read whose sync was not done is over, whatever it shows.
+/// If the sync before a read fails, the read fails too, whatever it returns.
 void System::processResponses() {
     for (const client::NamedResponse& response : m_simulator.takeClientResponses()) {
         auto open = m_inFlight.find({response.client, response.request});
@@ -204,7 +206,7 @@ void System::processResponses() {
     }
 }
 
-/// Gives the writes whose reads were answered at this instant.
+/// Submits the writes whose preliminary reads completed at the current time.
 void System::submitReadyWrites() {
     for (const std::size_t operation : std::exchange(m_readyWrites, {})) {
         const std::string text = m_deferredWrites.extract(operation).mapped();
@@ -284,7 +286,6 @@ void Comparison::add(const TimedCommand& entry) {
     runUntil(m_now);
 }
 
-/// Behind its begin, each command of the load begins an operation.
 std::optional<std::string> Comparison::exceededLimit() const {
     constexpr auto Limit = sim::bounds::MaxMessagesInFlight;
     if (std::ranges::none_of(m_systems,

@@ -1,5 +1,5 @@
-// Two to four systems under one clock, with one list of commands and one workload. They share nothing else: the trace
-// of each is that of the same system run alone.
+// Runs two to four systems on one clock with the same commands and workload. The systems share nothing else, so each
+// produces the same trace as it would on its own.
 #pragma once
 
 #include <map>
@@ -14,14 +14,14 @@
 
 namespace qs::compare {
 
-/// One of the systems, with what its clients have seen.
+/// One system in a comparison, with the history that its clients observed.
 class System {
 public:
     explicit System(const SystemPlan& plan);
 
-    /// Executes the command now. If the system cannot do it at this moment, rejections() says so.
+    /// Executes the command now. If the system rejects it, the reason is added to rejections().
     void execute(const TimedCommand& entry);
-    /// Handles all events up to and including `until`. Does nothing if that is not after simulator().now().
+    /// Processes all events up to and including `until`. Does nothing unless `until` is in the future.
     void runUntil(VirtualTime until);
 
     const SystemPlan& plan() const { return m_plan; }
@@ -29,15 +29,15 @@ public:
     const History& history() const { return m_history; }
     const Lineage& lineage() const { return m_lineage; }
     const std::vector<trace::CheckerStatus>& checks() const { return m_checks; }
-    /// The first violation that a check has found; nullopt: none.
+    /// Returns the first invariant violation, or nullopt if there is none.
     const std::optional<trace::Violation>& firstViolation() const { return m_firstViolation; }
-    /// All cuts that divided the servers, in the order of their times.
+    /// Returns all network partitions so far, in chronological order.
     const std::vector<Partition>& partitions() const { return m_partitions; }
-    /// Time of the last command that was not for a client: of a fault or its end, as a rule. 0: there was none.
+    /// Returns the time of the last non-client command (usually a fault or a recovery), or 0 if there was none.
     VirtualTime changedAt() const { return m_changedAt; }
-    /// How far the servers were from their quorums; the first entry is that of the start.
+    /// Returns the servers' quorum round-trip times after each change. The first entry is the initial state.
     const std::vector<QuorumDistances>& distances() const { return m_distances.all(); }
-    /// Number of writes that are at risk now, or were so when a cut ended.
+    /// Returns the number of writes that are at risk now or were at risk when a partition ended.
     std::size_t atRisk() const;
     struct Rejection {
         VirtualTime at;
@@ -45,9 +45,9 @@ public:
         Text reason;
     };
     const std::vector<Rejection>& rejections() const { return m_rejections; }
-    /// Trace records since the last call, with the findings of the checks.
+    /// Returns the trace records and violations since the last call.
     trace::Batch takeBatch();
-    /// The run so far as a scenario, which gives the same trace. `until`: an earlier moment at which it ends.
+    /// Returns the run so far as a scenario that reproduces the same trace. Pass `until` to end it earlier.
     scenario::Scenario toScenario(VirtualTime until = VirtualTime::never()) const;
 
 private:
@@ -68,26 +68,25 @@ private:
     std::optional<trace::Violation> m_firstViolation;
     Lineage m_lineage;
     History m_history;
-    std::map<std::string, std::uint64_t> m_requestCounts;  ///< number of requests, by client
+    std::map<std::string, std::uint64_t> m_requestCounts;  ///< Keyed by client.
     std::map<std::string, command::ClientStart> m_clients;
     check::ReadOnlyServers m_readOnly;
-    std::map<NodeId, std::string>
-        m_readOnlyClients;  ///< clients in the place of readers, at servers that are or were read-only
-    std::map<std::pair<std::string, std::uint64_t>, std::size_t> m_inFlight;  ///< operations without an answer
-    /// Commands of the writes whose clients read first, by operation. An operation of m_inFlight that is here waits for
-    /// that.
+    std::map<NodeId, std::string> m_readOnlyClients;  ///< Substitute readers for servers that are or were read-only.
+    std::map<std::pair<std::string, std::uint64_t>, std::size_t> m_inFlight;  ///< Operations awaiting a response.
+    /// Write commands that are waiting for a preliminary read, keyed by operation. The operation's entry in m_inFlight
+    /// tracks that read.
     std::map<std::size_t, std::string> m_deferredWrites;
-    std::vector<std::size_t> m_readyWrites;  ///< of those, the operations whose reads were answered at this instant
+    std::vector<std::size_t> m_readyWrites;  ///< Deferred writes whose reads completed at the current time.
     std::vector<std::pair<VirtualTime, std::string>> m_commands;
     std::vector<Rejection> m_rejections;
     std::vector<Partition> m_partitions;
     VirtualTime m_changedAt;
     DistanceTracker m_distances;
-    Writes m_previouslyAtRisk;  ///< when a cut ended
+    Writes m_previouslyAtRisk;  ///< Writes that were at risk when a partition ended.
     trace::Batch m_pending;
 };
 
-/// metricsByDistance() of the whole run so far.
+/// Returns the metrics for the whole run so far.
 inline std::vector<DistanceMetrics> metricsByDistance(const System& system) {
     return metricsByDistance(system.history(), system.distances(), system.partitions());
 }
@@ -96,15 +95,15 @@ class Comparison {
 public:
     explicit Comparison(const Plan& plan);
 
-    /// Gives the commands that are due up to and including `until`, and lets all systems run up to then.
+    /// Executes the commands that are due up to and including `until`, and advances all systems to that time.
     void runUntil(VirtualTime until);
     /// Like runUntil(), but advances by at most one second. Between slices, the caller can take the trace or cancel.
     void runSlice(VirtualTime until) { runUntil(std::min(until, m_now + VirtualTime::ofMs(1000))); }
     /// Describes the memory limit that a system has exceeded, or returns nullopt. Check this between slices.
     std::optional<std::string> exceededLimit() const;
-    /// Adds a command for all systems to the plan, and gives it if it is due. Requires: order.at >= now().
+    /// Adds a command for all systems to the plan, and executes it if it is due. It must not be scheduled before now().
     void add(const TimedCommand& entry);
-    /// Takes back the commands of the plan that are not due yet. Requires: the load has begun.
+    /// Removes the plan's commands that are not yet due. The workload must have started.
     void dropFutureCommands();
     VirtualTime now() const { return m_now; }
     /// The plan, with all commands that were added.
@@ -114,8 +113,7 @@ public:
 
 private:
     Plan m_plan;
-    std::multimap<VirtualTime, TimedCommand>
-        m_scheduled;  ///< pending orders; those with equal times keep their insertion order
+    std::multimap<VirtualTime, TimedCommand> m_scheduled;  ///< Commands with equal times keep their insertion order.
     VirtualTime m_now;
     std::vector<System> m_systems;
 };

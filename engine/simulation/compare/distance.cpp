@@ -18,7 +18,7 @@ void DistanceTracker::observe(const trace::Batch& batch) {
     }
 }
 
-/// The changes of one instant are one.
+/// Changes at the same instant are merged into one entry.
 void DistanceTracker::recompute(VirtualTime at) {
     QuorumDistances out{at, {}};
     for (const NodeId node : m_membership.all().nodes()) {
@@ -42,7 +42,7 @@ void DistanceTracker::recompute(VirtualTime at) {
 std::vector<DistanceMetrics> metricsByDistance(const History& history, const std::vector<QuorumDistances>& distances,
                                                const std::vector<Partition>& partitions) {
     const std::vector<VirtualTime> ages = readStaleness(history);
-    /// Requests of the clients of one server at one distance.
+    /// The requests to one server at one distance.
     struct Group {
         History writes;
         StaleReads staleReads;

@@ -1,6 +1,7 @@
-// The cost of distance while nothing fails. A system that asks a quorum before it answers a write cannot be faster than
-// the way there and back; one that asks nobody shows old values for as long as news travel. Source: Abadi, "Consistency
-// Tradeoffs in Modern Distributed Database System Design" (IEEE Computer, 2012), the second half of PACELC.
+// Measures the cost of distance when nothing fails. A system that waits for a quorum cannot acknowledge a write in less
+// than one round trip. A system that does not wait serves stale reads until the update propagates. Source: Abadi,
+// "Consistency Tradeoffs in Modern Distributed Database System Design" (IEEE Computer, 2012), the "else" half of
+// PACELC.
 #pragma once
 
 #include <map>
@@ -12,21 +13,20 @@
 
 namespace qs::compare {
 
-/// From some moment on: for each server, the mean time for a message to the farthest server of its nearest quorum and
-/// back.
+/// Each server's mean round-trip time to the farthest member of its nearest quorum, in effect from `since`.
 struct QuorumDistances {
     VirtualTime since;
     std::map<NodeId, VirtualTime> toQuorum;
 };
 
-/// Folds the delays of links from the trace.
+/// Computes quorum distances from the link delays in the trace.
 class DistanceTracker {
 public:
-    /// `latency`: mean time of a message on a link without a delay, one way.
+    /// `latency` is the mean one-way latency of a link with no added delay.
     DistanceTracker(const Membership& membership, VirtualTime latency);
 
     void observe(const trace::Batch& batch);
-    /// In the order of their times.
+    /// In chronological order.
     const std::vector<QuorumDistances>& all() const { return m_all; }
 
 private:
@@ -38,14 +38,14 @@ private:
     std::vector<QuorumDistances> m_all;
 };
 
-/// How a server served its clients while it was that far from a quorum, and no cut divided the servers.
+/// The metrics of one server at one quorum distance, excluding periods with a partition.
 struct DistanceMetrics {
     NodeId node;
     VirtualTime distance;
     Latency writes;
     StaleReads staleReads;
 };
-/// In the order of servers, then of distances. Leaves out servers and distances without an answered write.
+/// The result is sorted by server, then by distance. Combinations with no acknowledged write are omitted.
 std::vector<DistanceMetrics> metricsByDistance(const History& history, const std::vector<QuorumDistances>& distances,
                                                const std::vector<Partition>& partitions);
 

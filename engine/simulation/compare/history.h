@@ -1,5 +1,5 @@
-// The operations of a workload on a few registers, with their times and outcomes. No two writes have the same value, so
-// that each read tells the write that it saw.
+// The operations of a workload on a few registers, with their times and outcomes. Every write has a unique value, so
+// each read identifies the write that it observed.
 #pragma once
 
 #include <cstdint>
@@ -12,26 +12,26 @@
 namespace qs::compare {
 
 enum class Outcome : std::uint8_t {
-    Pending,    ///< there is no answer yet
-    Ok,         ///< a read has a value, or found no register, or a write is done
-    Failed,     ///< the server answered with an error, and did nothing
-    Withdrawn,  ///< the client could not send the request, and gave it up: it is not done
-    Unknown,    ///< the connection was lost behind the request: it may be done
+    Pending,    ///< No response yet.
+    Ok,         ///< A write was acknowledged, or a read returned a value or NoNode.
+    Failed,     ///< The server returned an error. The operation had no effect.
+    Withdrawn,  ///< The client gave up before it could send the request. The operation had no effect.
+    Unknown,    ///< The connection was lost after the request was sent. The operation may have taken effect.
 };
 
 struct Operation {
-    NodeId node;  ///< the only server that the client knows
+    NodeId node;  ///< The only server that the client connects to.
     bool isWrite = false;
-    std::uint32_t key = 0;  ///< number of the register
-    std::string value;      ///< value that is written, or was read; empty: there is none
-    /// Further values that a read has shown beside the first, the newest first: siblings.
+    std::uint32_t key = 0;  ///< The register number.
+    std::string value;      ///< The value written or read, or empty if there is none.
+    /// Any additional values that the read returned, newest first.
     std::vector<std::string> siblings = {};
     VirtualTime invokedAt;
-    VirtualTime completedAt = VirtualTime::never();  ///< time of the answer, or at which the client gave up
+    VirtualTime completedAt = VirtualTime::never();  ///< When the response arrived or the client gave up.
     Outcome outcome = Outcome::Pending;
-    /// Time since which the server is crashed or frozen, if that came before the answer; not before `asked`.
+    /// When the server crashed or froze, if that happened before the response. Never earlier than `invokedAt`.
     VirtualTime serverStoppedAt = VirtualTime::never();
 };
-using History = std::vector<Operation>;  ///< in the order of `asked`
+using History = std::vector<Operation>;  ///< In invocation order.
 
 }  // namespace qs::compare

@@ -36,7 +36,7 @@ void Lineage::addParent(Id child, std::optional<Id> parent) {
     m_writes[child].parents.push_back(*parent);
 }
 
-/// Without siblings, each write is on top of one other.
+/// Without siblings, each write has at most one parent.
 bool Lineage::descendsFrom(Id child, Id parent) const {
     const Rank end = m_writes[parent].rank;
     for (Id at = child; m_writes[at].rank > end && !m_writes[at].parents.empty(); at = m_writes[at].parents.front())
@@ -88,7 +88,7 @@ void Lineage::followHistory(trace::TxnRef end, bool canRollBack, VirtualTime at,
         const trace::TxnRef txn = m_history.emplace_back(fresh.back());
         m_inHistory.insert(txn.index);
         const std::string path(tree::pathOf(tables.txn(txn)->body));
-        if (path.empty()) continue;  // the start or end of a session
+        if (path.empty()) continue;  // Session creation or closure.
         const Id id = add(txn, {}, tables);
         m_writes[id].isRolledBack = false;
         const auto [last, isFirst] = m_committed.try_emplace(path, id);

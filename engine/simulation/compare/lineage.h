@@ -1,5 +1,6 @@
-// Lineage of the writes of each register: the one on top of which each was applied, from the trace of one system. It
-// tells what became of a write: it stands, a later one was built on it, or it was lost to a concurrent one.
+// Tracks the lineage of each register's writes in one system's trace, that is, which write each one was applied on top
+// of. The lineage shows whether a write is still current, was built on by a later write, or was lost to a concurrent
+// one.
 #pragma once
 
 #include <map>
@@ -16,23 +17,23 @@ namespace qs::compare {
 
 class Lineage {
 public:
-    /// Place of a write in the order by which the system chooses between writes: time, counter, server.
+    /// A write's position in the system's conflict resolution order: (time, counter, server).
     using Rank = std::tuple<std::int64_t, std::uint64_t, std::uint32_t>;
-    /// Index of a write in writes(). A zxid cannot serve, because a server that lost its disk reuses zxids.
+    /// An index into writes(). A zxid is not unique, because a server that loses its disk reuses zxids.
     using Id = std::size_t;
     struct Write {
         Id id = 0;
         Zxid zxid;
         std::string path;
         std::string value;
-        NodeId node;  ///< server that took the write; none: the system has one order for all
+        NodeId node;  ///< The server that accepted the write, or none if the system orders all writes globally.
         Rank rank;
-        /// The writes that it replaced at that server: any number with siblings, otherwise at most one.
+        /// The writes that this one replaced on that server. There is at most one unless siblings are kept.
         std::vector<Id> parents;
-        bool hasSuccessor = false;  ///< another write was applied on top of it
-        std::optional<Id> lostTo;   ///< the first write that replaced it somewhere without being on top of it
-        bool isRolledBack = false;  ///< ZAB: it was committed, but the current history no longer contains it
-        VirtualTime lostAt;         ///< time of the replacement or rollback
+        bool hasSuccessor = false;  ///< Another write was applied on top of this one.
+        std::optional<Id> lostTo;   ///< The first concurrent write that replaced this one on any server.
+        bool isRolledBack = false;  ///< ZAB only: the write was committed but is no longer in the history.
+        VirtualTime lostAt;         ///< When the write was replaced or rolled back.
     };
     struct Stored {
         Id write;
@@ -41,24 +42,24 @@ public:
     /// The successive versions of one register on one disk.
     using Sequence = std::vector<Stored>;
 
-    /// `keepsSiblings`: see StoreRules. Then no write is lost to a concurrent one.
+    /// If `keepsSiblings` is set (see StoreRules), no write is lost to a concurrent one.
     explicit Lineage(bool keepsSiblings = false) : m_keepsSiblings(keepsSiblings) {}
 
     void observe(const trace::Batch& batch, const trace::Tables& tables);
     bool keepsSiblings() const { return m_keepsSiblings; }
-    /// Number of writes that took the place of several siblings.
+    /// Returns the number of writes that replaced multiple siblings.
     std::size_t mergeCount() const;
 
-    /// The write of that value; null: none is known, as for one that no server has on disk.
+    /// Returns the write with this value, or null if it is unknown, for example because no server has stored it.
     const Write* find(const std::string& path, const std::string& value) const;
     const std::vector<Write>& writes() const { return m_writes; }
     /// One sequence for each disk and register of a last-writer-wins store; empty for other systems.
     const std::vector<Sequence>& sequences() const { return m_sequences; }
-    /// The write of the register that has the highest rank among those on the disks of `nodes`; null: none.
+    /// Returns the register's highest-ranked write on the disks of `nodes`, or null if there is none.
     const Write* newestAt(const NodeSet& nodes, const std::string& path) const;
-    /// Rank of the next write of the same register; nullopt: there is none.
+    /// Returns the rank of the next write to the same register, or nullopt if there is none.
     std::optional<Rank> nextRank(const Write& write) const;
-    /// Whether the write is on the disk of some server, or below one that is.
+    /// Returns true if the write, or one that descends from it, is on some server's disk.
     bool survives(const Write& write) const;
 
 private:
@@ -71,10 +72,10 @@ private:
 
     bool m_keepsSiblings;
     std::vector<Write> m_writes;
-    std::map<std::uint32_t, Id> m_byTxn;                          ///< by TxnRef::index
-    std::map<std::pair<std::string, Zxid>, Id> m_byZxid;          ///< path and zxid; the last write that used them
-    std::map<std::pair<std::string, std::string>, Id> m_byValue;  ///< path and value
-    std::map<std::string, std::set<Rank>> m_ranks;                ///< of all writes, by path
+    std::map<std::uint32_t, Id> m_byTxn;                          ///< Keyed by TxnRef::index.
+    std::map<std::pair<std::string, Zxid>, Id> m_byZxid;          ///< The last write with each path and zxid.
+    std::map<std::pair<std::string, std::string>, Id> m_byValue;  ///< Keyed by path and value.
+    std::map<std::string, std::set<Rank>> m_ranks;                ///< The ranks of all writes, keyed by path.
 
     // AP store
     check::DurableVersions m_disks;
@@ -88,17 +89,17 @@ private:
     bool m_hasLostDisk = false;
 };
 
-/// The newest version of a register that one client has seen, in the order of its operations.
+/// The newest version of a register that one client has seen.
 class KnownVersion {
 public:
-    /// Notes a value that the client read or wrote; empty: there was no register. `write`: the write of that value;
-    /// null: the system has not kept it. Returns whether the client had seen a newer version.
+    /// Records a value that the client read or wrote, and returns true if the client had already seen a newer version.
+    /// `value` is empty if the register did not exist. `write` is null if the system did not store the value.
     bool observeAndCheckRegression(const Lineage::Write* write, const std::string& value);
 
 private:
     std::optional<Lineage::Rank> m_newest;
-    /// The value that was seen last was not kept, or not yet: a leader without a quorum, which has become read-only,
-    /// shows such writes. It is newer than m_newest.
+    /// The last value seen is newer than m_newest but has not been stored. A leader that loses its quorum and becomes
+    /// read-only can expose such writes.
     bool m_isAhead = false;
 };
 

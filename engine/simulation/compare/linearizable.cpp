@@ -11,12 +11,13 @@ constexpr VirtualTime Before{-1};
 
 /// A write and the reads that returned its value.
 struct Cluster {
-    const std::string* value = nullptr;             ///< a pointer keeps clusters cheap to sort
-    VirtualTime writeBegan = VirtualTime::never();  ///< never(): no write of the value can have taken effect
+    const std::string* value = nullptr;  ///< a pointer keeps clusters cheap to sort
+    /// Remains never() if no write of this value can have taken effect.
+    VirtualTime writeBegan = VirtualTime::never();
     VirtualTime firstEnd = VirtualTime::never();
     VirtualTime lastBegin = Before;
     bool isRead = false;
-    bool isDone = false;  ///< the write was answered
+    bool isDone = false;  ///< The write was acknowledged.
 
     void add(VirtualTime begin, VirtualTime end) {
         firstEnd = std::min(firstEnd, end);
@@ -49,13 +50,14 @@ std::map<std::string, Cluster> clustersOf(const History& history) {
 
 }  // namespace
 
-/// The operations of one value must all come before those of another one if any of them ended before one of the other
-/// began. There is an order unless two values must come before each other: a longer cycle contains such a pair.
+/// All operations on value A must precede those on value B if any operation on A completed before one on B began. It is
+/// enough to look for two values that must precede each other, because every longer cycle contains such a pair.
 std::optional<Contradiction> findContradiction(const History& registerHistory) {
     std::vector<Cluster> clusters;
     const std::map<std::string, Cluster> byValue = clustersOf(registerHistory);
     for (const auto& [value, cluster] : byValue) {
-        if (!cluster.isDone && !cluster.isRead) continue;  // a write without an answer that nobody saw need not be done
+        // An unacknowledged write that was never read can be ignored.
+        if (!cluster.isDone && !cluster.isRead) continue;
         if (cluster.firstEnd < cluster.writeBegan) return Contradiction{value, value};
         clusters.push_back(cluster);
         clusters.back().value = &value;

@@ -1,6 +1,6 @@
-// Whether the history of a register is linearizable: there is one order of its operations that agrees with real time,
-// and in which each read returns the last write before it. Source: Gibbons and Korach, "Testing Shared Memories" (SIAM
-// J. Comput., 1997), for registers whose values are unique.
+// Checks whether a register's history is linearizable: some total order of its operations respects real time, and each
+// read returns the latest preceding write. Source: Gibbons and Korach, "Testing Shared Memories" (SIAM J. Comput.,
+// 1997), for registers with unique values.
 #pragma once
 
 #include <optional>
@@ -10,15 +10,15 @@
 
 namespace qs::compare {
 
-/// Value of a register before its first write.
+/// The value of a register before its first write.
 inline constexpr const char* InitialValue = "0";
 
-/// Two values that contradict each other: of each of them an operation ended before one of the other began. Both are
-/// the same if a read returned a value before it was written, or one that never was written.
+/// Two values that must each precede the other, because each has an operation that completed before an operation on the
+/// other began. The values are equal if a read returned a value that had not been written yet.
 using Contradiction = std::pair<std::string, std::string>;
-/// Requires: all operations are on one register. nullopt: the history is linearizable.
+/// Returns a contradiction, or nullopt if the history is linearizable. All operations must be on one register.
 std::optional<Contradiction> findContradiction(const History& registerHistory);
-/// The same for a history of many registers. A history is linearizable if that of each register is.
+/// Checks each register separately. A history is linearizable if and only if each register's history is.
 std::optional<Contradiction> findContradictionInAnyRegister(const History& history);
 
 }  // namespace qs::compare

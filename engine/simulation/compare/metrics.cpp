@@ -13,13 +13,13 @@ namespace {
 
 constexpr VirtualTime BeforeAll{-1};
 
-/// The side of the cut on which the server is; none: all servers are on one.
+/// Returns the index of the side that contains `node`, or sides.size() if there is none.
 std::size_t sideOf(NodeId node, const std::vector<NodeSet>& sides) {
     const auto side = std::ranges::find_if(sides, [&](const NodeSet& each) { return node && each.contains(node); });
     return static_cast<std::size_t>(side - sides.begin());
 }
 
-/// Moves through the order in which the system chooses between writes, as one client does.
+/// Replays one client's operations against the system's conflict resolution order.
 class SessionOrder {
 public:
     explicit SessionOrder(const Lineage& lineage) : m_lineage(lineage) {}
@@ -31,7 +31,7 @@ public:
             m_isExplained = false;
             return;
         }
-        // A read fits at any place from its write to the next one of the register, and the earliest is best.
+        // A read can go anywhere between its write and the register's next write. The earliest position is best.
         m_isExplained = m_isExplained && (!op.isWrite || write->rank >= m_position);
         m_position = std::max(m_position, write->rank);
         const std::optional<Lineage::Rank> next = m_lineage.nextRank(*write);
@@ -42,7 +42,7 @@ public:
 
 private:
     const Lineage& m_lineage;
-    std::map<std::uint32_t, KnownVersion> m_known;  ///< by register
+    std::map<std::uint32_t, KnownVersion> m_known;  ///< Keyed by register.
     Lineage::Rank m_position;
     bool m_hasRegressed = false;
     bool m_isExplained = true;
@@ -64,7 +64,7 @@ std::map<const Operation*, Lineage::Stored> overwrittenByEarlier(const History& 
     const std::vector<const Operation*> acknowledged = acknowledgedWrites(history, lineage);
     std::map<const Operation*, Lineage::Stored> out;
     for (const Lineage::Sequence& sequence : lineage.sequences()) {
-        const Lineage::Stored* earliest = nullptr;  // of the later versions, the one that was acknowledged first
+        const Lineage::Stored* earliest = nullptr;  // The later version that was acknowledged first.
         for (auto stored = sequence.rbegin(); stored != sequence.rend(); ++stored) {
             const Operation* op = acknowledged[stored->write];
             if (!op) continue;
@@ -111,10 +111,12 @@ Latency latencyOf(const History& history, bool forWrites, VirtualTime from) {
 }
 
 std::vector<VirtualTime> readStaleness(const History& history) {
-    /// Time at which the write began, and the first answer to a write of the register that began then or later.
+    /// For each write: its invocation time, and the earliest acknowledgment of any write to the register invoked at or
+    /// after that time.
     using Ends = std::vector<std::pair<VirtualTime, VirtualTime>>;
     std::map<std::uint32_t, Ends> writes;
-    std::map<std::pair<std::uint32_t, std::string>, VirtualTime> known;  // since the first answer that tells of a value
+    // When each value first appeared in a response.
+    std::map<std::pair<std::uint32_t, std::string>, VirtualTime> known;
     for (const Operation& op : history) {
         if (op.outcome != Outcome::Ok) continue;
         if (op.isWrite) writes[op.key].emplace_back(op.invokedAt, op.completedAt);
@@ -206,7 +208,7 @@ std::vector<LostWrite> lostWrites(const History& history, const Lineage& lineage
     Writes confirmed;
     for (const Operation& op : history)
         if (op.isWrite && (op.outcome == Outcome::Ok || op.outcome == Outcome::Pending))
-            confirmed.emplace(op.key, op.value);  // or may be so in a moment
+            confirmed.emplace(op.key, op.value);  // A pending write may still be acknowledged.
     const std::map<const Operation*, Lineage::Stored> overwritten = overwrittenByEarlier(history, lineage);
     for (const Operation& op : history) {
         if (!op.isWrite || op.outcome != Outcome::Ok) continue;

@@ -1,6 +1,5 @@
-// Meters of a system: how it served its clients. Every figure follows from the history of the clients and from the
-// lineage of their writes. Source: Gilbert and Lynch, "Brewer's conjecture" (2002), for `available`, without a deadline
-// there.
+// Client-side metrics of a system, computed from the client history and the write lineage. Availability follows Gilbert
+// and Lynch, "Brewer's conjecture" (2002), with an added deadline.
 #pragma once
 
 #include <map>
@@ -11,92 +10,93 @@
 
 namespace qs::compare {
 
-/// The requests that were due, and those of them that were done in time. Not due are those whose server was crashed or
-/// frozen before their deadline.
+/// The number of requests that were due, and how many succeeded in time. A request is not due if its server crashed or
+/// froze before the deadline.
 struct SuccessRate {
     std::size_t due = 0;
     std::size_t succeeded = 0;
-    std::size_t excluded = 0;  ///< requests that were not due because their server was crashed or frozen
+    std::size_t excluded = 0;  ///< Requests to a crashed or frozen server.
     int percent() const { return due == 0 ? 100 : static_cast<int>(succeeded * 100 / due); }
 };
 struct Availability {
     SuccessRate overall;
     std::map<NodeId, SuccessRate> byServer;
-    std::map<NodeId, SuccessRate> writes;  ///< the writes alone, by server; servers without any may be missing
-    NodeSet stopped;  ///< the servers that have excluded requests; `together` alone counts these requests
+    std::map<NodeId, SuccessRate> writes;  ///< Writes only. Servers that received no writes may be missing.
+    NodeSet stopped;                       ///< Servers with excluded requests. Only `overall` counts those requests.
 };
-/// Availability over the requests since `from` whose deadline is over. `now`: time up to which the history goes.
+/// Computes availability over the requests issued since `from` whose deadline has passed. `now` is the end of the
+/// history.
 Availability availabilityOf(const History& history, VirtualTime deadline, VirtualTime from, VirtualTime now);
 
-/// Times between request and answer, of requests since `from` that were done.
+/// Latency statistics for the successful requests issued since `from`.
 struct Latency {
     std::size_t count = 0;
     VirtualTime median;
-    VirtualTime p99;  ///< 99 of 100 took no longer
+    VirtualTime p99;
 };
 Latency latencyOf(const History& history, bool forWrites, VirtualTime from = {});
 
-/// A read is old if another write of its register began after some client knew the value that it shows, and was itself
-/// answered before the read began. A client knows a value from the answer to its write or to a read: a write that was
-/// never answered may be shown, too. A read that finds no register is older than every write. A read that returns
-/// siblings is old only if all of them are.
+/// A read is stale if another write to its register began after the returned value was known to some client, and was
+/// acknowledged before the read began. A value becomes known when its write is acknowledged or when a read returns it,
+/// which can also happen for an unacknowledged write. A missing register counts as older than every write. A read that
+/// returns siblings is stale only if all of them are.
 struct StaleReads {
     std::size_t count = 0;
-    VirtualTime maxStaleness;  ///< greatest age of one, from the answer to the first such write
+    VirtualTime maxStaleness;  ///< Measured from the acknowledgment of the first missed write.
 };
 StaleReads countStaleReads(const History& history);
-/// The age of each old read, at its place in the history; 0 for every other operation.
+/// Returns the staleness of each operation, indexed like `history`. It is 0 for everything except stale reads.
 std::vector<VirtualTime> readStaleness(const History& history);
 
-/// The strongest promise about the order of operations that the history keeps.
+/// The strongest consistency level that a history satisfies.
 enum class Consistency : std::uint8_t {
     None,
-    PerSession,    ///< no client reads an older version of a register than it has read or written
-    Undecided,     ///< the same, and nobody knows whether the history is sequential
-    Sequential,    ///< one order of the operations explains all reads, and agrees with that of each client
-    Linearizable,  ///< the same, and the order agrees with real time
+    PerSession,    ///< No client reads an older version than one it has already read or written.
+    Undecided,     ///< At least PerSession. The check for sequential consistency was inconclusive.
+    Sequential,    ///< One total order explains all reads and respects each client's order.
+    Linearizable,  ///< Sequential, and the order also respects real time.
 };
-std::string_view toString(Consistency v);  ///< "none", "per session" ...
+std::string_view toString(Consistency v);  ///< For example, "per session".
 Consistency classifyConsistency(const History& history, const Lineage& lineage);
 
-/// Number of the register, and value.
+/// A set of (register number, value) pairs.
 using Writes = std::set<std::pair<std::uint32_t, std::string>>;
-/// Writes that were answered ok, and will be lost to one of another side once the servers can talk: of each register
-/// the newest of each side, except for the newest of all. With clock skew, this also includes every write of a losing
-/// side that began after the winner was acknowledged.
+/// Returns the acknowledged writes that will be overwritten from another side when the partition heals. For each
+/// register, these are the newest writes of all sides except the winning one. With clock skew, they also include every
+/// write on a losing side that began after the winner was acknowledged.
 Writes atRisk(const History& history, const Lineage& lineage, const std::vector<NodeSet>& sides);
 
-/// A time during which the servers were divided.
+/// A period during which the network was partitioned.
 struct Partition {
     std::vector<NodeSet> sides;
     VirtualTime since;
     VirtualTime until = VirtualTime::never();
 };
 
-/// An acknowledged write that is gone although no other write was applied on top of it, or that a server overwrote with
-/// a write that had been acknowledged before this one began.
+/// An acknowledged write that disappeared without another write being applied on top of it, or that a server overwrote
+/// with a write acknowledged before this one began.
 struct LostWrite {
     Operation write;
-    std::string replacedBy;    ///< value that took its place; empty: none did, as when a disk is lost
-    VirtualTime at;            ///< time at which that was first seen on a disk; 0: unknown
-    bool toOtherSide = false;  ///< a cut kept the two writes apart until after the answer
-    /// The value that took its place was not confirmed to its client: its server kept it without enough others.
+    std::string replacedBy;    ///< The value that replaced it, or empty if none did (for example, after a disk loss).
+    VirtualTime at;            ///< When the loss first appeared on a disk, or 0 if unknown.
+    bool toOtherSide = false;  ///< A partition separated the two writes until after the acknowledgment.
+    /// The replacing write was never acknowledged: its server stored it, but too few replicas did.
     bool toUnacknowledged = false;
-    bool toEarlier = false;  ///< the value that took its place was acknowledged before this write began
+    bool toEarlier = false;  ///< The replacing write was acknowledged before this write began.
     /// Whether a concurrent write overwrote it without a partition between the two. Such a write is not reported as
     /// lost, because clients cannot tell this from an ordinary overwrite.
     bool isConcurrentOverwrite() const { return !replacedBy.empty() && !toOtherSide && !toEarlier; }
 };
-/// In the order in which the writes were asked for.
+/// Returns the lost writes in invocation order.
 std::vector<LostWrite> lostWrites(const History& history, const Lineage& lineage,
                                   const std::vector<Partition>& partitions);
 
-/// Numbers of lost writes.
+/// The number of lost writes, by cause.
 struct LostWriteCounts {
     std::size_t toOtherSide = 0;
-    std::size_t toEarlier = 0;  ///< see LostWrite::toEarlier; without those in `toOtherSide`
+    std::size_t toEarlier = 0;  ///< See LostWrite::toEarlier. Excludes those in `toOtherSide`.
     std::size_t toOwnSide = 0;  ///< see LostWrite::isConcurrentOverwrite()
-    std::size_t toNothing = 0;  ///< no other write took their place, as when a disk is lost
+    std::size_t toNothing = 0;  ///< No other write replaced them, for example after a disk loss.
     std::size_t count() const { return countExcludingConcurrent() + toOwnSide; }
     std::size_t countExcludingConcurrent() const { return toOtherSide + toEarlier + toNothing; }
 };

@@ -18,7 +18,7 @@ public:
     explicit PlanReader(const std::string& file) : m_file(file) {}
 
     Result<Plan> read(std::string_view text) {
-        std::string steps;  // the lines of a scenario, each at its own number
+        std::string steps;  // The scenario lines, with line numbers preserved.
         for (int number = 1; !text.empty(); ++number) {
             const auto end = text.find('\n');
             const std::string_view line = text.substr(0, end);
@@ -42,7 +42,7 @@ public:
     }
 
 private:
-    /// Reads a line that scenarios do not have. Returns false for any other.
+    /// Reads a comparison-specific line. Returns false for any other line.
     bool readLine(std::string_view line, int number) {
         const command::Bindings noNames;
         const std::vector<scenario::Parameter> noParameters;

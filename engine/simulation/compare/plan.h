@@ -20,10 +20,10 @@
 
 namespace qs::compare {
 
-/// One of the systems: its servers, and how its clients read.
+/// The configuration of one system and its read mode.
 struct SystemPlan {
     sim::SimulatorConfig config;
-    /// The readers send a sync before each read (`read=sync`). Requires: Protocol::Zab, which alone has one.
+    /// Readers send a sync before each read (`read=sync`). Only Protocol::Zab supports this.
     bool syncsReads = false;
 };
 
@@ -32,15 +32,15 @@ struct Plan {
     BilingualText question;  ///< may be empty
     std::vector<SystemPlan> systems;
     Workload load;
-    std::vector<TimedCommand> script;  ///< commands for all systems, in the order of their times
+    std::vector<TimedCommand> script;  ///< Commands for all systems, in chronological order.
     VirtualTime end;
 };
 
-/// Errors: the place is "file:line" or "file:line:column".
+/// Errors are located as "file:line" or "file:line:column".
 Result<Plan> parsePlan(std::string_view text, const std::string& file);
-/// The words behind `system`.
+/// Formats the arguments of a `system` line.
 std::string format(const SystemPlan& system);
-/// The text form, which gives the same plan.
+/// Formats the plan so that parsePlan() can read it back.
 std::string format(const Plan& plan);
 
 }  // namespace qs::compare

@@ -9,9 +9,8 @@ namespace qs::compare {
 
 namespace {
 
-/// The pairs of operations that stand in the same order in each order that explains the reads. The operations of a
-/// client follow each other, so for each operation and each client it is enough to know the first one that must come
-/// later.
+/// The ordering constraints that every valid total order must satisfy. Each client's operations are totally ordered, so
+/// it is enough to store, for each operation, its earliest successor in each client.
 class PrecedenceGraph {
 public:
     explicit PrecedenceGraph(const History& history) {
@@ -36,7 +35,7 @@ public:
             if (!m_steps[i].isWrite) addEdge(m_steps[i].source, i);
     }
 
-    /// Adds what follows from the reads until nothing is new. Returns whether an operation must come before itself.
+    /// Derives constraints from the reads until a fixed point is reached. Returns true if they form a cycle.
     bool hasContradiction() {
         if (m_hasUnwrittenValue) return true;
         for (bool changed = true; changed;) {
@@ -52,24 +51,24 @@ public:
 
 private:
     static constexpr std::size_t InitialWriter =
-        0;  ///< client that writes the first value of each register, before all others
+        0;  ///< Virtual client that writes each register's initial value first.
     static constexpr std::size_t None = static_cast<std::size_t>(-1);
 
     struct Step {
         std::size_t client = 0;
-        std::size_t index = 0;  ///< among the operations of the client
+        std::size_t index = 0;  ///< Position among the client's operations.
         std::uint32_t key = 0;
         bool isWrite = false;
         std::string value;
-        std::size_t source = 0;         ///< the write of the value
-        std::vector<std::size_t> next;  ///< by client: place of its first operation that must come later
+        std::size_t source = 0;         ///< The write that produced the value.
+        std::vector<std::size_t> next;  ///< For each client, the index of its first operation that must come later.
     };
     struct Client {
         std::vector<std::size_t> steps;
-        std::map<std::uint32_t, std::vector<std::size_t>> writes;  ///< by register
+        std::map<std::uint32_t, std::vector<std::size_t>> writes;  ///< Keyed by register.
     };
     struct Source {
-        bool isDone = false;  ///< the write was answered; others are left out, with the reads that show them
+        bool isDone = false;  ///< The write was acknowledged. Other writes, and reads of their values, are ignored.
         std::size_t step = 0;
     };
 
@@ -92,13 +91,13 @@ private:
     bool isBefore(std::size_t one, std::size_t other) const {
         return m_steps[one].next[m_steps[other].client] <= m_steps[other].index;
     }
-    /// Returns whether that is new.
+    /// Orders `one` before `other`. Returns true if the constraint is new.
     bool addEdge(std::size_t one, std::size_t other) {
         if (isBefore(one, other)) return false;
         m_steps[one].next[m_steps[other].client] = m_steps[other].index;
         return true;
     }
-    /// The operations that follow one follow those before it, too.
+    /// Performs one pass of the transitive closure. Returns true if anything changed.
     bool propagate() {
         bool changed = false;
         for (std::size_t i = m_steps.size(); i-- > 0;) {
@@ -114,7 +113,7 @@ private:
         }
         return changed;
     }
-    /// No other write of the register comes between a read and the write that it shows.
+    /// Requires that no other write to the register falls between a read and the write that it observed.
     bool addReadConstraints(std::size_t read) {
         const std::size_t sourceWrite = m_steps[read].source;
         bool changed = false;
@@ -135,12 +134,12 @@ private:
 
     std::vector<Step> m_steps;
     std::vector<Client> m_clients;
-    std::map<std::pair<std::uint32_t, std::string>, Source> m_sources;  ///< writes, by register and value
-    bool m_hasUnwrittenValue = false;                                   ///< a read shows a value that nobody wrote
+    std::map<std::pair<std::uint32_t, std::string>, Source> m_sources;  ///< Writes, keyed by register and value.
+    bool m_hasUnwrittenValue = false;  ///< A read returned a value that was never written.
 };
 
-/// Whether operation `next` may follow those whose bits are set in `done`. No write replaces a value that a read still
-/// has to show, so a read may come as soon as its write is done.
+/// Returns true if operation `next` may follow the operations in the bit set `done`. A write may not overwrite a value
+/// that a remaining read returns, so a read is enabled as soon as its write is done.
 bool mayFollow(const History& ops, unsigned done, std::size_t next) {
     const auto isDone = [done](std::size_t i) { return (done >> i & 1) != 0; };
     const auto isWritten = [&](const Operation& read) {
@@ -152,7 +151,7 @@ bool mayFollow(const History& ops, unsigned done, std::size_t next) {
     for (std::size_t i = 0; i < ops.size(); ++i) {
         if (isDone(i)) continue;
         const bool isSameClient = ops[i].node == op.node && ops[i].isWrite == op.isWrite;
-        // A write without an answer may be done at any time.
+        // An unacknowledged write may take effect at any time.
         if (i < next && isSameClient && ops[i].outcome == Outcome::Ok && op.outcome == Outcome::Ok) return false;
         if (op.isWrite && !ops[i].isWrite && ops[i].key == op.key && isWritten(ops[i])) return false;
     }
@@ -169,7 +168,7 @@ std::optional<bool> isSequentiallyConsistent(const History& history) {
         const bool mayBeDone = op.isWrite && (op.outcome == Outcome::Pending || op.outcome == Outcome::Unknown);
         return op.outcome != Outcome::Ok && !mayBeDone;
     });
-    std::vector<bool> isReached(std::size_t{1} << ops.size());  // by the set of operations that are done
+    std::vector<bool> isReached(std::size_t{1} << ops.size());  // Indexed by the set of completed operations.
     isReached[0] = true;
     for (unsigned done = 0; done < isReached.size(); ++done)
         for (std::size_t next = 0; isReached[done] && next < ops.size(); ++next)

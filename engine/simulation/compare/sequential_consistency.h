@@ -1,6 +1,6 @@
-// Whether any order of the operations on all registers explains the reads, if it agrees with the order of each client
-// but not with real time: sequential consistency. Source: Gibbons and Korach, "Testing Shared Memories" (SIAM J.
-// Comput., 1997). Departs: that question is NP-complete, so some long histories are left undecided.
+// Checks sequential consistency: whether some total order of all operations respects each client's program order and
+// explains every read. The order need not respect real time. Source: Gibbons and Korach, "Testing Shared Memories"
+// (SIAM J. Comput., 1997). The problem is NP-complete, so some long histories are left undecided.
 #pragma once
 
 #include <optional>
@@ -9,9 +9,9 @@
 
 namespace qs::compare {
 
-/// true: no order does, for certain. false: there is one, or nobody knows.
+/// Returns true if the history is provably not sequentially consistent. A false result is inconclusive.
 bool violatesSequentialConsistency(const History& history);
-/// Whether there is such an order, by a search of all. nullopt: the history has more than 12 operations.
+/// Decides sequential consistency by exhaustive search. Returns nullopt if the history has more than 12 operations.
 std::optional<bool> isSequentiallyConsistent(const History& history);
 
 }  // namespace qs::compare

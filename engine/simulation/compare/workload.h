@@ -1,5 +1,5 @@
-// The workload of a comparison: at each server a reader and a writer that know no other server, so that no client runs
-// away from a server that does not answer. They ask at a fixed rate, whatever became of their earlier requests.
+// The workload of a comparison. Each server has one reader and one writer pinned to it, so clients cannot fail over
+// from an unresponsive server. The load is open-loop: clients send at a fixed rate regardless of earlier responses.
 #pragma once
 
 #include <string>
@@ -11,31 +11,32 @@
 namespace qs::compare {
 
 struct Workload {
-    int rate = 20;   ///< requests to each server in a second, 1 to 1000
-    int reads = 50;  ///< percentage of reads among them, 0 to 100
+    int rate = 20;   ///< Requests per second per server, 1 to 1000.
+    int reads = 50;  ///< Percentage of reads, 0 to 100.
     int keys = 4;    ///< number of registers, 1 to 100
-    /// An answer that takes longer does not count, and a request that could not be sent for so long is withdrawn.
+    /// A slower response counts as a failure. A request that cannot be sent within this time is withdrawn.
     VirtualTime deadline = VirtualTime::ofMs(1000);
     VirtualTime from = VirtualTime::ofMs(3000);  ///< time of the first request
-    VirtualTime until = VirtualTime::never();    ///< time after the last request; never(): until the comparison ends
+    /// When the load stops, or never() to run until the comparison ends.
+    VirtualTime until = VirtualTime::never();
 };
 
-/// Reads the settings behind the word `load`. Errors are those of the reader.
+/// Reads the settings that follow the `load` keyword. Errors are reported through `in`.
 Workload readWorkload(scenario::LineReader& in);
-/// The settings as readWorkload() takes them.
+/// Formats the settings so that readWorkload() can read them back.
 std::string format(const Workload& load);
 
-/// A command at a moment. Commands of the workload name the operation that they begin.
+/// A command and the time at which it runs. A workload command also carries the operation that it starts.
 struct TimedCommand {
     VirtualTime at;
     std::string command;
     std::optional<Operation> operation = {};
 };
 
-/// Path of the znode that is the register.
+/// Returns the path of the register's znode.
 std::string pathOf(std::uint32_t key);
-/// All commands of the workload up to `end`, in the order of their times: clients, registers and requests. They depend
-/// on the arguments alone. The writes have the values 1, 2, 3 ...
+/// Generates the workload's commands up to `end` in chronological order: client and register setup, then requests. The
+/// result is deterministic. Writes use the values 1, 2, 3 and so on.
 std::vector<TimedCommand> generateCommands(const Workload& load, int servers, std::uint64_t seed, VirtualTime end);
 
 }  // namespace qs::compare

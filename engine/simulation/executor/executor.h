@@ -62,8 +62,8 @@ protected:
         return [this](NodeId n) { return m_target.node(n).alive; };
     }
     static bool anyNode(NodeId) { return true; }
-    /// Accepts the command and calls `action` for each node that command::choose() returns for `fits` and `misfit`.
-    /// Responds with the phrase `done` and the names of these nodes.
+    /// Accepts the command and calls `action` for each node that command::choose() selects with `isEligible`. Responds
+    /// with the phrase `done` and the node names, or with `ineligible` if no node qualifies.
     Response forEach(const command::Selection& selection, const Predicate& isEligible, Phrase ineligible, Phrase done,
                      const std::function<void(NodeId)>& action);
 

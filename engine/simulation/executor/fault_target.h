@@ -13,7 +13,7 @@
 
 namespace qs::executor {
 
-/// One direction between two nodes: the sender, then the receiver.
+/// A directed link: (sender, receiver).
 using Link = std::pair<NodeId, NodeId>;
 
 struct NodeInfo {
@@ -85,7 +85,7 @@ public:
     virtual bool isNameTaken(const std::string& name, trace::CommandSource source) const = 0;
     virtual void startClient(const command::ClientStart& start, std::vector<NodeId> servers) = 0;
     virtual void submit(const command::ClientRequest& request) = 0;
-    /// Returns the result of recipe::RecipeClients::run().
+    /// Starts or updates the recipe and returns the response for the user.
     virtual Text runRecipe(const command::RunRecipe& recipe) = 0;
     virtual void actOnClient(const std::string& name, command::ClientAction::Kind action) = 0;
     virtual void resetClient(const command::ResetClient& reset) = 0;

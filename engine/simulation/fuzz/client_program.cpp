@@ -8,7 +8,7 @@ namespace qs::campaign {
 
 namespace {
 
-/// Value of a counter; its znode holds a decimal number.
+/// Parses the decimal value of a counter znode.
 std::uint64_t numberOf(const tree::Znode& znode) {
     std::uint64_t out = 0;
     const std::string_view digits = *znode.data;
@@ -20,7 +20,7 @@ std::string protectedPathOf(const std::string& client) {
     return "/" + client + "-guard";
 }
 
-/// Whether the error shows that the request had no effect, because of the session or of a read-only server.
+/// Returns true if the request had no effect because the session was invalid or the server was read-only.
 bool isSessionRejection(tree::ErrorCode error) {
     return error == tree::ErrorCode::SessionExpired || error == tree::ErrorCode::SessionMoved ||
            error == tree::ErrorCode::NotReadOnly;
@@ -28,7 +28,7 @@ bool isSessionRejection(tree::ErrorCode error) {
 
 }  // namespace
 
-// --- Asking --------------------------------------------------------------------------------------------------------
+// --- Requests ------------------------------------------------------------------------------------------------------
 
 std::string ClientProgram::draw(Rng& rng) {
     ++m_serial;
@@ -66,7 +66,7 @@ std::string ClientProgram::unverified(Kind kind, std::string request) {
     return request;
 }
 
-/// A multi that must succeed, or one that must be rolled back.
+/// Generates a multi that must succeed, or one that must be rolled back.
 std::string ClientProgram::multi(Rng& rng) {
     const std::string path = "/" + m_name + "-m" + std::to_string(m_serial);
     const std::string data = m_name + "." + std::to_string(m_serial);
@@ -78,8 +78,8 @@ std::string ClientProgram::multi(Rng& rng) {
     return "multi create " + path + " never; check " + path + " 7; create " + path + "-too";
 }
 
-/// Creates a sequential znode below the box, a znode of the client. Once there are three, deletes them with the box and
-/// creates the box again, so that the sequence numbers restart.
+/// Creates a sequential child of the client's box znode. Once there are three, deletes them and recreates the box so
+/// that the sequence numbers restart.
 std::string ClientProgram::box() {
     const std::string box = "/" + m_name + "-box";
     if (m_boxed.size() < 3) {
@@ -93,7 +93,7 @@ std::string ClientProgram::box() {
     return request + "delete " + box + "; create " + box;
 }
 
-/// Writes the register, a znode that all clients share. Most writes name the version that the client has read last.
+/// Writes the register, a znode shared by all clients. Most writes are conditional on the last version read.
 std::string ClientProgram::writeRegister(Rng& rng) {
     m_drawn = {Kind::Register, "/register", "", 0, {}};
     check::RegisterOp& op = m_drawn.op;
@@ -137,7 +137,7 @@ std::optional<check::RegisterOp> ClientProgram::registerOp(const client::NamedRe
                                                                  {tree::ErrorCode::NoNode, Result::Missing},
                                                                  {tree::ErrorCode::BadVersion, Result::BadVersion}};
     if (!resultOfError.contains(response.error))
-        return std::nullopt;  // see isSessionRejection(): the request had no effect
+        return std::nullopt;  // The request had no effect; see isSessionRejection().
     out.result = resultOfError.at(response.error);
     if (!writes && out.result == Result::Ok) {
         out.value = response.data;
@@ -146,7 +146,7 @@ std::optional<check::RegisterOp> ClientProgram::registerOp(const client::NamedRe
     return out;
 }
 
-/// Uses a znode with a restrictive ACL: the client's own, or that of another client, whose ACL may forbid the request.
+/// Accesses a znode with a restrictive ACL. If it belongs to another client, the request may be denied.
 std::string ClientProgram::accessProtectedZnode(Rng& rng) {
     const bool own = m_others.empty() || rng.chance(1, 3);
     const std::string path = protectedPathOf(own ? m_name : m_others[rng.below(m_others.size())]);
@@ -214,7 +214,7 @@ std::string ClientProgram::watch(Rng& rng) {
     return unverified(Kind::Read, "exists -w " + pick(rng).value_or(counter));
 }
 
-/// One of the client's znodes whose state is known for certain.
+/// Picks one of the client's znodes whose state is certain.
 std::optional<std::string> ClientProgram::pick(Rng& rng) const {
     std::vector<std::string> known;
     for (const auto& [path, expected] : m_expected) {
@@ -237,7 +237,7 @@ void ClientProgram::onSubmitted(VirtualTime now) {
     m_pending[++m_submitted] = m_drawn;
 }
 
-// --- Answers -------------------------------------------------------------------------------------------------------
+// --- Responses -----------------------------------------------------------------------------------------------------
 
 std::string ClientProgram::onResponse(const client::NamedResponse& response, std::set<std::string>& granted) {
     const auto it = m_pending.find(response.request);
@@ -257,7 +257,7 @@ std::string ClientProgram::onResponse(const client::NamedResponse& response, std
         const bool ordered = response.zxid != Zxid{} && response.error != tree::ErrorCode::NotReadOnly;
         if (sent.kind == Kind::Register && ordered) m_ordered = response.request;
         if (sent.kind == Kind::ReadRegister) m_version = response.error == tree::ErrorCode::Ok ? response.version : -1;
-        // After a lost answer m_boxed may be wrong, so it is cleared even if Emptied fails.
+        // m_boxed may be wrong after a connection loss, so clear it even if RecreateBox fails.
         if (sent.kind == Kind::CreateInBox && response.error == tree::ErrorCode::Ok) m_boxed.push_back(response.path);
         if (sent.kind == Kind::RecreateBox) m_boxed.clear();
         return "";
@@ -268,7 +268,7 @@ std::string ClientProgram::onResponse(const client::NamedResponse& response, std
     }
     if (response.error != tree::ErrorCode::Ok) {
         if (isSessionRejection(response.error)) return "";
-        // The create of the counter may have failed; then a later set finds no znode, which is no loss.
+        // If creating the counter failed, a later set returns NoNode. That is not a lost write.
         if (sent.kind == Kind::Counter && !m_counterExists && response.error == tree::ErrorCode::NoNode) return "";
         return fmt::format("client {}, request {} on {}: the result {} contradicts an earlier acknowledged write",
                            m_name, response.request, sent.path, response.error);
@@ -312,7 +312,7 @@ std::string ClientProgram::applySuccess(const Request& sent, const client::Named
     return "";
 }
 
-// --- The end -------------------------------------------------------------------------------------------------------
+// --- Final verification --------------------------------------------------------------------------------------------
 
 std::optional<ClientProgram::Loss> ClientProgram::findLostWrite(const tree::Tree& tree) const {
     for (const auto& [path, expected] : m_expected) {

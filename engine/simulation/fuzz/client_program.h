@@ -1,8 +1,8 @@
-// The requests of one simulated client in a campaign, and what the tree must hold after the answers. Each judged path
-// belongs to a single client; after a lost answer about a path the client neither uses nor judges it any more. Only its
-// counter stays in use: the value must lie between the last acknowledged and the last submitted one. So the answers
-// alone determine what the tree must hold. The checks on the trace judge the rest: znodes that several clients change,
-// ACLs and watches.
+// Generates the requests of one simulated client in a fuzz run and tracks what the tree must contain as a result. Each
+// verified path belongs to a single client. After a connection loss, the client stops using and verifying the affected
+// path. The exception is its counter, whose value must be between the last acknowledged and the last submitted value.
+// The responses alone therefore determine the expected tree. The trace checkers cover the rest: shared znodes, ACLs and
+// watches.
 #pragma once
 
 #include <cstdint>
@@ -20,31 +20,30 @@ namespace qs::campaign {
 
 class ClientProgram {
 public:
-    /// `others`: names of the other clients. This client also tries to use their znodes, which ACLs may protect from
-    /// it.
+    /// `others` names the other clients. This client also tries to access their znodes, which may be protected by ACLs.
     ClientProgram(std::string name, std::vector<std::string> others)
         : m_name(std::move(name)), m_others(std::move(others)) {}
 
     const std::string& name() const { return m_name; }
     int pending() const { return static_cast<int>(m_pending.size()); }
-    /// Draws the next request, as command text after "client NAME: ". The first request creates the counter.
+    /// Generates the next request, as the command text that follows "client NAME: ". The first request creates the
+    /// counter.
     std::string draw(Rng& rng);
     /// Returns a sync as the next request.
     std::string sync() { return unverified(Kind::Read, "sync /"); }
-    /// Notes that the last request drawn was submitted, so that an answer will follow.
+    /// Records that the last generated request was submitted and that a response will follow.
     void onSubmitted(VirtualTime now);
-    /// Whether the last request must be followed at once by a read, which the next draw() returns.
+    /// Returns true if the last request must be followed immediately by a read, which the next draw() returns.
     bool needsFollowUpRead() const { return m_readRegister; }
-    /// Draws the last write of a run, for a healed ensemble. This write may fail once, if the client's session has
-    /// expired.
+    /// Generates the final write of a run, after the ensemble has healed. It may fail once if the session has expired.
     std::string finalWrite();
     bool finalWriteSucceeded() const { return m_finalWriteSucceeded; }
 
-    /// Processes an answer. `granted`: sequential paths that any client has received so far; the answer may add one.
-    /// Returns a description of the contradiction that the answer shows; empty: none.
+    /// Processes a response. Returns a description of any inconsistency, or an empty string. `granted` holds the
+    /// sequential paths that all clients have received so far, and is updated.
     std::string onResponse(const client::NamedResponse& response, std::set<std::string>& granted);
-    /// The operation on the shared register that the last answer completed; nullopt: none. A read counts only directly
-    /// after a write that became a transaction: without such a write a read need not be linearizable.
+    /// Returns the operation on the shared register that the last response completed, if any. A read counts only if it
+    /// directly follows a write that became a transaction, because other reads need not be linearizable.
     std::optional<check::RegisterOp> registerOp(const client::NamedResponse& response, VirtualTime now) const;
     std::uint64_t acknowledgedWrites() const { return m_acknowledgedWrites; }
 
@@ -53,13 +52,13 @@ public:
         bool mustExist = true;
         std::string text;
     };
-    /// The first acknowledged write that `tree` does not hold; nullopt: it holds all.
+    /// Returns the first acknowledged write that is missing from `tree`, or nullopt if none is.
     std::optional<Loss> findLostWrite(const tree::Tree& tree) const;
 
 private:
-    /// Kinds of requests. onResponse() and findLostWrite() do not judge Boxed and the kinds after it. The box is a
-    /// znode of the client. Boxed creates a sequential znode below the box; Emptied deletes these znodes and the box,
-    /// and creates the box again.
+    /// Request kinds. CreateInBox and all later kinds are not verified. The box is a parent znode that the client owns.
+    /// CreateInBox adds a sequential child to it, and RecreateBox deletes the box with its children and creates it
+    /// again.
     enum class Kind {
         Create,
         Sequential,
@@ -81,14 +80,14 @@ private:
         std::string path;
         std::string data;
         std::uint64_t value = 0;
-        check::RegisterOp op = {};  ///< operation on the register, for Register and ReadRegister
+        check::RegisterOp op = {};  ///< Used by Register and ReadRegister.
     };
     struct ExpectedZnode {
         bool exists = true;
         std::string data;
         std::int32_t version = 0;
-        bool busy = false;     ///< a request about the znode has no answer yet
-        bool unknown = false;  ///< an answer about the znode was lost
+        bool busy = false;     ///< A request for this znode is in flight.
+        bool unknown = false;  ///< A request for this znode ended in a connection loss.
     };
 
     std::string create(bool sequential);
@@ -116,13 +115,13 @@ private:
     bool m_counterExists = false;             ///< a write of the counter was acknowledged
     std::uint64_t m_acknowledgedWrites = 0;
     bool m_finalWriteSucceeded = false;
-    std::vector<std::string> m_boxed;  ///< paths of the sequential znodes known to be below the box
-    bool m_readRegister = false;       ///< the read that must follow a write of the register is still to come
-    std::int32_t m_version = -1;       ///< version of the register when last read; -1: unknown
-    std::uint64_t m_ordered = 0;       ///< number of the last register write that became a transaction
-    Request m_lastCompleted;           ///< request that belongs to the last answer
+    std::vector<std::string> m_boxed;  ///< The known children of the box.
+    bool m_readRegister = false;       ///< A register write still needs its follow-up read.
+    std::int32_t m_version = -1;       ///< The register's version at the last read, or -1 if unknown.
+    std::uint64_t m_ordered = 0;       ///< The request number of the last register write that became a transaction.
+    Request m_lastCompleted;           ///< The request that the last response completed.
     Request m_drawn;
-    std::map<std::uint64_t, Request> m_pending;  ///< requests without an answer, by number
+    std::map<std::uint64_t, Request> m_pending;  ///< Keyed by request number.
     std::map<std::string, ExpectedZnode> m_expected;
 };
 

@@ -1,4 +1,4 @@
-// Base of the runs of a swarm over Paxos, over the AP store and with recipes: the faults that strike them.
+// The base class of the Paxos, AP store and recipe fuzz runs. It generates their faults.
 #pragma once
 
 #include <string>
@@ -20,11 +20,11 @@ protected:
     std::string anyNode() { return anyOf(m_config.membership().all()); }
     std::string anyLink();
 
-    /// Draws a command that brings or ends a fault. `kinds`: kinds of messages that a fault may single out; an empty
-    /// one stands for all.
+    /// Returns a random command that injects or clears a fault. `kinds` lists the message kinds that a fault may
+    /// target; an empty string means all kinds.
     std::string drawRandomFault(const std::vector<std::string>& kinds);
 
-    // Kinds of faults that this seed uses, beside crashes and freezes.
+    // The fault types that this seed uses in addition to crashes and freezes.
     const bool m_diskFaults = m_rng.chance(1, 2);
     const bool m_messageFaults = m_rng.chance(2, 3);
     const bool m_machineFaults = m_rng.chance(2, 3);
@@ -36,15 +36,15 @@ private:
     std::string drawDiskFault();
 };
 
-/// One seed of a swarm over Paxos: proposers are handed values while faults strike; then the faults end, one proposer
-/// goes on alone, and it and every learner must come to know what is chosen.
+/// Fuzzes Paxos with one seed. Values are proposed while faults are injected. The faults are then cleared and a single
+/// proposer continues. That proposer and every learner must learn the chosen value.
 SeedResult runPaxosSeed(const SeedOptions& options);
-/// One seed of a swarm over the AP store: clients at every server write, read and delete while faults strike. Then the
-/// faults end, and all servers must come to hold the same data.
+/// Fuzzes the AP store with one seed. Clients of every server write, read and delete while faults are injected. The
+/// faults are then cleared, and all servers must converge.
 SeedResult runStoreSeed(const SeedOptions& options);
-/// One seed of a swarm whose clients run recipes: a lock, unique names, a registry, a configuration centre and an
-/// election, while faults strike servers, connections and clients. The recipes must keep their promises all the time.
-/// Then the faults end, and all clients must come to agree.
+/// Fuzzes the recipes with one seed. Clients run a lock, a naming service, a registry, configuration management and
+/// leader election while faults hit servers, connections and clients. The recipes' invariants must hold throughout. The
+/// faults are then cleared, and all clients must converge.
 SeedResult runRecipeSeed(const SeedOptions& options);
 
 }  // namespace qs::campaign

@@ -11,7 +11,7 @@ std::string anyNode(const Membership& membership, Rng& rng) {
     return toString(nodes[rng.below(nodes.size())]);
 }
 
-/// The command that cuts the ensemble into two random groups; "heal all" if one group is empty.
+/// Returns a command that partitions the ensemble into two random groups, or "heal all" if one group is empty.
 std::string drawPartition(const Membership& membership, Rng& rng) {
     std::string left;
     std::string right;

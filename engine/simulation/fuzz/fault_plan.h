@@ -1,5 +1,5 @@
-// Random faults for a campaign, drawn one at a time. Each function may instead draw a command that ends faults. Any
-// number of nodes may be down at once. All these faults are inside the fault model (verification.md 3), so no
+// Generates random faults for a fuzz run, one at a time. Each function may instead return a command that clears faults.
+// Any number of nodes may be down at once. All of these faults are within the fault model (verification.md 3), so no
 // acknowledged write may be lost.
 #pragma once
 
@@ -10,17 +10,17 @@
 
 namespace qs::campaign {
 
-/// Draws a crash, a freeze or a cut, as command text. The command may be impossible when it is executed.
+/// Returns a random crash, freeze or link cut as command text. The simulator may reject the command.
 std::string drawFault(const Membership& membership, Rng& rng);
-/// Draws a disk fault: a crash or loss of power between two file operations, a full, failing or slow disk, no free file
-/// descriptors, or short writes. out_of_model_faults.h draws damage.
+/// Returns a random disk fault: a crash or power loss between two file operations, a full, failing or slow disk, file
+/// descriptor exhaustion, or short writes. See OutOfModelFaults for data corruption.
 std::string drawDiskFault(const Membership& membership, Rng& rng);
-/// Draws a fault of messages: a hold, a delivery of held messages, a delay, a clog, a broken connection, or a lost
+/// Returns a random network fault: holding or delivering messages, a delay, a clog, a connection reset, or a dropped
 /// vote.
 std::string drawMessageFault(const Membership& membership, Rng& rng);
-/// Draws a fault of a computer: loss of power, slowness or a wrong clock.
+/// Returns a random machine fault: power loss, slow processing, or clock skew or drift.
 std::string drawMachineFault(const Membership& membership, Rng& rng);
-/// Draws a command that kills the leader or ends faults, so that another leader can follow.
+/// Returns a command that kills the leader or clears faults, to encourage a leader change.
 std::string drawLeaderChange(Rng& rng);
 
 }  // namespace qs::campaign

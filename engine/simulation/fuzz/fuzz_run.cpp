@@ -53,7 +53,7 @@ void FuzzRun::collect() {
         if (m_onlyCheck.empty() || f.checkerId == m_onlyCheck) reportViolation(f.checkerId, f.text.english);
     for (const client::NamedResponse& response : m_simulator.takeClientResponses())
         onResponse(response);
-    m_simulator.takeClientOutput();  // output to outside clients, which nobody reads
+    m_simulator.takeClientOutput();  // Discard output to external clients.
 }
 
 std::string FuzzRun::scenarioText() const {

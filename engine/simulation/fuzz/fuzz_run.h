@@ -1,5 +1,5 @@
-// Base of every run of a swarm: a Lab with its checks, the commands that were given to it, and the verdict. The
-// commands make a scenario that repeats the run.
+// The base class of all fuzz runs. It owns a simulator and its checkers, and records the executed commands so that the
+// run can be reproduced as a scenario.
 #pragma once
 
 #include <optional>
@@ -26,21 +26,21 @@ protected:
     FuzzRun& operator=(const FuzzRun&) = delete;
     virtual ~FuzzRun() = default;
 
-    /// Takes part of a record that the checks have judged.
+    /// Called for each trace record after the checkers have seen it.
     virtual void onRecord(const trace::Record& r) = 0;
-    /// Takes the answer to a simulated client.
+    /// Called for each response to a simulated client.
     virtual void onResponse(const client::NamedResponse&) {}
-    /// Adds the steps that lead from the last command to the end of the run.
+    /// Appends the steps between the last command and the end of the run.
     virtual void addFinalSteps(scenario::Steps& steps) const { steps.add(scenario::Delay{true, m_simulator.now()}); }
 
     bool hasFailed() const { return !m_result.violated.empty(); }
-    /// Notes a violation. Only the first one counts, since others may follow from it.
+    /// Records a violation. Only the first one is kept, because later ones may be consequences of it.
     void reportViolation(const std::string& what, const std::string& text);
-    /// Executes a command. Returns false, without any effect, if the command is impossible at this moment.
+    /// Executes a command. Returns false if the simulator rejects it, in which case nothing changes.
     bool execute(const std::string& text);
     void advance(VirtualTime span);
     void collect();
-    /// Calls `play`, and completes and returns the result. A failed internal check ends the run as a violation.
+    /// Calls `play` and returns the completed result. A failed assertion ends the run and counts as a violation.
     template <class Play>
     SeedResult runChecked(const Play& play) {
         try {

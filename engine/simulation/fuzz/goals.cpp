@@ -177,8 +177,7 @@ void GoalTracker::leaderLost(NodeId id) {
     if (!m_outstanding[id].empty()) hit(3);
 }
 
-/// Ends the synchronization under way, if there is one, and counts it as cut short (W-14, W-15): the learner does not
-/// serve yet.
+/// Ends any sync in progress and counts it as interrupted (W-14, W-15), because the learner is not serving yet.
 void GoalTracker::endSync(Node& node) {
     if (node.sync == SyncMode::Snap && node.snapInProgress) hit(14);
     node.snapInProgress = false;
@@ -306,7 +305,7 @@ void GoalTracker::onServing(Node& node) {
 
 // --- Paxos ---------------------------------------------------------------------------------------------------------
 
-/// Three ballots in a row that overtake each other, with nothing chosen, are a duel.
+/// Three consecutive ballots that preempt each other, with no value chosen, count as a duel.
 void GoalTracker::onAbandoned(NodeId proposer) {
     constexpr int DuelRounds = 3;
     m_duelRounds = proposer == m_rejected ? 1 : m_duelRounds + 1;
@@ -352,7 +351,7 @@ void GoalTracker::onFired(const trace::WatchFired& e) {
     if (++it->second.replayed == 2) hit(34);
 }
 
-/// Marks the connection's write requests without an answer as lost.
+/// Marks the connection's pending writes as lost.
 void GoalTracker::connectionLost(ConnectionId connection) {
     const auto pending = m_pending.find(connection);
     if (pending == m_pending.end()) return;

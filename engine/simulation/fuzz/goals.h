@@ -1,5 +1,5 @@
-// Reachability goals: situations that a campaign must reach at least once to say much about the engine. GoalTracker
-// finds them in the trace. Source: verification.md 4c.
+// Coverage goals: situations that a fuzz campaign must reach at least once for its result to be meaningful. GoalTracker
+// detects them in the trace. Source: verification.md 4c.
 #pragma once
 
 #include <array>
@@ -17,17 +17,17 @@
 namespace qs::campaign {
 
 struct Goal {
-    int number;  ///< number in the id: 1 stands for W-01
+    int number;  ///< For example, 1 for W-01.
     std::string_view description;
-    std::string_view unreachableReason;  ///< reason why no run can reach the goal; empty: it can be reached
-    int voters = 0;                      ///< number of voters that the goal needs; 0: any number from 3 on
+    std::string_view unreachableReason;  ///< Why no run can reach the goal, or empty if it is reachable.
+    int voters = 0;                      ///< The required number of voters, or 0 for any number from 3 up.
     Protocol protocol = Protocol::Zab;
 };
-/// Id of the goal, such as "W-07".
+/// Returns the goal's ID, such as "W-07".
 std::string idOf(const Goal& goal);
 /// All goals, W-01 to W-45, in order.
 const std::vector<Goal>& goals();
-/// Number of times that each goal was reached; [0] is W-01.
+/// How often each goal was reached. Index 0 is W-01.
 using GoalCounts = std::array<std::uint64_t, 45>;
 
 /// Counts the goals that one run reaches.
@@ -36,7 +36,7 @@ public:
     explicit GoalTracker(const Membership& membership) : m_membership(membership) {}
 
     void observe(const trace::Record& record, const trace::Tables& tables);
-    /// Counts the goals that only the end of the run decides.
+    /// Counts the goals that can be decided only at the end of the run.
     void finish();
     const GoalCounts& counts() const { return m_counts; }
 
@@ -50,10 +50,11 @@ private:
         Zxid voteZxid;
         Epoch voteEpoch;
         NodeId voteFor;
-        std::optional<trace::SyncMode> sync;  ///< mode of the synchronization under way; none: there is none
-        bool historyWritten = false;          ///< this synchronization made some history durable
-        bool epochWritten = false;      ///< this synchronization made currentEpoch durable, and the ack has not arrived
-        bool snapInProgress = false;    ///< a part of a snapshot has arrived, but not NEWLEADER after it
+        std::optional<trace::SyncMode> sync;  ///< The mode of the sync in progress, if any.
+        bool historyWritten = false;          ///< The current sync has persisted some history.
+        /// The current sync has persisted currentEpoch, but the leader has not received the ACK.
+        bool epochWritten = false;
+        bool snapInProgress = false;    ///< Part of a snapshot has arrived, but NEWLEADER has not.
         std::uint32_t lastCounter = 0;  ///< zxid counter of the node's last proposal
         Zxid snapshotBegun;
         bool loggedSince = false;
@@ -99,9 +100,9 @@ private:
     };
     std::map<SessionId, Session> m_sessions;
     std::map<ConnectionId, std::set<Request>> m_pending;
-    NodeId m_rejected;         ///< proposer whose ballot was rejected last
+    NodeId m_rejected;         ///< The proposer whose ballot was rejected most recently.
     int m_duelRounds = 0;      ///< The number of consecutive rejected ballots with alternating proposers.
-    std::set<Request> m_lost;  ///< write requests whose answers were lost and that are not committed so far
+    std::set<Request> m_lost;  ///< Writes that ended in a connection loss and have not been committed.
 };
 
 }  // namespace qs::campaign

@@ -20,8 +20,8 @@ void mutate(std::string& bytes, Rng& rng) {
             break;
         case 3: {
             const auto byte = static_cast<char>(rng.below(256));
-            const auto index = static_cast<std::size_t>(rng.below(4));  // a byte of the frame's length
-            if (index < bytes.size()) bytes[index] = byte;  // the frame may have been cut off before this byte
+            const auto index = static_cast<std::size_t>(rng.below(4));  // A byte of the frame's length prefix.
+            if (index < bytes.size()) bytes[index] = byte;  // The frame may have been truncated before this byte.
             break;
         }
         default:

@@ -1,6 +1,6 @@
-// Bytes of a broken or hostile client: requests, most of them altered, cut off or with wrong lengths. A replica may
-// carry out a request that is still valid, answer with an error code, or close the connection. Any other effect is a
-// defect.
+// Generates traffic from a buggy or malicious client: requests that are mostly mutated, truncated or given the wrong
+// length. A replica may execute a request that is still valid, return an error code, or close the connection. Any other
+// effect is a bug.
 #pragma once
 
 #include <string>
@@ -10,7 +10,7 @@
 
 namespace qs::campaign {
 
-/// Draws pieces to send one after another on one connection of an outside client.
+/// Returns chunks to send in order on one external client connection.
 std::vector<std::string> drawMalformedRequests(Rng& rng);
 
 }  // namespace qs::campaign

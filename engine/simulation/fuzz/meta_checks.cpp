@@ -10,10 +10,10 @@ namespace qs::campaign {
 
 namespace {
 
-constexpr std::uint64_t SelfTestBudget = 60'000;  ///< maximum number of trace records that the drill may simulate
+constexpr std::uint64_t SelfTestBudget = 60'000;  ///< The maximum number of trace records to simulate.
 
-/// Plays the commands of a scenario at their times. Returns true if the check finds a violation. A run that stops at an
-/// assertion of the engine does not count as a violation; shrink() has the same rule.
+/// Runs a scenario's commands and returns true if the check reports a violation. As in shrink(), an assertion failure
+/// in the engine does not count.
 bool violatesCheck(const scenario::Scenario& s, const std::string& check) try {
     sim::Simulator simulator(s.config);
     check::Suite suite(simulator.setting());
@@ -40,8 +40,8 @@ struct ScheduledCommand {
     std::int64_t ms;
     const char* command;
 };
-/// A run with a fault outside the fault model: a replica loses a transaction that it acknowledged. An epoch begins
-/// without the transaction (Z-08), then the ensemble delivers another transaction in its place (Z-03).
+/// A run with a fault outside the fault model: a replica loses a transaction that it acknowledged. A new epoch starts
+/// without the transaction (Z-08), and the ensemble then delivers a different one at its position (Z-03).
 constexpr ScheduledCommand SelfTestCommands[] = {
     {3000, "client d at leader"},
     {3400, "client d: create /before kept"},

@@ -20,9 +20,10 @@ void OutOfModelFaults::observe(const trace::Record& record, const trace::Tables&
     if (end && (!m_committed || tables.zxid(end) > tables.zxid(m_committed))) m_committed = end;
 }
 
-/// Whether all other nodes durably hold the last committed transaction and the last transaction of `node`, and have the
-/// same epochs, none below those of `node`. The committed transactions alone are not enough: messages under way may
-/// rely on later transactions that `node` has acknowledged, or on the epoch that it has accepted.
+/// Returns true if all other nodes have persisted the last committed transaction and the last transaction of `node`,
+/// and share the same epochs, which are at least those of `node`. The committed transactions alone are not enough,
+/// because in-flight messages may depend on later transactions that `node` acknowledged or on the epoch that it
+/// accepted.
 bool OutOfModelFaults::othersHaveAllDataOf(NodeId node, const trace::Tables& tables) const {
     const check::DurableLogs::Log& own = m_disks.of(node);
     const trace::TxnRef tail = own.txns.empty() ? trace::TxnRef{} : own.txns.back();
@@ -74,8 +75,8 @@ std::vector<std::string> OutOfModelFaults::loseDisk(NodeId node, Rng& rng) {
     return {"kill " + name, "disk " + name + Losses[what - 2]};
 }
 
-/// Damages a record in the middle of a log, where the next start detects the damage. Another voter must hold an
-/// undamaged copy of the record.
+/// Corrupts a record in the middle of a log, where it will be detected at the next startup. Another voter must have an
+/// intact copy of the record.
 std::vector<std::string> OutOfModelFaults::corruptRecord(NodeId node, const trace::Tables& tables, Rng& rng) {
     NodeSet damaged = m_damaged;
     damaged.insert(node);

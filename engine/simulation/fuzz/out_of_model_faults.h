@@ -1,7 +1,8 @@
-// Damage to disks in a campaign. A single fault outside the fault model (verification.md 3) can lose committed
-// transactions. So at most one replica of a run gets such a fault, and only while every other replica durably holds the
-// same transactions and epochs. Rot that the next start detects is inside the model: the replica stays away for good.
-// Rot is spread so that a quorum keeps undamaged disks and each record keeps an undamaged copy.
+// Injects disk corruption during a fuzz run. A single fault outside the fault model (verification.md 3) can lose
+// committed transactions. At most one replica per run therefore gets such a fault, and only while every other replica
+// has persisted the same transactions and epochs. Corruption that is detected at startup is within the model: the
+// replica stays down permanently. It is placed so that a quorum keeps intact disks and every record keeps an intact
+// copy.
 #pragma once
 
 #include <string>
@@ -18,11 +19,11 @@ public:
     explicit OutOfModelFaults(Membership membership) : m_membership(std::move(membership)) {}
 
     void observe(const trace::Record& record, const trace::Tables& tables);
-    /// Commands of a randomly drawn disk fault, to execute at this very moment; empty: it is not possible now. A disk
-    /// that skips syncs takes two calls: the first makes it skip them, and a later one switches its computer off. A
-    /// `kill` of a dead node is refused, which does no harm.
+    /// Returns the commands for a random disk fault, to be executed immediately, or nothing if no fault is safe now. A
+    /// disk that ignores fsync takes two calls: the first enables the fault, and a later one powers the machine off.
+    /// The simulator harmlessly rejects a `kill` of a node that is already down.
     std::vector<std::string> draw(const trace::Tables& tables, Rng& rng);
-    /// Whether a disk skips syncs. Then only commands from draw() may switch a computer off.
+    /// Returns true while a disk ignores fsync. During that time, only commands from draw() may power a machine off.
     bool isIgnoringFsync() const { return static_cast<bool>(m_ignoringFsync); }
     /// Number of faults outside the fault model so far.
     std::uint64_t outOfModelCount() const { return m_outOfModelCount; }

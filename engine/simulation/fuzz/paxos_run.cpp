@@ -9,7 +9,7 @@ namespace qs::campaign {
 
 namespace {
 
-/// Kinds of messages that a fault may single out; empty: all.
+/// The message kinds that a fault may target. An empty string means all kinds.
 const std::vector<std::string> Kinds{"", "PREPARE", "PROMISE", "ACCEPT", "ACCEPTED", "REJECT"};
 
 sim::SimulatorConfig drawPaxosConfig(const SeedOptions& options, Rng& rng) {
@@ -58,7 +58,7 @@ private:
         if (execute("propose " + node + ' ' + Values[m_rng.below(4)])) ++m_result.totals.operations;
     }
 
-    /// Damages the disk of one acceptor, and never that of a second: the others have to know what was chosen.
+    /// Corrupts the disk of one acceptor, always the same one, so that the others still know the chosen value.
     void corruptOneDisk() {
         if (!m_corruptedAcceptor) m_corruptedAcceptor = anyOf(m_config.paxos.rules.acceptors);
         execute("kill " + *m_corruptedAcceptor);
@@ -76,7 +76,7 @@ private:
         }
     }
 
-    // --- Calm ------------------------------------------------------------------------------------------------------
+    // --- Recovery phase --------------------------------------------------------------------------------------------
 
     /// Longer than the limit of P-13, so that P-13 reports first.
     VirtualTime recoveryTimeout() const {
@@ -84,7 +84,7 @@ private:
         return VirtualTime{20 * (limits.tick.us * 4 + limits.connectTimeout.us * 3)};
     }
 
-    /// Whether the last proposer and all living learners know what is chosen.
+    /// Returns true if the final proposer and all running learners have learned the chosen value.
     bool allLearned() const {
         NodeSet learners;
         learners.insert(m_finalProposer);
@@ -97,7 +97,7 @@ private:
         if (hasFailed()) return;
         for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all"})
             execute(text);
-        // The other proposers forget their values.
+        // Restarting the proposers makes them forget their values.
         const NodeSet& proposers = m_config.paxos.rules.proposers;
         for (const NodeId n : proposers.nodes())
             execute("kill " + toString(n));
@@ -112,7 +112,7 @@ private:
         while (!hasFailed() && !allLearned() && m_simulator.now() < deadline)
             advance(StepDuration);
         if (!allLearned()) {
-            execute("heal all");  // a check judges only when something happens
+            execute("heal all");  // Checkers run only when there is a new trace record.
             collect();
         }
         if (allLearned()) {
@@ -125,11 +125,11 @@ private:
     }
 
     GoalTracker m_goals{m_simulator.membership()};
-    std::set<Ballot> m_ballots;                      ///< ballots that have begun
-    NodeSet m_informed;                              ///< nodes that know what is chosen
-    NodeId m_finalProposer;                          ///< the proposer that goes on alone after the faults
-    bool m_allowCorruption = false;                  ///< the disk of one acceptor may rot
-    std::optional<std::string> m_corruptedAcceptor;  ///< the acceptor whose disk may rot
+    std::set<Ballot> m_ballots;  ///< All ballots started so far.
+    NodeSet m_informed;          ///< Nodes that have learned the chosen value.
+    NodeId m_finalProposer;      ///< The only active proposer in the recovery phase.
+    bool m_allowCorruption = false;
+    std::optional<std::string> m_corruptedAcceptor;
 };
 
 }  // namespace

@@ -15,8 +15,8 @@ namespace {
 
 constexpr const char* Lock = "/lock";
 constexpr int NamesPerClient = 8;
-/// Names of the clients, in the order of their start: three of the configuration centre, five of the registry, three
-/// with unique names, four at the lock and three candidates.
+/// Client names in start order: three for configuration management, five for the registry, three for the naming
+/// service, four for the lock and three for leader election.
 constexpr const char* ClientNames[] = {"ada", "bob", "cem", "dan",  "eve",  "fay",  "gus",  "ida",  "jan",
                                        "kim", "leo", "mia", "ada2", "bob2", "cem2", "dan2", "eve2", "fay2"};
 
@@ -45,7 +45,7 @@ public:
     }
 
 private:
-    // --- Promises --------------------------------------------------------------------------------------------------
+    // --- Invariants ------------------------------------------------------------------------------------------------
 
     void onRecord(const trace::Record& r) override {
         for (const trace::TxnRef txn : m_order.advance(r, m_simulator.tables()))
@@ -56,7 +56,7 @@ private:
         if (const auto* learned = trace::as<trace::ClientLearned>(r)) onLearned(*learned);
     }
 
-    /// The fence takes the tokens in their order, and keeps out nobody who holds the lock.
+    /// The fenced resource must accept tokens only in order, and must never reject the lock holder.
     void onWritten(const trace::ResourceWritten& e) {
         const std::string& client = m_simulator.tables().text(e.client);
         if (e.refused) {
@@ -69,7 +69,7 @@ private:
         m_newest = std::max(m_newest, e.token);
     }
 
-    /// Czxid of the znode with the lowest number in the queue of the lock; 0: there is none.
+    /// Returns the czxid of the first znode in the lock queue, or 0 if the queue is empty.
     Zxid firstInLine() const {
         std::pair<std::string, Zxid> first;
         m_committed.forEachChild(Lock, [&](std::string_view name, const tree::Znode& znode) {
@@ -90,7 +90,7 @@ private:
         if (!m_numbers.insert(number).second) reportViolation("names", "the name " + number + " was assigned twice");
     }
 
-    // --- The run ---------------------------------------------------------------------------------------------------
+    // --- Phases ----------------------------------------------------------------------------------------------------
 
     void startRecipes() {
         for (const char* recipe : {"config /config clients=3 value=v0", "registry /services clients=5",
@@ -141,8 +141,8 @@ private:
         if (!disagreement().empty()) reportViolation("liveness", disagreement());
     }
 
-    /// The first thing that is not yet as it must be without faults; empty: there is none. ada publishes for bob and
-    /// cem. dan and eve look up fay, gus and ida.
+    /// Describes the first condition that has not converged yet, or returns an empty string. ada publishes the
+    /// configuration that bob and cem read. dan and eve discover fay, gus and ida.
     std::string disagreement() {
         if (!m_simulator.converged()) return "the servers have different data: " + m_simulator.status();
         for (const char* reader : {"bob", "cem"})
@@ -156,10 +156,10 @@ private:
     }
 
     check::CommittedOrder m_order;
-    tree::Tree m_committed;                      ///< what the ensemble has committed, whichever servers know it
-    Zxid m_newest;                               ///< highest token with which a client has written
-    std::set<std::string> m_numbers;             ///< numbers of the names that clients have got
-    std::map<std::string, std::string> m_known;  ///< what each client has learned last
+    tree::Tree m_committed;                      ///< The committed state, whether or not every server has applied it.
+    Zxid m_newest;                               ///< The highest fencing token used in a write.
+    std::set<std::string> m_numbers;             ///< The sequence numbers of all assigned names.
+    std::map<std::string, std::string> m_known;  ///< The last value that each client learned.
     int m_values = 0;
 };
 

@@ -1,5 +1,5 @@
-// One seed of a swarm, a series of random runs (fuzz_campaign.h): a phase with load and faults; a quiet phase, in which
-// all nodes or a part of them must converge without faults; and the verdict.
+// One ZAB fuzz run: a fault phase under client load, a recovery phase in which all or some of the nodes must converge,
+// and a final verification.
 #include <algorithm>
 #include <optional>
 #include <set>
@@ -20,15 +20,14 @@ constexpr VirtualTime FaultPhase = VirtualTime::ofMs(25000);
 constexpr VirtualTime MaxFaultPhase = VirtualTime::ofMs(120000);
 constexpr int Clients = 4;
 constexpr int MaxPending = 4;
-constexpr int MaxPendingWhenMisbehaving = 12;  ///< requests without an answer that a rude client may have
-constexpr std::uint64_t RequestOneIn = 5;      ///< a client sends a request in one of 5 time slices on average
+constexpr int MaxPendingWhenMisbehaving = 12;
+constexpr std::uint64_t RequestOneIn = 5;  ///< On average, a client sends a request in one of this many steps.
 constexpr std::uint64_t MinWrites = 60;
 constexpr std::uint64_t MinEpochs = 2;  ///< epochs established after the first one
-/// Maximum number of forced changes of the leader. With two voters the first forced change may only establish the first
-/// epoch, which MinEpochs does not count.
+/// With two voters, the first forced change may only establish the first epoch, which MinEpochs does not count.
 constexpr int MaxForcedLeaderChanges = 3;
 
-/// Whether the leader can change for good: no voter is a quorum by itself, and none belongs to every quorum.
+/// Returns true if leadership can move permanently: no voter is a quorum by itself or belongs to every quorum.
 bool canChangeLeader(const Membership& membership) {
     if (!membership.validate().empty()) return false;
     const auto voters = membership.voters.nodes();
@@ -86,7 +85,7 @@ std::string hex(std::string_view bytes) {
 
 class SeedRun : FuzzRun {
 public:
-    // Rude clients use a separate generator, so that they do not affect the other draws.
+    // Use a separate generator to decide on misbehaving clients, so that the other random choices are unaffected.
     explicit SeedRun(const SeedOptions& options)
         : FuzzRun(options, 1, drawConfig),
           m_misbehavingClients(Rng(options.seed * 0x9e3779b97f4a7c15ULL + 2).chance(1, 2)) {}
@@ -119,8 +118,9 @@ private:
 
     // --- Load ------------------------------------------------------------------------------------------------------
 
-    /// Starts the clients at different nodes. Some know only a few servers: while all of these are frozen, the session
-    /// can expire (W-32). If disks may rot, a node may stay away for good; then every client knows all servers.
+    /// Starts the clients on different nodes. Some know only a few servers, so their sessions can expire while all of
+    /// those are frozen (W-32). If disk corruption is enabled, a node may stay down permanently, so every client knows
+    /// all servers.
     void startClients() {
         const auto nodes = m_simulator.membership().all().nodes();
         for (std::size_t i = 0; i < Clients; ++i) {
@@ -149,7 +149,7 @@ private:
         ++m_result.totals.operations;
     }
 
-    /// Sends requests without waiting for their answers.
+    /// Pipelines several requests.
     void submitBurst(ClientProgram& client) {
         for (std::int64_t more = m_rng.between(0, 3); more > 0; --more)
             submit(client, client.draw(m_rng));
@@ -197,14 +197,14 @@ private:
         return drawFault(membership, m_rng);
     }
 
-    /// Draws a command that breaks a client's connection after a few bytes, often within a request or an answer.
+    /// Returns a command that resets a client's connection after a few bytes, often in the middle of a message.
     std::string drawClientReset() {
         const std::string& name = m_clients[m_rng.below(m_clients.size())].name();
         return "reset client " + name + " after " + std::to_string(m_rng.below(200));
     }
 
-    /// Damages a disk, if the ensemble can bear it at this moment. A replica may be lost for good, so the damage waits
-    /// until enough has happened with all replicas.
+    /// Damages a disk if the ensemble can tolerate it now. The replica may be lost permanently, so this waits until the
+    /// full ensemble has seen enough activity.
     void damageDisk() {
         if (!hasEnoughActivity()) return;
         const auto commands = m_outOfModelFaults.draw(m_simulator.tables(), m_rng);
@@ -229,9 +229,10 @@ private:
 
     /// Injects a fault. Sometimes the load pauses soon after, so that an epoch may begin without new transactions.
     void injectFault() {
-        const bool late = m_simulator.now() >= FaultPhase;  // the normal time is over, but too little has happened
+        // The fault phase was extended because of too little activity.
+        const bool late = m_simulator.now() >= FaultPhase;
         const std::string command = late ? drawLeaderChange(m_rng) : drawAnyFault();
-        // While a disk skips syncs, only damageDisk() may switch a computer off.
+        // While a disk ignores fsync, only damageDisk() may power a machine off.
         const bool power = command.find("poweroff") != std::string::npos;
         if ((power && m_outOfModelFaults.isIgnoringFsync()) || !execute(command)) return;
         ++m_result.totals.faults;
@@ -274,8 +275,8 @@ private:
         }
     }
 
-    /// Heals all nodes, then kills the leader and waits for another one. Random faults may keep one node away all the
-    /// time, for example by its disk, so that the same leader always wins.
+    /// Heals all nodes, kills the leader and waits for a new one. Random faults, such as a bad disk, can keep one node
+    /// down for the whole run so that the same leader always wins.
     void forceLeaderChange() {
         clearFaults();
         execute("restart all");
@@ -285,9 +286,9 @@ private:
         loadUntil([&] { return static_cast<bool>(m_simulator.leader()); });
     }
 
-    // --- Quiet -----------------------------------------------------------------------------------------------------
+    // --- Recovery phase --------------------------------------------------------------------------------------------
 
-    /// Nodes that can start. A replica whose disk is damaged beyond repair stays away for good.
+    /// Returns the nodes that can start. A replica with an unrecoverable disk stays down permanently.
     NodeSet startableNodes() const {
         NodeSet out;
         for (const NodeId n : m_simulator.membership().all().nodes())
@@ -295,8 +296,8 @@ private:
         return out;
     }
 
-    /// Draws the core, the nodes that take part in the quiet phase: half of the time all nodes that can start,
-    /// otherwise a random part of them with a quorum of the voters and a server for every client.
+    /// Chooses the core: the nodes that take part in the recovery phase. Half of the time, it contains every node that
+    /// can start. Otherwise it is a random subset that includes a quorum and a server for every client.
     void drawCore() {
         const Membership& membership = m_simulator.membership();
         const auto suffices = [&](NodeSet core) {
@@ -315,9 +316,8 @@ private:
         }
     }
 
-    /// Keeps a node out of the core: cuts its links to the core, and may kill it. Committed transactions are not lost
-    /// by that, since each quorum has a disk in the core. With read-only mode the node always dies, because a client
-    /// could stay with it for reads.
+    /// Isolates a node from the core and may kill it. No committed transaction is lost, because every quorum intersects
+    /// the core. In read-only mode the node is always killed, because a client could otherwise stay connected to it.
     void exclude(NodeId node) {
         const bool dies = m_rng.chance(1, 2) || m_config.readOnly;
         if (dies && m_simulator.alive(node)) execute("kill " + toString(node));
@@ -337,8 +337,8 @@ private:
         return true;
     }
 
-    /// Time in which the core must converge. It is longer than both time limits of Z-23, so that Z-23 reports first,
-    /// and long enough for clients to find a server.
+    /// The time allowed for the core to converge. It exceeds both time limits of Z-23, so that Z-23 reports first, and
+    /// gives clients time to find a server.
     VirtualTime recoveryTimeout() const {
         const TimeLimits limits = m_simulator.timeLimits();
         return limits.electionBound() + limits.syncTimeout() + limits.initTimeout();
@@ -359,7 +359,7 @@ private:
                            [](const auto& client) { return client.finalWriteSucceeded(); });
     }
 
-    /// Ends the faults in force. Dead nodes stay dead and damaged disks stay damaged. An earlier `reset ... after N`
+    /// Clears the active faults. Crashed nodes stay down and damaged disks stay damaged. An earlier `reset ... after N`
     /// may still break a connection.
     void clearFaults() {
         for (const char* text :
@@ -379,7 +379,7 @@ private:
             }
         }
         awaitConvergence();
-        // A client's last write may fail once, if its session has expired; then the next one must succeed.
+        // A client's final write may fail once if its session has expired. The retry must succeed.
         const VirtualTime deadline = m_simulator.now() + recoveryTimeout();
         while (!hasFailed() && !allWrote() && m_simulator.now() < deadline) {
             for (ClientProgram& client : m_clients) {
@@ -425,7 +425,7 @@ private:
     std::set<std::string> m_granted;
     check::RegisterHistory m_registers;
     std::optional<scenario::ExpectZnode> m_lossStep;
-    // Kinds of faults that this seed uses, beside crashes, freezes and cuts.
+    // The fault types that this seed uses in addition to crashes, freezes and link cuts.
     const bool m_diskFaults = m_rng.chance(2, 3);
     const bool m_messageFaults = m_rng.chance(1, 2);
     const bool m_machineFaults = m_rng.chance(1, 2);
@@ -434,9 +434,9 @@ private:
     const bool m_hostileClients = m_rng.chance(1, 4);
     const bool m_misbehavingClients;
     std::uint32_t m_lastMalformedConnection =
-        1000001;  ///< last hostile connection; odd numbers, as simulated clients have even ones
+        1000001;  ///< Always odd, because simulated clients use even connection IDs.
     NodeId m_leader;
-    NodeSet m_core;                  ///< nodes that take part in the quiet phase
+    NodeSet m_core;                  ///< The nodes that take part in the recovery phase.
     std::vector<NodeSet> m_servers;  ///< servers that each client knows
     VirtualTime m_pauseFrom;
     VirtualTime m_pauseUntil;

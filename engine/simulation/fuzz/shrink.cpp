@@ -36,8 +36,8 @@ public:
     }
 
 private:
-    /// Whether the commands violate the check, with the seed of m_scenario or another one. Leaving out a command
-    /// changes all later latencies, so a smaller run may fail only with another seed.
+    /// Returns true if the commands violate the check with the current seed or an alternative one. Removing a command
+    /// changes all later latencies, so a smaller run may fail only with a different seed.
     bool violates(const Items& items) {
         if (reproduces(items, m_scenario.config.seed)) return true;
         for (std::uint64_t seed = 1; seed <= m_otherSeeds; ++seed)
@@ -45,9 +45,8 @@ private:
         return false;
     }
 
-    /// Whether the commands violate the check with this seed. A run that stops at an assertion of the engine does not
-    /// count as a violation.
-    /// After a violation, m_items, m_until and the seed of m_scenario describe this run.
+    /// Returns true if the commands violate the check with this seed, and then updates m_items, m_until and the seed of
+    /// m_scenario to describe this run. An assertion failure in the engine does not count as a violation.
     bool reproduces(const Items& items, std::uint64_t seed) try {
         sim::SimulatorConfig config = m_scenario.config;
         config.seed = seed;
@@ -80,7 +79,7 @@ private:
         return false;
     }
 
-    /// Leaves out smaller and smaller pieces, until every single command is needed.
+    /// Removes smaller and smaller chunks until every remaining command is needed.
     void reduce() {
         for (std::size_t chunkSize = m_items.size() / 2; m_spent <= m_budget; chunkSize /= 2) {
             chunkSize = std::max<std::size_t>(chunkSize, 1);
@@ -88,10 +87,10 @@ private:
         }
     }
 
-    /// Tries to leave out each piece of `piece` commands once. Returns true if a piece was not needed.
+    /// Tries once to remove each chunk of `chunkSize` commands. Returns true if any chunk was removed.
     bool removeChunks(std::size_t chunkSize) {
         bool any = false;
-        // Begins at the end of the run, since the last commands are needed least often.
+        // Start at the end of the run, because the last commands are the least likely to be needed.
         for (std::size_t end = m_items.size(); end > 0 && m_spent <= m_budget;) {
             const std::size_t begin = end - std::min(end, chunkSize);
             Items rest = m_items;

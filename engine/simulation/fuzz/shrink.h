@@ -9,13 +9,13 @@
 
 namespace qs::campaign {
 
-/// Maximum number of trace records that one shrink may simulate; about half a minute of work. A limit in records,
-/// unlike one in seconds, gives the same result on every computer.
+/// The maximum number of trace records that one shrink may simulate, or about 30 seconds of work. Unlike a time limit,
+/// a record limit gives the same result on every machine.
 inline constexpr std::uint64_t ShrinkBudget = 25'000'000;
 
-/// Returns a scenario that ends with a violation of the same check. It has as few commands as the search finds within
-/// `budget`. `failing` must have its commands at absolute times, as campaigns write them; other steps are dropped. A
-/// scenario that does not violate `check` is returned unchanged.
+/// Returns a scenario that violates the same check with as few commands as the search can find within `budget`. The
+/// commands in `failing` must have absolute times, as the fuzzer writes them; other steps are dropped. A scenario that
+/// does not violate `check` is returned unchanged.
 scenario::Scenario shrink(const scenario::Scenario& failing, const std::string& check,
                           std::uint64_t budget = ShrinkBudget);
 

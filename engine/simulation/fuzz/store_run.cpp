@@ -4,7 +4,7 @@ namespace qs::campaign {
 
 namespace {
 
-/// Kinds of messages that a fault may single out; empty: all.
+/// The message kinds that a fault may target. An empty string means all kinds.
 const std::vector<std::string> StoreKinds{"", "WRITE", "KEPT", "READ", "DIGEST", "LIST"};
 
 sim::SimulatorConfig drawStoreConfig(const SeedOptions& options, Rng& rng) {
@@ -17,7 +17,7 @@ sim::SimulatorConfig drawStoreConfig(const SeedOptions& options, Rng& rng) {
     c.eventual.antiEntropy = VirtualTime::ofMs(rng.between(200, 1000));
     c.eventual.handoff = rng.chance(3, 4);
     c.snapCount = static_cast<std::size_t>(rng.between(5, 100));
-    // In every third run several servers take part in each request, up to a majority.
+    // Every third run involves several replicas in each request, up to a majority.
     if (const auto variation = static_cast<int>(options.seed / 3 % 1000); options.seed % 3 == 0) {
         const int majority = c.voters / 2 + 1;
         c.eventual.rules = {1 + variation % majority, 1 + variation / majority % majority};
@@ -62,7 +62,7 @@ private:
         if (roll < 5) return "get " + path;
         return "set " + path + value;
     }
-    /// A read follows some of the requests at once.
+    /// Sends a request, sometimes followed immediately by a read.
     void submitRequest() {
         const auto client = m_rng.below(static_cast<std::uint64_t>(m_config.voters) + 1);
         const std::string name = client == 0 ? "mover" : "c" + std::to_string(client);
@@ -73,9 +73,9 @@ private:
         ++(response.connectionLoss ? m_result.totals.lost : m_result.totals.acknowledged);
     }
 
-    // --- The run ---------------------------------------------------------------------------------------------------
+    // --- Phases ----------------------------------------------------------------------------------------------------
 
-    /// Clocks that are wrong let an earlier write win, and break no promise.
+    /// Clock skew can let an earlier write win, but it does not violate any invariant.
     std::string drawFault() {
         if (m_machineFaults && m_rng.chance(1, 10)) {
             const std::string ahead = std::to_string(m_rng.between(0, 5000));
@@ -85,7 +85,7 @@ private:
         return drawRandomFault(StoreKinds);
     }
 
-    /// A short storm goes on until the seed says something.
+    /// A short fault phase is extended until the run has enough responses to be valid.
     void runFaultPhase() {
         const VirtualTime end{m_rng.between(MaxFaultPhase.us / 8, MaxFaultPhase.us)};
         const auto isShort = [this] { return m_result.totals.acknowledged < SeedResult::MinResponses; };
@@ -96,7 +96,7 @@ private:
         }
     }
 
-    /// Longer than the limit of A-02, so that A-02 reports first.
+    /// Waits longer than the limit of A-02, so that A-02 reports first.
     void runRecoveryPhase() {
         if (hasFailed()) return;
         for (const char* text : {"heal all", "disk all ok", "slow all ok", "drift all 1000", "thaw all", "restart all"})

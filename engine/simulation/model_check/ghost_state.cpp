@@ -67,8 +67,8 @@ void GhostState::onCommitted(TxnHash txn, const Histories& histories) {
     commit(txn, histories);
 }
 
-/// A committed transaction may be removed if it was committed only after the leader had ordered the removal, and if a
-/// quorum of the disks holds it.
+/// A node may remove a committed transaction only if the leader requested the removal before the commit and a quorum of
+/// disks still has the transaction.
 void GhostState::onRemoved(NodeId node, TxnHash txn, const std::vector<const DurableLog*>& disks,
                            const Membership& membership, const Histories& histories) {
     if (!m_all.contains(txn)) return;
@@ -112,7 +112,7 @@ void GhostState::checkLeaderCompleteness(TxnHash required, Epoch epoch, TxnHash 
                                         histories.zxid(required)));
 }
 
-/// Extends the committed history to `end`. Ignores an `end` that does not continue that history: Z-08 reports it.
+/// Extends the committed history to `end`. An `end` that does not extend it is ignored here and reported by Z-08.
 void GhostState::commit(TxnHash end, const Histories& histories) {
     const std::vector<TxnHash> line = histories.upTo(end);
     const auto at = std::find(line.begin(), line.end(), m_tail);

@@ -1,14 +1,14 @@
-// History variables for the properties of the whole ensemble along one future. They belong to the explored state: two
-// futures with equal replicas differ if other transactions were committed or other epochs begun on the way.
+// History variables for the ensemble-wide invariants along one execution. They are part of the model state, so two
+// executions with identical replicas still differ if they committed different transactions or established different
+// epochs.
 //
-// The class judges Z-01, Z-03, Z-08, Z-09, Z-11 and Z-15 (verification.md 2) in every state. It uses the definitions of
-// check/, so that a counterexample breaks the same check when the Lab runs it. ModelNode and ModelDisk judge Z-12
-// and Z-13.
+// This class checks Z-01, Z-03, Z-08, Z-09, Z-11 and Z-15 (verification.md 2) in every state. It uses the same
+// definitions as check/, so a counterexample violates the same invariant in the simulator. ModelNode and ModelDisk
+// check Z-12 and Z-13.
 //
-// The checks of check/ do not run here: they keep sets over all past records, and copying and fingerprinting these
-// costs many times as much as a step of a replica. Other properties are not judged, such as those that follow from the
-// ones above (Z-02, Z-05, Z-06, and Z-17 within zab/), those of sessions and watches (there are no clients), and
-// liveness (there is no time).
+// The checkers in check/ are not used here because they keep sets of all past records, and copying and fingerprinting
+// those costs far more than a replica step. The model does not check invariants that follow from the ones above (Z-02,
+// Z-05, Z-06, and Z-17 within zab/), session and watch invariants (it has no clients), or liveness (it has no time).
 #pragma once
 
 #include <map>
@@ -23,10 +23,10 @@ namespace qs::explorer {
 
 class GhostState {
 public:
-    /// Processes one output of `node`. `disks`: the disks of all voters, in order of their numbers.
+    /// Processes one output of `node`. `disks` holds the disks of all voters in ID order.
     void observe(NodeId node, const NodeOutput& what, const std::vector<const DurableLog*>& disks,
                  const Membership& membership, const Histories& histories);
-    /// The first property that was broken on the way; none: all hold.
+    /// Returns the first violation in this execution, if any.
     const std::optional<InvariantViolation>& violation() const { return m_violation; }
     void appendState(StateEncoding& out) const;
 
@@ -43,13 +43,12 @@ private:
     void commit(TxnHash end, const Histories& histories);
     void reportViolation(const char* check, std::string text);
 
-    std::map<Epoch, TxnHash> m_initial;    ///< history with which each epoch began
-    std::map<Epoch, TxnHash> m_committed;  ///< last transaction that the leader of each epoch committed
-    TxnHash m_tail = 0;                    ///< end of the committed history
-    std::set<TxnHash> m_all;               ///< all transactions of the committed history
-    std::map<NodeId, TxnHash>
-        m_tailAtTruncation;                ///< m_tail when a leader last told the node to truncate or replace its log
-    std::vector<TxnHash> m_deliveryOrder;  ///< longest sequence of transactions that a node has delivered
+    std::map<Epoch, TxnHash> m_initial;            ///< The initial history of each epoch.
+    std::map<Epoch, TxnHash> m_committed;          ///< last transaction that the leader of each epoch committed
+    TxnHash m_tail = 0;                            ///< end of the committed history
+    std::set<TxnHash> m_all;                       ///< all transactions of the committed history
+    std::map<NodeId, TxnHash> m_tailAtTruncation;  ///< m_tail when a leader last sent TRUNC or SNAP to each node.
+    std::vector<TxnHash> m_deliveryOrder;          ///< The longest sequence that any node has delivered.
     std::optional<InvariantViolation> m_violation;
 };
 

@@ -1,5 +1,5 @@
-// The transactions of all explored futures, each with its predecessor. The content of a transaction depends on the
-// history before it (see propose()), so one name stands for a whole history, as a TxnRef does in the trace.
+// The transactions of all explored executions, each linked to its predecessor. A transaction's content depends on the
+// history before it (see propose()), so its hash identifies a whole history, like a TxnRef in the trace.
 #pragma once
 
 #include <unordered_map>
@@ -9,18 +9,17 @@
 
 namespace qs::explorer {
 
-/// Hash of a transaction's content; 0: the empty history.
+/// The hash of a transaction's content, or 0 for the empty history.
 using TxnHash = std::uint64_t;
 
 class Histories {
 public:
-    /// Creates a transaction that opens a session; `number` counts the transactions of one future. The time field of
-    /// the transaction holds a hash of `previous` and the history before it, so that transactions with equal contents
-    /// have equal histories.
+    /// Creates a createSession transaction. `number` is its sequence number within the execution. The time field holds
+    /// a hash of `previous` and its history, so transactions with equal content have equal histories.
     tree::TxnPtr propose(std::uint32_t number, Zxid zxid, const tree::TxnPtr& previous);
 
     static TxnHash hashOf(const tree::TxnPtr& txn) { return txn ? tree::contentHash(*txn) : 0; }
-    /// The predecessor of `txn`; 0 for the first transaction and for a transaction that no leader proposed.
+    /// Returns the predecessor of `txn`, or 0 if `txn` is the first transaction or was never proposed.
     TxnHash previous(TxnHash txn) const;
     Zxid zxid(TxnHash txn) const;
     /// All transactions from the first up to `end`.

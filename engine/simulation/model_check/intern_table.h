@@ -1,6 +1,6 @@
-// Tables of values that many states share. Each value is kept once, with its fingerprint, and a number stands for it.
-// So a state of the explorer is a few numbers (collapse compression in SPIN), and a replica's reaction to an input is
-// computed only once. The numbers depend on the order of the search, the fingerprints only on the values.
+// Interns values that many states share. Each value is stored once with its fingerprint and identified by a number. A
+// model state is then just a few numbers (SPIN's collapse compression), and a replica's reaction to an input is
+// computed only once. The numbers depend on the search order, but the fingerprints depend only on the values.
 #pragma once
 
 #include <cstdint>

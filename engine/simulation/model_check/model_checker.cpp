@@ -11,7 +11,8 @@ namespace qs::explorer {
 
 namespace {
 
-/// Ids of the checks that fail when the Lab runs the schedule; "assertion" if an assertion of the engine fails.
+/// Runs the scenario in the simulator and returns the IDs of the violated checks, or "assertion" if an engine assertion
+/// fails.
 std::string violatedChecks(const scenario::Scenario& schedule) {
     std::string out;
     try {
@@ -23,7 +24,7 @@ std::string violatedChecks(const scenario::Scenario& schedule) {
     return out;
 }
 
-/// Runs the search and counts its processor time.
+/// Runs the search and measures its CPU time.
 template <class M>
 SearchResult<typename M::Event> runSearch(M& model, const ModelCheckOptions& options, ModelCheckResult& out) {
     const std::clock_t begin = std::clock();
@@ -52,8 +53,8 @@ Result<ModelCheckResult> modelCheckZab(const scenario::Scenario& scenario, const
     return out;
 }
 
-/// Number of values that the proposers choose from: the parameter `values`. Errors: the explorer has no room for the
-/// ensemble, or takes no such scenario.
+/// Returns the `values` parameter: the number of values that proposers choose from. Returns an error if the ensemble is
+/// too large or the scenario is not supported.
 Result<std::size_t> paxosValues(const scenario::Scenario& scenario) {
     const auto param = std::ranges::find(scenario.parameters, "values", &scenario::Parameter::name);
     const std::string text = param == scenario.parameters.end() ? "1" : param->value;
@@ -71,12 +72,12 @@ Result<std::size_t> paxosValues(const scenario::Scenario& scenario) {
     return values;
 }
 
-/// A scenario that makes the Lab do the commands one by one: every message waits for its command, and no timer runs
-/// out.
+/// Builds a scenario that runs the commands one at a time. Every message is held until its command delivers it, and no
+/// timer fires.
 scenario::Scenario paxosSchedule(const scenario::Scenario& explored, const std::vector<std::string>& commands,
                                  const std::string& name) {
     constexpr VirtualTime MinimalDelay{1};
-    constexpr VirtualTime SettleTime{20};  // time for a message and for what it makes a disk write
+    constexpr VirtualTime SettleTime{20};  // Long enough for a message and the resulting disk write.
     constexpr VirtualTime VeryLongTimeout = VirtualTime::ofMs(1000000);
     scenario::Scenario out;
     out.name.text = name;

@@ -1,4 +1,4 @@
-// The bounded explorer: searches all futures of one ensemble from a given state, up to a depth.
+// A bounded model checker. It explores all executions of one ensemble from a given state, up to a maximum depth.
 #pragma once
 
 #include <optional>
@@ -16,17 +16,17 @@ struct ModelCheckOptions {
 struct ModelCheckResult {
     SearchCounts search;
     double cpuSeconds = 0;
-    std::size_t events = 0;  ///< number of events up to the violation
-    /// Paxos: commands that lead to the violation.
+    std::size_t events = 0;  ///< The number of events that lead to the violation.
+    /// Paxos only: the commands that lead to the violation.
     std::vector<std::string> commands;
-    /// A scenario that makes the Lab do the events up to the violation; nullopt: no violation was found.
+    /// A scenario that reproduces the violation in the simulator, or nullopt if none was found.
     std::optional<scenario::Scenario> counterexample;
-    /// Ids of the checks that fail when the Lab runs the counterexample, separated by blanks; "assertion": an assertion
-    /// of the engine fails; empty: the Lab finds no violation.
+    /// The space-separated IDs of the checks that fail when the simulator runs the counterexample. It is "assertion" if
+    /// an engine assertion fails, and empty if the simulator finds no violation.
     std::string simulatorViolations;
 };
 
-/// Errors: the scenario asks for an ensemble, a limit or a step that the explorer does not take.
+/// Returns an error if the scenario uses an ensemble, bound or step that the model checker does not support.
 Result<ModelCheckResult> modelCheck(const scenario::Scenario& scenario, const ModelCheckOptions& options);
 
 }  // namespace qs::explorer

@@ -40,7 +40,7 @@ void appendPersist(const zab::Persist& persist, std::uint64_t durable, StateEnco
                    [&](const zab::SaveSnapshot& op) { zab::appendState(op.snapshot->last, out); },
                    [&](const zab::SaveAcceptedEpoch& op) { out.add(op.epoch); },
                    [&](const zab::SaveCurrentEpoch& op) { out.add(op.epoch); },
-                   [](const zab::SaveEnsembleId&) {},  // explored replicas have no id
+                   [](const zab::SaveEnsembleId&) {},  // Model replicas have no ensemble ID.
                },
                persist.op);
 }
@@ -121,7 +121,7 @@ void ModelDisk::markDurable(const zab::DurableOp& op) {
                op);
 }
 
-/// Updates the durable content to what a start has read, in the order in which sim::Disk reports the differences.
+/// Updates the durable content to match the recovered state, in the order in which sim::Disk reports the differences.
 void ModelDisk::applyRecoveredState(const zab::DurableState& found) {
     setDurableEpochs(found.acceptedEpoch, m_durable.currentEpoch);
     std::vector<TxnHash> read = m_histories->upTo(Histories::hashOf(found.history.base().last));
@@ -143,7 +143,7 @@ void ModelDisk::applyRecoveredState(const zab::DurableState& found) {
     setDurableEpochs(m_durable.acceptedEpoch, found.currentEpoch);
 }
 
-// --- Start and end of a process ------------------------------------------------------------------------------------
+// --- Process lifecycle ---------------------------------------------------------------------------------------------
 
 std::optional<zab::DurableState> ModelDisk::start() {
     auto read = storage::recover(m_files.read());
@@ -167,7 +167,7 @@ void ModelDisk::crash() {
     m_syncing = false;
 }
 
-// --- Work ----------------------------------------------------------------------------------------------------------
+// --- File operations -----------------------------------------------------------------------------------------------
 
 void ModelDisk::enqueue(const zab::Persist& persist) {
     m_waiting.push_back(persist);

@@ -1,6 +1,6 @@
-// The disk of a replica in the explorer. Durable operations become file operations of storage/, and each sync is an
-// event of its own. The disk judges its durable content by Z-12 and Z-13, and reports which transactions it removed,
-// for Z-15 (verification.md 2).
+// A replica's disk in the model checker. Durable operations are translated to storage/ file operations, and each fsync
+// is a separate event. The disk checks Z-12 and Z-13 on its durable content and reports removed transactions for Z-15
+// (verification.md 2).
 #pragma once
 
 #include <deque>
@@ -17,12 +17,12 @@ namespace qs::explorer {
 /// The durable content of a disk, as check::DurableLogs derives it from a trace.
 struct DurableLog {
     std::vector<TxnHash> txns;    ///< durable transactions, in zxid order
-    std::size_t validPrefix = 0;  ///< number of transactions, from the start of `txns`, that form one history
+    std::size_t validPrefix = 0;  ///< The length of the prefix of `txns` that forms a single history.
     Epoch acceptedEpoch;
     Epoch currentEpoch;
 
     bool contains(TxnHash txn) const;
-    /// The transaction with that zxid among the first `sound` ones of `txns`; 0: there is none.
+    /// Returns the transaction with this zxid in the valid prefix, or 0 if there is none.
     TxnHash find(Zxid zxid, const Histories& histories) const;
 };
 
@@ -30,28 +30,28 @@ class ModelDisk {
 public:
     explicit ModelDisk(const Histories& histories) : m_histories(&histories) {}
 
-    /// Starts a process on this disk. Returns the state that the process reads; nullopt: the files cannot be read, and
-    /// takeViolation() says why.
+    /// Starts a process on this disk and returns the recovered state. Returns nullopt if the files cannot be read;
+    /// takeViolation() then gives the reason.
     std::optional<zab::DurableState> start();
-    /// Ends the process only. Finished writes stay in the page cache, so none of them is lost; waiting operations are
+    /// Crashes the process but not the machine. Completed writes survive in the page cache, and queued operations are
     /// dropped.
     void crash();
     void enqueue(const zab::Persist& persist);
-    /// Carries out file operations up to the next sync.
+    /// Executes file operations up to the next fsync.
     void runUntilSync();
     bool syncing() const { return m_syncing; }
-    /// Completes the sync under way. Returns the id of the last durable persist, or 0 if no persist became durable.
-    /// Requires: syncing().
+    /// Completes the fsync in progress, which must exist. Returns the ID of the last persist that became durable, or 0
+    /// if none did.
     std::uint64_t finishSync();
 
     const DurableLog& durable() const { return m_durable; }
-    /// Returns and clears the first property that the disk broke.
+    /// Returns and clears the first violation found on this disk.
     std::optional<InvariantViolation> takeViolation() { return std::exchange(m_violation, std::nullopt); }
-    /// Transactions that truncations, snapshots and starts have removed from the disk since the last call.
+    /// Returns the transactions that truncations, snapshots and restarts have removed since the last call.
     std::vector<TxnHash> takeRemoved() { return std::exchange(m_removed, {}); }
 
-    /// Adds the state of the disk to `out`. Omits which bytes are synced, since the power never fails here. Writes the
-    /// ids of persists relative to `durable`, the id of the last durable persist.
+    /// Appends the disk's state to `out`. It omits which bytes are synced, because the model has no power failures.
+    /// Persist IDs are written relative to `durable`, the ID of the last durable persist.
     void appendState(std::uint64_t durable, StateEncoding& out) const;
 
 private:
@@ -65,8 +65,8 @@ private:
 
     const Histories* m_histories;
     storage::MemoryFiles m_files;
-    std::optional<storage::Store> m_store;  ///< none while no process runs
-    std::vector<zab::Persist> m_waiting;    ///< persists that are ordered, but not yet turned into file operations
+    std::optional<storage::Store> m_store;  ///< Empty while no process is running.
+    std::vector<zab::Persist> m_waiting;    ///< Queued persists that have not been translated to file operations yet.
     std::deque<zab::Persist> m_inFlight;
     std::deque<storage::Step> m_steps;
     bool m_syncing = false;

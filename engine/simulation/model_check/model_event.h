@@ -1,4 +1,4 @@
-// The events of an ensemble in the explorer. For each event there is a command that makes the Lab do the same.
+// The events of the ZAB model. Each has an equivalent simulator command.
 #pragma once
 
 #include <cstdint>
@@ -10,14 +10,14 @@ namespace qs::explorer {
 
 struct ModelEvent {
     enum class Kind : std::uint8_t {
-        DeliverVote,    ///< the vote under way from `a` reaches `b`
-        DeliverPacket,  ///< the next packet on the connection from `a` to `b` arrives, or the end of the connection
-        Sync,           ///< the sync under way at `a` ends
-        Fire,           ///< `timer` of `a` runs out
+        DeliverVote,    ///< The in-flight vote from `a` reaches `b`.
+        DeliverPacket,  ///< The next packet, or the end of the connection, from `a` reaches `b`.
+        Sync,           ///< The fsync in progress on `a` completes.
+        Fire,           ///< `timer` fires on `a`.
         Propose,        ///< a client opens a session at the leader `a`
         Reset,          ///< the connection between `a` and `b` breaks
-        Kill,           ///< the process of `a` ends
-        Restart,        ///< the process of `a` starts again
+        Kill,           ///< `a` crashes.
+        Restart,        ///< `a` restarts.
     };
     Kind kind = Kind::DeliverVote;
     NodeId a;
@@ -26,18 +26,18 @@ struct ModelEvent {
     bool operator==(const ModelEvent&) const = default;
 };
 
-/// Whether ModelBounds::timeouts limits this timer. Without that limit elections could go on for ever.
+/// Returns true if ModelBounds::timeouts limits this timer. Without that limit, elections could continue forever.
 constexpr bool isTimeout(TimerKind timer) {
     return timer != TimerKind::Notification && timer != TimerKind::FinalizeWait;
 }
 
-/// Limits for events that could otherwise occur without end. In ZabModel::State: the numbers of these events so far.
+/// Limits on events that could otherwise repeat forever. ZabModel::State uses the same type to count them.
 struct ModelBounds {
-    std::uint8_t crashes = 0;       ///< processes killed; restarts have no limit
-    std::uint8_t resets = 0;        ///< connections broken
+    std::uint8_t crashes = 0;       ///< Process crashes. Restarts are not limited.
+    std::uint8_t resets = 0;        ///< Connection resets.
     std::uint8_t transactions = 0;  ///< transactions proposed
-    std::uint8_t timeouts = 0;      ///< timers of the kinds initLimit, leaderTick, syncLimit and redial that run out
-    std::uint8_t resends = 0;       ///< votes repeated by the notification timer
+    std::uint8_t timeouts = 0;      ///< Expirations of the initLimit, leaderTick, syncLimit and redial timers.
+    std::uint8_t resends = 0;       ///< Votes resent by the notification timer.
     bool operator==(const ModelBounds&) const = default;
 };
 

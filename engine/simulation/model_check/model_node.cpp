@@ -55,8 +55,7 @@ void ModelNode::handle(const NodeInput& input, NodeOutputs& out) {
                        feed(zab::ConnectionDown{i.peer, number}, out);
                    },
                    [&](const ConnectionOpened& i) {
-                       // m_peer may still know the connection that this one replaces, so the two need different
-                       // numbers.
+                       // m_peer may still refer to the connection that this one replaces, so use a different number.
                        End& end = m_ends[i.peer];
                        end = {end.number == 1 ? 2U : 1U, {}};
                        feed(zab::ConnectionUp{i.peer, end.number}, out);
@@ -183,7 +182,7 @@ void ModelNode::close(NodeId peer, bool silently, NodeOutputs& out) {
     if (m_ends.erase(peer) > 0) out.push_back(ClosedEnd{peer, silently});
 }
 
-// --- Properties ----------------------------------------------------------------------------------------------------
+// --- Invariants ----------------------------------------------------------------------------------------------------
 
 void ModelNode::checkAck(Zxid zxid) {
     if (m_config.membership.observers.contains(m_config.self)) return;

@@ -1,6 +1,6 @@
-// One replica in the explorer: the production state machine zab::Peer on a disk of storage/. The class takes one input
-// at a time and returns a list of outputs; there is no time. Departs from node/: there are no clients, the answer to a
-// PING names no sessions, and proposals come without a request.
+// One replica in the model checker: the production zab::Peer state machine on a storage/ disk. It takes one input at a
+// time and returns a list of outputs, with no notion of time. Unlike node/, it has no clients, PING replies list no
+// sessions, and proposals have no originating request.
 #pragma once
 
 #include <array>
@@ -15,9 +15,9 @@ namespace qs::explorer {
 
 // --- Inputs --------------------------------------------------------------------------------------------------------
 
-/// Requires: the process is dead.
+/// The process must be down.
 struct StartProcess {};
-/// Requires: the process runs, as for all inputs below but BreakConnection.
+/// The process must be running. The same applies to all inputs below except BreakConnection.
 struct KillProcess {};
 struct ReceiveMessage {
     NodeId from;
@@ -44,7 +44,7 @@ struct FireTimer {
 };
 /// Requires: syncing().
 struct FinishSync {};
-/// Proposes transaction `number` of this future. Requires: canPropose().
+/// Proposes transaction `number` of this execution. Requires canPropose().
 struct ProposeTxn {
     std::uint32_t number = 1;
 };
@@ -82,7 +82,7 @@ struct StartedServing {
 struct TxnsDelivered {
     std::vector<TxnHash> txns;
 };
-/// The node told the learner to truncate or replace its log.
+/// The node sent TRUNC or SNAP to the learner.
 struct TruncationSent {
     NodeId learner;
 };
@@ -95,35 +95,35 @@ using NodeOutputs = std::vector<NodeOutput>;
 
 class ModelNode {
 public:
-    /// Creates a dead node with an empty disk. `histories` must outlive the node and its copies.
+    /// Creates a stopped node with an empty disk. `histories` must outlive the node and its copies.
     ModelNode(const zab::Config& config, Histories& histories);
 
     void step(const NodeInput& input, NodeOutputs& out);
 
     bool alive() const { return m_peer.has_value(); }
-    /// Null while the process is dead.
+    /// Returns null while the process is down.
     const zab::Peer* peer() const { return m_peer ? &*m_peer : nullptr; }
     bool hasTimer(TimerKind timer) const { return (m_timers & bit(timer)) != 0; }
-    /// Armed timers: bit k stands for the timer of kind k.
+    /// Returns the armed timers as a bit mask indexed by TimerKind.
     std::uint32_t timers() const { return m_timers; }
     bool syncing() const { return alive() && m_disk.syncing(); }
-    /// Whether the node is a leader that serves.
+    /// Returns true if the node is a serving leader.
     bool canPropose() const { return alive() && m_peer->leading() && m_peer->serving(); }
     bool acceptsLearners() const { return alive() && m_peer->acceptsLearners(); }
-    /// Peers to which this node has an open end of a connection.
+    /// Returns the peers to which this node's end of the connection is open.
     NodeSet openEnds() const;
     const DurableLog& durable() const { return m_disk.durable(); }
-    /// The first property that this node broke by itself: Z-12, Z-13, an assertion, or a disk that cannot be read.
+    /// Returns the first node-local violation: Z-12, Z-13, a failed assertion or an unreadable disk.
     const std::optional<InvariantViolation>& violation() const { return m_violation; }
 
-    /// Adds the state of the node to `out`. Omits the numbers of connections, since there is at most one open end to
-    /// each peer.
+    /// Appends the node's state to `out`. Connection numbers are omitted because there is at most one open connection
+    /// per peer.
     void appendState(StateEncoding& out) const;
 
 private:
     struct End {
         std::uint32_t number = 0;        ///< number of the connection in zab::Peer: 1 or 2
-        std::vector<zab::Send> waiting;  ///< messages that wait for a persist, or behind a message that does
+        std::vector<zab::Send> waiting;  ///< Messages waiting for a persist, and those queued behind them.
     };
 
     static std::uint32_t bit(TimerKind timer) { return 1U << static_cast<unsigned>(timer); }
@@ -142,14 +142,14 @@ private:
 
     zab::Config m_config;
     Histories* m_histories;
-    std::optional<zab::Peer> m_peer;  ///< none: the process is dead
+    std::optional<zab::Peer> m_peer;  ///< Empty while the process is down.
     ModelDisk m_disk;
     std::uint64_t m_persisted = 0;
     std::uint32_t m_timers = 0;      ///< armed timers, see timers()
     std::map<NodeId, End> m_ends;    ///< open ends by peer
     std::vector<TxnHash> m_applied;  ///< applied transactions, in order
     bool m_serving = false;
-    bool m_deliveredMore = false;  ///< the current step has applied transactions or begun to serve
+    bool m_deliveredMore = false;  ///< The current step applied transactions or started serving.
     std::optional<InvariantViolation> m_violation;
 };
 

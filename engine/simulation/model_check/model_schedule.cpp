@@ -161,7 +161,8 @@ private:
             fail(violation->check + " is violated before the search starts");
     }
 
-    /// Lets the ensemble work without faults until `done`: messages first, then syncs, finalizeWait and redial.
+    /// Runs the ensemble without faults until `done` returns true. Messages go first, then fsyncs, finalizeWait and
+    /// redial.
     template <class Done>
     void runWithoutFaults(Done&& done) {
         for (std::size_t i = 0; i < MaxFaultFreeEvents && !m_error && !done(); ++i) {
@@ -197,10 +198,9 @@ private:
 // --- Writing -------------------------------------------------------------------------------------------------------
 
 constexpr VirtualTime MinimalDelay{1};
-constexpr VirtualTime SettleTime{10};  ///< time for a dial and its answer
+constexpr VirtualTime SettleTime{10};  ///< Long enough to establish a connection.
 constexpr VirtualTime VeryLongTimeout = VirtualTime::ofMs(1000000);
-constexpr VirtualTime ClientConnectTime =
-    VirtualTime::ofMs(4);  ///< time for a client to connect and to ask for a session
+constexpr VirtualTime ClientConnectTime = VirtualTime::ofMs(4);  ///< Long enough to connect and request a session.
 
 std::string commandOf(const ZabModel& model, const ZabModel::State& state, const ModelEvent& e) {
     const std::string a = toString(e.a);

@@ -26,19 +26,19 @@ namespace qs::explorer {
 struct ModelCheckPlan {
     int voters = 3;
     ModelBounds bounds;
-    std::vector<ModelEvent> events;  ///< events between the start of all processes and the explored part
+    std::vector<ModelEvent> events;  ///< The events that lead to the initial state of the search.
 };
 
-/// Finds the events for the steps of a scenario by carrying out the steps on a model. Errors: the place is "file:line",
-/// or the file if no step is at fault.
+/// Translates a scenario's steps to events by running them on a model. Errors are located as "file:line", or "file" if
+/// no single step is responsible.
 Result<ModelCheckPlan> planModelCheck(const scenario::Scenario& scenario);
-/// The configuration of every explored replica. Its times have no effect.
+/// Returns the configuration of every model replica. Its durations have no effect.
 zab::Config modelConfig();
-/// The state after all processes have started and then these events have happened.
+/// Returns the state after starting all processes and applying `events`.
 ZabModel::State replayEvents(ZabModel& model, const std::vector<ModelEvent>& events);
 
-/// A scenario that makes the Lab do the same events in the same order. Holds, tiny latencies and a very long tick
-/// keep the Lab from doing anything else. The last step is `verify`.
+/// Builds a scenario that replays the events in the simulator and ends with `verify`. Holds, minimal latencies and a
+/// very long tick prevent any other events.
 scenario::Scenario buildReplayScenario(ZabModel& model, const std::vector<ModelEvent>& events, const std::string& name);
 
 }  // namespace qs::explorer

@@ -11,7 +11,7 @@ constexpr std::uint32_t MaxGameStates = 100'000;
 }  // namespace
 
 void PaxosCoach::follow(const trace::Record& r, const trace::Tables& tables) {
-    // A learner takes no part, but proposers and acceptors get messages from it.
+    // Learners are not modeled, but their messages to proposers and acceptors are.
     const bool isRelevant = r.node && (m_game.has(r.node) || trace::as<trace::MessageSent>(r));
     if (!isRelevant) return;
     std::visit(overload{
@@ -40,7 +40,7 @@ void PaxosCoach::follow(const trace::Record& r, const trace::Tables& tables) {
                r.event);
 }
 
-/// A starting acceptor has read its disk, which may hold less than it wrote.
+/// A restarting acceptor has read its disk, which may have lost some writes.
 void PaxosCoach::readVotes(NodeId node, const trace::VotesRead& e, const trace::Tables& tables) {
     paxos::Durable disk = m_state.members[PaxosGame::indexOf(node)]->disk;
     disk.promised = e.promised;
@@ -59,7 +59,8 @@ std::vector<PaxosMove> PaxosCoach::solve(const std::stop_token& stop) const {
     state = game.initial();
     SearchResult<PaxosGame::Event> found;
     std::uint32_t states = 0;
-    // A search that allows few moves is quick, for it leaves out all states from which more are needed.
+    // Use iterative deepening. A search with a low move limit is fast because it prunes every state that needs more
+    // moves.
     for (std::uint32_t moves = game.minStepsToViolation(state); !found.violation && !found.complete; ++moves) {
         if (states >= MaxGameStates || stop.stop_requested()) break;
         found = Search<PaxosGame>(game, {moves, MaxGameStates - states, stop}).run();

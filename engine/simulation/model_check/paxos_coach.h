@@ -1,5 +1,5 @@
-// A coach for the game of PaxosGame: follows a run by its trace, and knows a shortest way from its present state to two
-// chosen values.
+// Provides hints for PaxosGame. It follows a run's trace and finds a shortest sequence of moves from the current state
+// to two chosen values.
 #pragma once
 
 #include <map>
@@ -9,36 +9,36 @@
 
 namespace qs::explorer {
 
-/// One thing that the player does.
+/// One move by the player.
 struct PaxosMove {
     enum class Kind : std::uint8_t {
-        Propose,  ///< hands `value` to the proposer `node`
-        Deliver,  ///< lets the message arrive at `node`
-        Repeat,   ///< fires the timer by which the proposer `node` sends its messages once more
-        Crash,    ///< ends the process of `node`, which is to start again
-        Start,    ///< starts the process of `node`
+        Propose,  ///< Submit `value` to the proposer `node`.
+        Deliver,  ///< Deliver the message to `node`.
+        Repeat,   ///< Fire the retransmission timer of the proposer `node`.
+        Crash,    ///< Crash `node` so that it can be restarted.
+        Start,    ///< Start `node`.
     };
     Kind kind = Kind::Propose;
     NodeId node;
-    std::string value = {};    ///< Propose
-    NodeId from = {};          ///< Deliver: sender of the message
-    MessageKind message = {};  ///< Deliver
-    Ballot ballot = {};        ///< Deliver: that of the message
-    std::uint64_t sent = 0;    ///< Deliver: seq of the MessageSent record; 0: the message is not sent yet
-    std::string command = {};  ///< the move as a command for the Lab
+    std::string value = {};    ///< For Propose.
+    NodeId from = {};          ///< For Deliver: the sender.
+    MessageKind message = {};  ///< For Deliver.
+    Ballot ballot = {};        ///< For Deliver: the message's ballot.
+    std::uint64_t sent = 0;    ///< For Deliver: the seq of the MessageSent record, or 0 if not sent yet.
+    std::string command = {};  ///< The move as a simulator command.
 };
 
 class PaxosCoach {
 public:
-    /// Requires: each node has one role. A proposer begins its next ballot as soon as one is rejected (backoff=none).
+    /// Each node must have a single role, and proposers must retry immediately after a rejection (backoff=none).
     explicit PaxosCoach(const PaxosRules& rules) : m_game(rules), m_state(m_game.start()) {}
 
-    /// Takes in the next record of the run. Disks are assumed to be quick: what a node writes is durable before
-    /// anything else happens to it.
+    /// Processes the next trace record. Assumes that a node's writes are durable before its next event.
     void follow(const trace::Record& r, const trace::Tables& tables);
 
-    /// A shortest way from the present state to two chosen values. Empty: two are chosen, or the search has found no
-    /// way among 100,000 states. That takes up to two seconds; `stop` ends it, and the way is then empty.
+    /// Returns a shortest sequence of moves from the current state to two chosen values. The result is empty if two
+    /// values are already chosen, if no solution is found within 100,000 states, or if `stop` cancels the search. The
+    /// search takes up to two seconds.
     std::vector<PaxosMove> solve(const std::stop_token& stop = {}) const;
 
 private:
@@ -46,8 +46,8 @@ private:
     PaxosMove moveOf(const PaxosGame::State& state, const PaxosGame::Event& event) const;
 
     PaxosGame m_game;
-    PaxosGame::State m_state;  ///< without letters
-    /// Messages under way, by the seq of their MessageSent record.
+    PaxosGame::State m_state;  ///< Excludes in-flight messages.
+    /// In-flight messages, keyed by the seq of their MessageSent record.
     std::map<std::uint64_t, PaxosGame::Envelope> m_envelopes;
 };
 

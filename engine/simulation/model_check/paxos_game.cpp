@@ -25,7 +25,7 @@ Ballot ballotOf(const paxos::Message& message) {
                       message);
 }
 
-/// Order of letters. It makes a search come to the lower ballot first, and to each kind of message after the other.
+/// The sort key for messages. It makes the search try lower ballots first, and message kinds in protocol order.
 auto orderOf(const std::shared_ptr<const PaxosGame::Envelope>& envelope) {
     return std::tuple(ballotOf(envelope->message), envelope->message.index(), envelope->from, envelope->to);
 }
@@ -42,7 +42,7 @@ std::shared_ptr<const PaxosGame::Member> PaxosGame::fingerprinted(Member member)
     words.add(member.isRunning);
     if (const auto& proposer = member.node.proposer()) proposer->appendState(words);
     if (const auto& acceptor = member.node.acceptor()) acceptor->appendState(words);
-    words.add(member.disk.promised);  // less than the acceptor's own promise, if it forgets
+    words.add(member.disk.promised);  // Lower than the in-memory promise if the acceptor is forgetful.
     member.fingerprint = fingerprintOf(words);
     words.add(member.node.config().self);
     if (const auto& proposer = member.node.proposer()) words.add(proposer->responders().bits());
@@ -159,13 +159,13 @@ bool PaxosGame::canMatter(const Envelope& envelope, const State& state) {
                       envelope.message);
 }
 
-/// Removes the letters that can change nothing, so that states that differ in them alone are one. Sorts the others.
+/// Removes messages that can no longer have an effect and sorts the rest, so that equivalent states compare equal.
 void PaxosGame::normalize(State& state) {
     std::erase_if(state.envelopes, [&](const auto& envelope) { return !canMatter(*envelope, state); });
     std::ranges::stable_sort(state.envelopes, {}, orderOf);
 }
 
-/// Whether all proposers are busy with one and the same value. A restart makes a proposer take another.
+/// Returns true if all proposers are proposing the same value. Only a restart lets one of them take another.
 bool PaxosGame::isStuck(const State& state) {
     std::optional<paxos::Value> aim;
     for (const auto& member : state.members) {
@@ -178,7 +178,7 @@ bool PaxosGame::isStuck(const State& state) {
     return true;
 }
 
-/// Whether a message of the proposer's ballot is under way, in either direction.
+/// Returns true if any message is in flight to or from the proposer.
 bool PaxosGame::hasMessagesInFlight(NodeId proposer, const State& state) {
     return std::ranges::any_of(
         state.envelopes, [&](const auto& envelope) { return envelope->from == proposer || envelope->to == proposer; });
@@ -197,7 +197,8 @@ void PaxosGame::enabled(const State& state, std::vector<Event>& out) const {
         if (!member.isRunning) {
             add(Event::Kind::Restart, i);
         } else if (const auto& acceptor = member.node.acceptor()) {
-            if (member.disk.promised < acceptor->promised()) add(Event::Kind::Restart, i);  // it will forget
+            // The restart loses its promise.
+            if (member.disk.promised < acceptor->promised()) add(Event::Kind::Restart, i);
         } else if (member.node.proposer()->phase() == PaxosPhase::Idle) {
             add(Event::Kind::Propose, i);
         } else {
@@ -263,17 +264,17 @@ Fingerprint PaxosGame::fingerprint(const State& state) const {
 std::uint32_t PaxosGame::minStepsToViolation(const State& state) const {
     struct Candidate {
         std::uint32_t moves;
-        std::optional<paxos::Value> value;  ///< value that it gets chosen; nullopt: still open
+        std::optional<paxos::Value> value;  ///< The value that would be chosen, or nullopt if undetermined.
     };
     const auto missing = [this](std::size_t present) {
         return m_quorum - std::min(m_quorum, static_cast<std::uint32_t>(present));
     };
-    // A further ballot takes a proposal or a rejection, and a quorum each of PREPARE, PROMISE and ACCEPT.
+    // A new ballot needs a proposal or a rejection, plus a quorum each of PREPARE, PROMISE and ACCEPT.
     const Candidate further{1 + 3 * m_quorum, std::nullopt};
     std::vector<Candidate> candidates{further, further};
     for (const Vote& vote : state.votes)
         candidates.push_back({missing(static_cast<std::size_t>(vote.acceptors.size())), vote.proposal.value});
-    for (const auto& envelope : state.envelopes)  // that of an abandoned ballot, too, can still be accepted
+    for (const auto& envelope : state.envelopes)  // An ACCEPT of an abandoned ballot can still be accepted.
         if (const auto* accept = std::get_if<paxos::Accept>(&envelope->message))
             candidates.push_back({m_quorum, accept->proposal.value});
     for (const auto& member : state.members) {

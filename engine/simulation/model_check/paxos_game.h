@@ -1,9 +1,9 @@
-// A Paxos ensemble that somebody plays by hand: hands values to proposers, delivers messages one by one, restarts
-// nodes, and tries to get two values chosen. Search finds a shortest way there, from any state. The game runs the nodes
-// of engine/protocols/paxos. PaxosModel, too, does that; but its messages arrive any number of times, and it begins at
-// the start.
+// A model of the manual Paxos game. The player submits values to proposers, delivers messages one at a time and
+// restarts nodes, trying to get two values chosen. Search finds a shortest solution from any state. Like PaxosModel,
+// the game runs the nodes in engine/protocols/paxos. Unlike PaxosModel, it delivers each message at most once and can
+// start from any state.
 //
-// An acceptor writes its disk at once (paxos_step.h). Learners take no part, because they do not change what is chosen.
+// Acceptors write to disk immediately (paxos_step.h). Learners are omitted because they do not affect what is chosen.
 #pragma once
 
 #include <memory>
@@ -24,66 +24,66 @@ public:
         NodeId from;
         NodeId to;
         paxos::Message message;
-        std::uint64_t sent = 0;        ///< seq of the MessageSent record; 0: the message is sent in the search alone
-        Fingerprint fingerprint = {};  ///< of the message; fingerprinted() sets it
+        std::uint64_t sent = 0;        ///< The seq of the MessageSent record, or 0 if sent only within the search.
+        Fingerprint fingerprint = {};  ///< Covers the message. Set by fingerprinted().
     };
     struct Member {
         paxos::Node node;
         paxos::Durable disk;
         bool isRunning = true;
-        Fingerprint fingerprint = {};  ///< of all the above, but for the node's number and Proposer::answered()
-        Fingerprint identity = {};     ///< of all the above; fingerprinted() sets both
+        Fingerprint fingerprint = {};  ///< Covers the fields above, except the node ID and Proposer::answered().
+        Fingerprint identity = {};     ///< Covers all fields above. fingerprinted() sets both.
     };
-    /// The votes that acceptors have ever had on disk in one ballot.
+    /// The acceptors that have ever persisted a vote in one ballot.
     struct Vote {
         paxos::Proposal proposal;
         NodeSet acceptors;
     };
     struct State {
         std::vector<std::shared_ptr<const Member>> members;      ///< the proposers, then the acceptors, by number
-        std::vector<std::shared_ptr<const Envelope>> envelopes;  ///< messages under way
+        std::vector<std::shared_ptr<const Envelope>> envelopes;  ///< In-flight messages.
         std::vector<Vote> votes;                                 ///< lowest ballot first
-        std::vector<paxos::Value> offered;                       ///< values that proposers were handed
+        std::vector<paxos::Value> offered;                       ///< Values submitted to proposers.
     };
     struct Event {
         enum class Kind : std::uint8_t {
-            Deliver,  ///< the letter with the index `place` arrives
-            Propose,  ///< the member with the index `place` is handed the next value
-            Repeat,   ///< a proposer sends its messages once more
-            Restart,  ///< a member starts again from its disk
+            Deliver,  ///< Deliver the message at `index`.
+            Propose,  ///< Submit the next value to the member at `index`.
+            Repeat,   ///< A proposer retransmits its messages.
+            Restart,  ///< A member restarts from its disk.
         };
         Kind kind = Kind::Deliver;
         std::uint8_t index = 0;
     };
 
-    /// Requires: each node has one role.
+    /// Each node must have a single role.
     explicit PaxosGame(const PaxosRules& rules);
 
     const PaxosRules& rules() const { return m_rules; }
-    /// All nodes run, and nothing has happened.
+    /// Returns the state in which all nodes are running and nothing has happened.
     State start() const;
-    /// The search begins at this state.
     void setInitialState(State state);
 
     State initial() const { return m_initial; }
     void enabled(const State& state, std::vector<Event>& out) const;
     State apply(const State& state, const Event& event);
-    /// Acceptors are alike: states in which they have only changed places have the same fingerprint.
+    /// Acceptors are symmetric, so states that differ only by a permutation of acceptors have the same fingerprint.
     Fingerprint fingerprint(const State& state) const;
-    /// Least number of moves to two chosen values: the deliveries that the ballots closest to it still need.
+    /// Returns a lower bound on the moves needed to choose two values: the deliveries that the closest ballots still
+    /// need.
     std::uint32_t minStepsToViolation(const State& state) const;
-    /// P-01: two values are chosen. That ends the game.
+    /// Checks P-01. The game ends when two values are chosen.
     std::optional<InvariantViolation> violated(const State& state) const;
 
     /// Whether the node is a proposer or an acceptor.
     bool has(NodeId node) const { return m_rules.proposers.contains(node) || m_rules.acceptors.contains(node); }
     static std::size_t indexOf(NodeId node) { return node.value - std::size_t{1}; }
-    /// Hands the input to the node. What the node sends is not put under way. Requires: has(node).
+    /// Passes the input to the node and discards the messages that it sends. Requires has(node).
     void step(State& state, NodeId node, const paxos::Input& input) const;
     /// Starts the node with this disk.
     void restart(State& state, NodeId node, const paxos::Durable& disk) const;
     void stop(State& state, NodeId node) const;
-    /// The value that the next proposer is handed: one that nobody had before, as long as there are such.
+    /// Returns the value for the next proposal, which has not been submitted before.
     static paxos::Value nextValue(const State& state);
     static std::shared_ptr<const Envelope> fingerprinted(Envelope envelope);
 
@@ -98,7 +98,7 @@ private:
     Outcome outcomeOf(const Member& member, const paxos::Input& input) const;
     const Outcome& delivered(const Member& member, const Envelope& envelope);
     void setMember(State& state, const std::shared_ptr<const Member>& member) const;
-    /// The proposer of the ballot, if it runs and has begun no later one; else null.
+    /// Returns the ballot's proposer, or null if it is down or has moved on to a later ballot.
     static const paxos::Proposer* proposerOf(Ballot ballot, const State& state);
     static bool canMatter(const Envelope& envelope, const State& state);
     static bool isStuck(const State& state);

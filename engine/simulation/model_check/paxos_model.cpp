@@ -39,7 +39,7 @@ std::vector<std::uint32_t> PaxosModel::Messages::common(const Messages& other) c
 bool PaxosModel::fits(const PaxosRules& rules, std::size_t values) {
     const auto acceptors = static_cast<std::size_t>(rules.acceptors.size());
     const auto ballots = static_cast<std::size_t>(rules.proposers.size());
-    // A promise for a ballot reports nothing, or a value of a lower ballot.
+    // A promise reports either no accepted value or a value from a lower ballot.
     const std::size_t promises = ballots + values * ballots * (ballots - 1) / 2;
     const std::size_t messages = ballots + ballots * values + acceptors * (promises + ballots * values);
     return acceptors <= MaxAcceptors && values <= Values.size() && messages <= MaxMessages;
@@ -55,7 +55,7 @@ PaxosModel::PaxosModel(const PaxosRules& rules, std::size_t values)
     std::vector<paxos::Message> prepares;
     for (const NodeId id : ids) {
         paxos::Durable disk;
-        // A proposer that is asked for a ballot has no value yet.
+        // ASK makes a proposer start a ballot before it has a value.
         paxos::Node& proposer = m_proposers.emplace_back(configOf(id), disk);
         prepares.push_back(stepAndPersist(proposer, disk, paxos::Received{id, 0, paxos::Ask{true}}).at(0).message);
     }
@@ -148,7 +148,7 @@ void PaxosModel::enabled(const State& state, std::vector<Event>& out) {
     }
 }
 
-/// Adds `event` for each acceptor that the message changes, or that has a new answer to it.
+/// Appends `event` for each acceptor that changes state or sends a new reply when it receives the message.
 void PaxosModel::addDelivery(const State& state, std::uint32_t message, Event event, std::vector<Event>& out) {
     for (std::uint8_t a = 0; a < acceptors(); ++a) {
         const Reaction& then = reaction(state.acceptors[a], message);
@@ -170,7 +170,7 @@ void PaxosModel::addProposals(const State& state, std::size_t proposer, std::vec
         NodeSet acceptors;
         for (const std::uint32_t promise : quorum)
             acceptors.insert(m_messages[promise].value.from);
-        if (acceptors.size() != m_quorum) continue;  // an acceptor that forgets can promise twice
+        if (acceptors.size() != m_quorum) continue;  // A forgetful acceptor can promise twice.
         const int orders = reportMultipleProposals(quorum) ? m_quorum : 1;
         for (; event.ahead < orders; ++event.ahead) {
             for (event.value = 0; event.value < m_values; ++event.value) {
@@ -260,7 +260,7 @@ Fingerprint PaxosModel::fingerprint(const State& state) const {
     return fingerprintOf(std::span(words.data(), n));
 }
 
-// --- Properties ----------------------------------------------------------------------------------------------------
+// --- Invariants ----------------------------------------------------------------------------------------------------
 
 std::set<paxos::Value> PaxosModel::chosen(const State& state) const {
     std::set<paxos::Value> out;
@@ -294,7 +294,7 @@ paxos::Candidates PaxosModel::canStillWin(const State& state) const {
     return paxos::candidateValues(m_rules, acceptors, proposed);
 }
 
-// --- Words ---------------------------------------------------------------------------------------------------------
+// --- Counterexamples -----------------------------------------------------------------------------------------------
 
 std::vector<std::string> PaxosModel::commands(const std::vector<Event>& path) {
     std::vector<std::string> out;

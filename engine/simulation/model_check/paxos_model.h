@@ -1,13 +1,13 @@
-// All futures of one Paxos decision, as a model for Search. It runs the nodes of engine/protocols/paxos. The messages
-// form a set that only grows: each may arrive at any time, any number of times, or never. So loss, repetition and
-// overtaking need no events of their own. Each proposer has one ballot, and chooses its value only when a quorum has
-// promised. Source: Lamport's TLA+ specification of Paxos, without symmetry. The number of its states is known
-// (verification.md 5), with REJECT, ASK, CHOSEN and timers left out.
+// A model of single-decree Paxos for Search. It runs the nodes in engine/protocols/paxos. Sent messages form a set that
+// only grows, and each may be delivered at any time, any number of times, or never. Loss, duplication and reordering
+// therefore need no separate events. Each proposer has one ballot and picks its value only after a quorum has promised.
+// Source: Lamport's TLA+ specification of Paxos, without symmetry reduction. Its state count is known (verification.md
+// 5) when REJECT, ASK, CHOSEN and timers are omitted.
 //
-// An acceptor handles a message and writes its disk in one event. A crash between the two would have the effect of a
-// lost message: no answer leaves before the disk has what it tells.
+// An acceptor handles a message and writes to disk in one event. A crash between the two would be equivalent to a lost
+// message, because a reply is sent only after its content is durable.
 //
-// An acceptor may restart at any time. With the right protocol this leads to no other state.
+// An acceptor may restart at any time. In the correct protocol, a restart does not change the state.
 #pragma once
 
 #include <array>
@@ -46,38 +46,38 @@ public:
         enum class Kind : std::uint8_t {
             Begin,    ///< the proposer sends PREPARE
             Prepare,  ///< PREPARE of the proposer reaches the acceptor
-            Propose,  ///< `promises` reach the proposer, and it sends ACCEPT; `value` is its own
+            Propose,  ///< `promises` reach the proposer, which sends ACCEPT. `value` is its own value.
             Accept,   ///< ACCEPT of the proposer reaches the acceptor
-            Restart,  ///< the acceptor starts again from its disk
+            Restart,  ///< The acceptor restarts from its disk.
         };
         Kind kind = Kind::Begin;
-        std::uint8_t proposer = 0;   ///< from 0
-        std::uint8_t acceptor = 0;   ///< from 0
+        std::uint8_t proposer = 0;   ///< Zero-based.
+        std::uint8_t acceptor = 0;   ///< Zero-based.
         std::uint8_t value = 0;      ///< index in Values
-        std::uint16_t promises = 0;  ///< bit n stands for the promise number n of all those for the proposer
-        std::uint8_t ahead = 0;      ///< so many of these promises, from the end, arrive before the others
+        std::uint16_t promises = 0;  ///< A bit mask over the promises sent to the proposer.
+        std::uint8_t ahead = 0;      ///< How many of these promises, counted from the end, arrive first.
     };
 
     static constexpr std::array<std::string_view, 4> Values{"tea", "coffee", "cocoa", "milk"};
 
-    /// Proposers choose from the first `values` of Values. Requires: fits().
+    /// Proposers choose among the first `values` entries of Values. Requires fits().
     PaxosModel(const PaxosRules& rules, std::size_t values);
-    /// Whether the model has room for the acceptors and for all their messages.
+    /// Returns true if the acceptors and all their messages fit in the model's fixed-size state.
     static bool fits(const PaxosRules& rules, std::size_t values);
 
     State initial() const { return m_initial; }
-    /// Adds the events that change the state. Of several quorums that make a proposer propose the same it adds one.
+    /// Appends the events that change the state. If several quorums lead to the same proposal, only one is included.
     void enabled(const State& state, std::vector<Event>& out);
     State apply(const State& state, const Event& event);
     Fingerprint fingerprint(const State& state) const;
-    /// P-01: two values are chosen.
+    /// Checks P-01: at most one value is chosen.
     std::optional<InvariantViolation> violated(const State& state) const;
 
-    /// The values that are chosen: a quorum has accepted one in the same ballot.
+    /// Returns the chosen values: those accepted by a quorum in a single ballot.
     std::set<paxos::Value> chosen(const State& state) const;
     /// Result of paxos::canStillWin() in this state.
     paxos::Candidates canStillWin(const State& state) const;
-    /// Commands for the Lab that do the events in the same order. Requires: a path from the initial state.
+    /// Returns simulator commands that reproduce `path`, which must start at the initial state.
     std::vector<std::string> commands(const std::vector<Event>& path);
 
 private:
@@ -92,7 +92,7 @@ private:
     struct Reaction {
         bool isKnown = false;
         std::uint16_t acceptor = 0;  ///< index of the acceptor after the message
-        Messages responses;          ///< without REJECT
+        Messages responses;          ///< Excludes REJECT.
     };
 
     std::uint8_t proposers() const { return static_cast<std::uint8_t>(m_proposers.size()); }
@@ -115,7 +115,7 @@ private:
     /// The promises that reach the proposer in the event, as indices in m_messages.
     std::vector<std::uint32_t> promisesIn(const State& state, const Event& event) const;
     bool reportMultipleProposals(const std::vector<std::uint32_t>& promises) const;
-    /// Index of the ACCEPT that the proposer sends in the event. Requires: the promises are of a quorum.
+    /// Returns the index of the ACCEPT that the proposer sends in the event. The promises must come from a quorum.
     std::uint32_t proposedIn(const State& state, const Event& event);
 
     PaxosRules m_rules;
@@ -123,12 +123,13 @@ private:
     int m_quorum;  ///< number of acceptors in the smallest quorum
     std::vector<NodeId> m_acceptorIds;
     std::vector<paxos::Node> m_proposers;  ///< the proposers, each after it has sent PREPARE
-    InternTable<SentMessage> m_messages;   ///< first each PREPARE, then each ACCEPT, then the answers as they are found
+    /// All PREPAREs, then all ACCEPTs, then the replies in order of discovery.
+    InternTable<SentMessage> m_messages;
     InternTable<Acceptor> m_acceptors;
-    std::vector<std::uint16_t> m_restarted;  ///< for each acceptor, the index of the same one after a restart
+    std::vector<std::uint16_t> m_restarted;  ///< For each acceptor state, the index of its state after a restart.
     std::vector<Messages> m_promises;        ///< the promises for each proposer
-    std::vector<Messages> m_votes;           ///< the ACCEPTED for each ACCEPT, by its index
-    std::vector<Reaction> m_reactions;       ///< by acceptor and by message, of those that proposers send
+    std::vector<Messages> m_votes;           ///< The ACCEPTED messages for each ACCEPT.
+    std::vector<Reaction> m_reactions;       ///< Indexed by acceptor state and proposer message.
     std::unordered_map<Fingerprint, std::uint32_t, FingerprintHash> m_proposed;  ///< results of proposedIn()
     State m_initial;
 };

@@ -1,5 +1,5 @@
-// One step of a Paxos node, as the explorer makes it: the disk has at once what the node writes. A crash before that
-// would have the effect of a lost message, because no answer leaves before the disk has what it tells.
+// Steps a Paxos node in the model checker, where writes become durable immediately. A crash before the write would be
+// equivalent to a lost message, because a reply is sent only after its content is durable.
 #pragma once
 
 #include <vector>
@@ -8,8 +8,8 @@
 
 namespace qs::explorer {
 
-/// Hands the input to the node, writes what it orders to `disk`, and returns the messages that it sends to others.
-/// Requires: the node plays a single role.
+/// Passes the input to the node, applies its writes to `disk`, and returns the messages that it sends. The node must
+/// have a single role.
 std::vector<paxos::Send> stepAndPersist(paxos::Node& node, paxos::Durable& disk, const paxos::Input& input);
 
 /// Returns the size of the smallest quorum of acceptors.

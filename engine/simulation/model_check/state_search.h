@@ -1,6 +1,6 @@
-// Breadth-first search over all states that a model can reach; the first violation it finds has a shortest path. The
-// search keeps a fingerprint, a parent and an event for each distinct state, and whole states only for the frontier.
-// Source: Murphi, TLC (explicit-state search with hashed states).
+// Breadth-first search over a model's reachable states, so the first violation found has a shortest path. The search
+// stores a fingerprint, parent and event for each distinct state, and full states only for the frontier. Source: Murphi
+// and TLC (explicit-state search with hashed states).
 #pragma once
 
 #include <concepts>
@@ -15,14 +15,14 @@
 
 namespace qs::explorer {
 
-/// A property that a state breaks.
+/// An invariant that a state violates.
 struct InvariantViolation {
-    std::string check;  ///< id of the check, such as Z-01; "assertion" or "start" for a failure of a replica
+    std::string check;  ///< The check ID, such as Z-01, or "assertion" or "start" if a replica failed.
     std::string text;
 };
 
-/// A system to search. enabled() adds the events possible in a state, in an order that depends on the state alone.
-/// apply() returns the state after one of them.
+/// A system that can be searched. enabled() appends the events that are possible in a state, in an order that depends
+/// only on the state. apply() returns the state after one of them.
 template <class M>
 concept Model = requires(M& model, const typename M::State& state, typename M::Event event,
                          std::vector<typename M::Event>& events) {
@@ -33,24 +33,24 @@ concept Model = requires(M& model, const typename M::State& state, typename M::E
     { model.violated(state) } -> std::same_as<std::optional<InvariantViolation>>;
 };
 
-/// A model that knows how far a violation is at least.
+/// A model that provides a lower bound on the distance to a violation.
 template <class M>
 concept Guided = Model<M> && requires(M& model, const typename M::State& state) {
-    /// Least number of events from the state to a violation. One event lowers it by no more than 1.
+    /// A lower bound on the number of events from the state to a violation. One event reduces it by at most 1.
     { model.minStepsToViolation(state) } -> std::same_as<std::uint32_t>;
 };
 
 struct SearchLimits {
-    /// Maximum number of events from the initial state. The search leaves out states of a guided model from which any
-    /// violation is farther.
+    /// The maximum number of events from the initial state. For a guided model, states that cannot reach a violation
+    /// within this depth are pruned.
     std::uint32_t depth = UINT32_MAX;
-    std::uint32_t states = UINT32_MAX - 1;  ///< the search gives up beyond this number of distinct states
-    std::stop_token stop = {};              ///< the search gives up when this asks for it
+    std::uint32_t states = UINT32_MAX - 1;  ///< The search stops after this many distinct states.
+    std::stop_token stop = {};              ///< Cancels the search.
 };
 
 struct SearchCounts {
-    std::uint64_t states = 0;       ///< distinct states, with the initial one
-    std::uint64_t transitions = 0;  ///< events applied, also those that led to a known state
+    std::uint64_t states = 0;       ///< Distinct states, including the initial state.
+    std::uint64_t transitions = 0;  ///< Events applied, including those that led to a known state.
     std::uint32_t depth = 0;        ///< events from the initial state to the farthest state
     bool complete = false;          ///< all reachable states were visited
     std::optional<InvariantViolation> violation;
@@ -61,7 +61,7 @@ struct SearchResult : SearchCounts {
     std::vector<Event> path;  ///< events from the initial state to the violation
 };
 
-/// A set of fingerprints, numbered in order of insertion: a hash table with open addressing, at most half full.
+/// A set of fingerprints, numbered in insertion order. It is an open-addressing hash table, at most half full.
 class FingerprintSet {
 public:
     /// Returns true if the fingerprint is new.
@@ -176,7 +176,7 @@ private:
     FingerprintSet m_seen;
     std::vector<Step> m_steps;  ///< step by which each state was first reached
     SearchResult<Event> m_result;
-    bool m_hasPruned = false;  ///< shouldPrune() was true
+    bool m_hasPruned = false;
 };
 
 }  // namespace qs::explorer

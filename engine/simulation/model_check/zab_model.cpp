@@ -149,7 +149,7 @@ void ZabModel::deliverPacket(State& state, NodeId from, NodeId to) {
 
 void ZabModel::input(State& state, NodeId id, const NodeInput& input, std::uint32_t argument) {
     NodeId dialed;
-    // dial() steps further nodes and so may overwrite `result`; its call comes after the last use of `result`.
+    // dial() steps other nodes and may overwrite `result`, so it must be called after the last use of `result`.
     {
         const Result& result = cachedStep(state.nodes[indexOf(id)], input, argument);
         state.nodes[indexOf(id)] = result.node;
@@ -160,8 +160,8 @@ void ZabModel::input(State& state, NodeId id, const NodeInput& input, std::uint3
     if (dialed) dial(state, id, dialed);
 }
 
-/// The result of a step. With Caching::On it is computed only once for each state of a node and each input. `argument`
-/// tells inputs of one kind apart: it is the number of a message, a node, a timer or a transaction.
+/// Returns the result of a step. With Caching::On, it is computed once per node state and input. `argument`
+/// distinguishes inputs of the same kind by message, node, timer or transaction number.
 const ZabModel::Result& ZabModel::cachedStep(std::uint32_t node, const NodeInput& input, std::uint32_t argument) {
     constexpr std::uint32_t MaxArguments = 1U << 24U;
     const auto* message = std::get_if<ReceiveMessage>(&input);
@@ -222,8 +222,8 @@ void ZabModel::execute(State& state, NodeId id, const Output& output, NodeId& di
     }
 }
 
-/// Closes the end at `id` of the connection to `peer`. Messages on their way to `id` are lost. Messages on their way to
-/// `peer` are lost only if `silently`; otherwise they arrive, and the end of the connection after them.
+/// Closes `id`'s end of its connection to `peer`. Messages in flight to `id` are lost. Messages in flight to `peer` are
+/// lost if `silently` is set; otherwise they arrive, followed by the end of the connection.
 void ZabModel::close(State& state, NodeId id, NodeId peer, bool silently) {
     state.queues[linkOf(peer, id)] = 0;
     if (silently) {
@@ -263,7 +263,7 @@ std::optional<InvariantViolation> ZabModel::violated(const State& state) const {
     return state.violation == 0 ? std::nullopt : std::optional(m_violations[state.violation]);
 }
 
-// --- Numbers -------------------------------------------------------------------------------------------------------
+// --- Interning -----------------------------------------------------------------------------------------------------
 
 std::uint32_t ZabModel::intern(ModelNode node) {
     const Fingerprint hash = computeFingerprint(node);
@@ -338,7 +338,7 @@ Fingerprint ZabModel::fingerprintOfGhost(std::uint32_t ghost) const {
 }
 
 Fingerprint ZabModel::fingerprint(const State& state) const {
-    // 2 words for each node, 4 for each link, 2 for the ghost, and 2 for the used limits and the broken property.
+    // Two words per node, four per link, two for the ghost state, and two for the event counts and the violation.
     std::array<std::uint64_t, 2 * MaxVoters + 4 * MaxVoters * MaxVoters + 4> words;
     std::size_t n = 0;
     const auto add = [&](const Fingerprint& f) {
@@ -363,7 +363,7 @@ Fingerprint ZabModel::fingerprint(const State& state) const {
     return fingerprintOf(std::span(words.data(), n));
 }
 
-// --- Words ---------------------------------------------------------------------------------------------------------
+// --- Descriptions --------------------------------------------------------------------------------------------------
 
 trace::MessageKind ZabModel::firstKind(const State& state, NodeId from, NodeId to) const {
     const std::uint32_t message = m_queues[state.queues[linkOf(from, to)]].value.front();

@@ -31,47 +31,47 @@ public:
 
     struct State {
         std::array<std::uint32_t, MaxVoters> nodes{};  ///< indices in m_nodes
-        /// Votes under way, as indices in m_messages; 0: none. linkOf() gives the position for sender and receiver.
+        /// In-flight votes as indices into m_messages, or 0 for none. Indexed by linkOf().
         std::array<std::uint32_t, MaxVoters * MaxVoters> votes{};
-        /// Messages under way on quorum connections, as indices in m_queues. Positions are as in `votes`.
+        /// In-flight messages on quorum connections, as indices into m_queues. Indexed by linkOf().
         std::array<std::uint32_t, MaxVoters * MaxVoters> queues{};
         std::uint32_t ghost = 0;      ///< index in m_ghosts
-        std::uint32_t violation = 0;  ///< index in m_violations; 0: all properties hold
+        std::uint32_t violation = 0;  ///< Index into m_violations, or 0 if all invariants hold.
         ModelBounds used;
     };
     using Event = ModelEvent;
 
-    /// Starts all processes on empty disks. Requires: 1 to MaxVoters voters.
+    /// Starts all processes on empty disks. `voters` must be between 1 and MaxVoters.
     ZabModel(const zab::Config& config, int voters, Caching caching = Caching::On);
     ZabModel(const ZabModel&) = delete;
     ZabModel& operator=(const ZabModel&) = delete;
 
-    /// Sets the state where the search begins, and the limits on events from there on.
+    /// Sets the initial state of the search and the event limits from that state on.
     void setInitialState(const State& state, const ModelBounds& bounds);
-    /// Adds all events that can happen in the state, whatever the limits.
+    /// Appends all events that are possible in the state, ignoring the limits.
     void possible(const State& state, std::vector<Event>& out) const;
 
     State initial() { return m_initial; }
-    /// Adds those events of possible() that the limits allow.
+    /// Appends the possible events that the limits allow.
     void enabled(const State& state, std::vector<Event>& out) const;
-    /// Returns the state after the event. Requires: possible() lists the event for this state.
+    /// Returns the state after `event`, which must be possible in `state`.
     State apply(const State& state, Event event);
     Fingerprint fingerprint(const State& state) const;
     std::optional<InvariantViolation> violated(const State& state) const;
 
     const Membership& membership() const { return m_membership; }
     const ModelNode& node(const State& state, NodeId id) const { return m_nodes[state.nodes[indexOf(id)]].value.node; }
-    /// Kind of the first message under way from `from` to `to` on their quorum connection; MessageKind::End stands for
-    /// the end of the connection. Requires: there is one.
+    /// Returns the kind of the first in-flight message on the quorum connection from `from` to `to`, or
+    /// MessageKind::End if the connection closes next. The queue must not be empty.
     trace::MessageKind firstKind(const State& state, NodeId from, NodeId to) const;
-    /// The state of all nodes, in the form of Simulator::status().
+    /// Describes all nodes in the format of the simulator's status().
     std::string status(const State& state) const;
 
 private:
     /// Index in m_messages that marks the end of a connection.
     static constexpr std::uint32_t EndOfConnection = 1;
 
-    /// A node with the facts that possible() and apply() need, computed once.
+    /// A node, with the properties that possible() and apply() need precomputed.
     struct SharedNode {
         ModelNode node;
         std::uint64_t openEnds = 0;
@@ -136,7 +136,7 @@ private:
     InternTable<Queue> m_queues;               ///< [0]: the empty queue
     InternTable<GhostState> m_ghosts;
     std::vector<NodeOutput> m_ghostOutputs;
-    std::vector<InvariantViolation> m_violations;         ///< [0]: nothing is broken
+    std::vector<InvariantViolation> m_violations;         ///< Index 0 means no violation.
     std::unordered_map<std::uint64_t, Result> m_results;  ///< results of steps, by node and input
     std::unordered_map<std::uint64_t, std::uint32_t> m_withAppended;
     std::unordered_map<std::uint32_t, std::uint32_t> m_withoutFirst;

@@ -18,11 +18,11 @@ namespace qs::campaign {
 
 class FileServer {
 public:
-    /// WholeLog is the same as Member, but the server reads its whole log into memory.
+    /// WholeLog is the same as Member, except that the server reads its whole log into memory.
     enum class Mode : std::uint8_t { Member, WholeLog, Standalone };
     struct Settings {
         NodeSet members;         ///< the initial voters; any other server adds itself to its own zoo.cfg
-        std::size_t window = 0;  ///< Config::committedWindow, and the length of the log that a start reads
+        std::size_t window = 0;  ///< Config::committedWindow, and the number of log entries read at startup.
         std::size_t snapCount = 0;
     };
     class Observer {

@@ -110,7 +110,7 @@ void OperatorActions::runStandalone() {
     });
 }
 
-// --- Disks that move -----------------------------------------------------------------------------------------------
+// --- Moving disks --------------------------------------------------------------------------------------------------
 
 /// Returns true if the disks of all other servers have an agreed ensemble id. A server without one could elect a leader
 /// together with a foreign disk.
@@ -197,8 +197,8 @@ bool OperatorActions::isQuorumAlone(NodeId id) const {
     return std::ranges::any_of(m_configurations, [&](const Membership& each) { return each.isQuorum(only); });
 }
 
-/// Restores a server's backup, or takes one if there is none. All other servers must be idle and hold the data that the
-/// restored disk loses (see out_of_model_faults.h).
+/// Restores a server's backup, or takes one if there is none. All other servers must be idle and have the data that the
+/// restored disk loses (see OutOfModelFaults).
 void OperatorActions::restoreBackup() {
     const NodeId id = m_cluster.randomServer();
     const fs::path copy = m_cluster.at(id).folder() / "copy";
@@ -233,7 +233,7 @@ struct HistoryEnd {
     bool operator==(const HistoryEnd&) const = default;
 };
 
-/// Copies `disk` to `place` without the file `without`, and returns the end of the history that is recovered from it.
+/// Copies `disk` to `scratch`, omitting the file `without`, and returns the end of the history recovered from the copy.
 Result<HistoryEnd> endOf(const fs::path& disk, const std::string& without, const fs::path& scratch) {
     config::ZooConfig config;
     config.forceSync = false;

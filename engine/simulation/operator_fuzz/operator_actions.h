@@ -1,4 +1,4 @@
-// What an operator does to a cluster: running servers standalone, moving and restoring disks, reconfiguring and sending
+// Operator actions on a cluster: running servers standalone, moving and restoring disks, reconfiguring and sending
 // oversized requests. An action can span several seconds of virtual time. Only one action runs at a time.
 #pragma once
 
@@ -42,7 +42,7 @@ private:
 
     /// Calls `then` as soon as `ready` returns true. Ends the action instead after 5 s of virtual time.
     void await(std::function<bool()> ready, std::function<void()> then);
-    /// Ends and suppresses all faults, and calls `then` as soon as the cluster is idle.
+    /// Clears and suppresses all faults, then calls `then` as soon as the cluster is idle.
     void whenIdle(std::function<void()> then);
     bool isIdle();
     bool othersHaveEnsembleId(NodeId id);
@@ -57,7 +57,7 @@ private:
     ServedHistory& m_history;
     std::vector<Membership> m_configurations;  ///< every configuration that any server has seen
     NodeSet m_backups;                         ///< the servers that have a backup
-    NodeId m_leaderToIsolate;                  ///< is isolated when it starts to synchronize its learners
+    NodeId m_leaderToIsolate;                  ///< Isolated as soon as it starts to sync its learners.
     bool m_busy = false;
     bool m_suppressesFaults = false;
     int m_foreignDisks = 0;

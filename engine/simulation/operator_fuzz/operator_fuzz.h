@@ -1,5 +1,5 @@
-// Random campaigns of what operators do with servers: data directories that are moved, exchanged and restored, servers
-// that run alone for a while, reconfigurations whose files cannot be written; between crashes, cut links and power
+// Fuzzes operator actions: moving, swapping and restoring data directories, running servers standalone, and
+// reconfiguring with read-only configuration files. The actions are interleaved with crashes, link cuts and power
 // failures. The servers run on real files (file_server.h). Seeds are independent of each other.
 #pragma once
 
@@ -12,7 +12,7 @@
 
 namespace qs::campaign {
 
-/// Acts of an operator, or of the world around the servers, in a run.
+/// The operator actions and environment events that a run counts.
 enum class OperatorEvent : std::uint8_t {
     StandaloneServerJoined,
     MigratedFromZooKeeper,
@@ -64,29 +64,29 @@ struct OperatorSeedResult {
     std::uint64_t committed = 0;
     std::uint64_t starts = 0;
     VirtualTime simulated;
-    std::uint64_t hash = 0;  ///< hash of all that the servers applied
-    std::string violated;    ///< id of the first broken promise, or "internal"; empty: none
+    std::uint64_t hash = 0;  ///< A hash of every transaction that the servers applied.
+    std::string violated;    ///< The ID of the first violated invariant, or "internal". Empty if there was none.
     std::string text;
-    std::vector<std::string> log;  ///< the acts with their times; empty unless asked for
+    std::vector<std::string> log;  ///< Timestamped events. Empty unless logging was requested.
 };
 
 struct OperatorFuzzOptions {
     std::uint64_t first = 1;
     std::uint64_t last = 20;
     bool log = false;    ///< fill OperatorSeedResult::log
-    std::string stopAt;  ///< id of the only promise that counts; the first seed that breaks it is the last. Empty: all
+    std::string stopAt;  ///< If set, only this invariant is checked, and its first violation ends the campaign.
 };
 
 OperatorSeedResult runOperatorSeed(std::uint64_t seed, const OperatorFuzzOptions& options);
 
 struct OperatorFuzzResult {
     std::uint64_t seeds = 0;
-    OperatorSeedResult totals;  ///< sums of all seeds
+    OperatorSeedResult totals;  ///< Totals over all seeds.
     std::vector<OperatorSeedResult> failures;
     std::vector<std::string> log;
 };
 
-/// Runs the seeds in order. Every hundredth, beginning with the first, runs twice, and both runs must be equal.
+/// Runs the seeds in order. Starting with the first, every 100th seed runs twice to check determinism.
 OperatorFuzzResult runOperatorFuzz(const OperatorFuzzOptions& options);
 
 }  // namespace qs::campaign

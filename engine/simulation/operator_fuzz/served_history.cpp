@@ -37,7 +37,7 @@ void ServedHistory::recordCommitted(const tree::Txn& txn) {
         if (const auto* one = std::get_if<tree::CreateTxn>(&part)) create(*one);
 }
 
-/// All that a leader holds when its epoch is established counts as committed.
+/// Everything that a leader has when its epoch is established counts as committed.
 void ServedHistory::recordAllCommitted(const tree::Tree& tree) {
     tree.forEach([&](std::string_view path, const tree::Znode& znode) {
         if (znode.kind == tree::ZnodeKind::Persistent && !path.starts_with("/zookeeper") && path != "/")

@@ -1,5 +1,5 @@
-// The history that an ensemble of FileServers has served, and what it owes to its clients. Writes that a server
-// acknowledged while it ran alone are no part of it, unless the server later led the ensemble with them.
+// Tracks the history that an ensemble of FileServers has served and the writes that it must preserve. Writes
+// acknowledged by a standalone server are excluded, unless that server later led the ensemble with them.
 #pragma once
 
 #include <array>
@@ -9,7 +9,7 @@
 
 namespace qs::campaign {
 
-/// The promises that the campaign judges. Promises has their words, in the same order.
+/// The invariants that the operator fuzzer checks, in the same order as OperatorInvariants.
 enum class OperatorInvariant : std::uint8_t {
     LeaderCompleteness,
     Agreement,
@@ -35,36 +35,37 @@ class ServedHistory {
 public:
     using Counts = std::array<std::uint64_t, OperatorInvariants.size()>;
 
-    /// `judged`: id of the only promise that can be broken; empty: all.
+    /// If `onlyInvariant` is not empty, violations of all other invariants are ignored.
     explicit ServedHistory(std::string onlyInvariant) : m_onlyInvariant(std::move(onlyInvariant)) {}
 
-    /// Takes in an event of a server that is a member.
+    /// Processes an event from an ensemble member.
     void observe(const FileServer& s, const trace::EmittedEvent& emitted);
     void onAcknowledged(const std::string& path, Zxid zxid) { m_committedPaths.emplace(path, zxid); }
-    /// Whether the server's tree holds all committed writes. If not, the promise is broken.
+    /// Returns true if the server's tree contains all committed writes. Otherwise reports a violation of `invariant`.
     bool checkHasAllWrites(const FileServer& s, OperatorInvariant invariant);
     void reportViolation(OperatorInvariant invariant, const std::string& message);
     void markExercised(OperatorInvariant invariant) { ++m_exercised[static_cast<std::size_t>(invariant)]; }
 
-    /// The first broken promise; nullopt: none.
+    /// Returns the first violated invariant, if any.
     const std::optional<OperatorInvariant>& violated() const { return m_violated; }
     const std::string& violationMessage() const { return m_violationMessage; }
-    /// Number of times that each promise was put to the test.
+    /// Returns how often each invariant was exercised.
     const Counts& exercisedCounts() const { return m_exercised; }
     std::size_t committed() const { return m_committed; }
-    /// Hash of all that was observed, to compare two runs of one seed.
+    /// Returns a hash of everything observed, for comparing two runs of one seed.
     std::uint64_t hash() const { return m_hash; }
 
 private:
     struct AppliedTxn {
         std::uint64_t content = 0;  ///< hash of the transaction
         std::uint64_t digest = 0;   ///< digest of the tree after it
-        NodeId by;                  ///< server that was seen first with it
+        NodeId by;                  ///< The first server that applied it.
         bool operator==(const AppliedTxn& o) const { return content == o.content && digest == o.digest; }
     };
     struct Member {
         bool serves = false;
-        std::vector<std::pair<Zxid, AppliedTxn>> applied;  ///< since the last reset, until the server serves
+        /// Buffered from the last reset until the server starts serving.
+        std::vector<std::pair<Zxid, AppliedTxn>> applied;
     };
     const std::string m_onlyInvariant;
 
@@ -72,7 +73,7 @@ private:
     void recordCommitted(const tree::Txn& txn);
     void recordAllCommitted(const tree::Tree& tree);
 
-    std::map<std::string, Zxid> m_committedPaths;  ///< committed persistent znodes, none of which is ever deleted
+    std::map<std::string, Zxid> m_committedPaths;  ///< Committed persistent znodes, which the fuzzer never deletes.
     std::map<Zxid, AppliedTxn> m_txn;
     std::map<NodeId, Member> m_members;
     std::size_t m_committed = 0;

@@ -1,4 +1,4 @@
-// The data directory of a server that never ran here: that of another ensemble, or one that ZooKeeper has left.
+// Generates a data directory that appears to come from another ensemble or from Apache ZooKeeper.
 #pragma once
 
 #include <filesystem>
@@ -9,14 +9,14 @@
 namespace qs::campaign {
 
 struct SyntheticDataDir {
-    Epoch firstEpoch{1};    ///< the first of its epochs
-    int epochs = 1;         ///< number of epochs, each with a log of its own
-    int txnsPerEpoch = 10;  ///< number of znodes made in each epoch; at least 4
-    std::string name;       ///< begins the names of the znodes
-    /// The logs are as ZooKeeper writes them. They lack a zxid that a leader used up for a request that it refused, and
-    /// an older log ends in a torn record, which the next log begins with.
+    Epoch firstEpoch{1};
+    int epochs = 1;         ///< The number of epochs. Each has its own log file.
+    int txnsPerEpoch = 10;  ///< The number of znodes created per epoch, at least 4.
+    std::string name;       ///< The prefix of the znode names.
+    /// Write the logs as ZooKeeper does. They skip a zxid that the leader used for a rejected request, and an older log
+    /// ends with a torn record that is repeated at the start of the next log.
     bool zooKeeperFormat = false;
-    std::uint64_t ensemble = 0;  ///< agreed id of the ensemble that the disk names; 0: it names none
+    std::uint64_t ensemble = 0;  ///< The agreed ensemble ID stored on the disk, or 0 for none.
 };
 
 /// Writes the files into `directory`, which must not exist.

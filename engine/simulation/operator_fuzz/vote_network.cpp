@@ -7,7 +7,7 @@ namespace qs::campaign {
 
 using host::Transport;
 
-/// One end of a connection. The system takes flushed bytes at once, so only gathered ones are unsent.
+/// One end of a connection. Flushed bytes are sent immediately, so only buffered bytes count as unsent.
 class VoteNetwork::End : public host::Connection, public std::enable_shared_from_this<End> {
 public:
     End(Scheduler& scheduler, NodeId own, NodeId other, std::uint16_t ownPort, std::uint16_t port)
@@ -27,12 +27,12 @@ public:
         if (m_onWritten) m_onWritten();
     }
     std::size_t unsent() const override { return m_buffer.size(); }
-    /// The network has faults of its own, so that hold() and delay() are not needed.
+    /// The simulated network injects its own faults, so hold() and delay() do nothing.
     void hold(bool) override {}
     void delay(std::chrono::microseconds) override {}
     void close() override {
         if (std::exchange(m_closed, true)) return;
-        const auto keepAlive = shared_from_this();  // the functions dropped below may own this end
+        const auto keepAlive = shared_from_this();  // The callbacks cleared below may own this object.
         send({});
         m_onBytes = nullptr;
         m_onEnd = nullptr;
@@ -59,7 +59,7 @@ public:
     const NodeId peer;
 
 private:
-    /// `bytes`: empty stands for the end of the connection.
+    /// An empty string signals the end of the connection.
     void send(std::string bytes) {
         m_lastArrival = std::max(m_lastArrival, m_scheduler.now() + m_scheduler.networkLatency());
         m_scheduler.later(m_lastArrival - m_scheduler.now(), [to = m_other, bytes = std::move(bytes)] {
@@ -79,7 +79,7 @@ private:
     std::uint16_t m_ownPort;
     std::uint16_t m_port;
     std::string m_buffer;
-    VirtualTime m_lastArrival;  ///< arrival of the last bytes sent
+    VirtualTime m_lastArrival;
     OnBytes m_onBytes;
     OnEnd m_onEnd;
     std::function<void()> m_onWritten;
@@ -144,7 +144,7 @@ void VoteNetwork::closeAll(NodeId server) {
 }
 
 void VoteNetwork::breakLinks(NodeId a, NodeId b) {
-    const auto ends = m_ends;  // a copy: an end that is told may dial again
+    const auto ends = m_ends;  // A copy, because a notified end may reconnect.
     for (const auto& each : ends)
         if (const auto end = each.lock(); end && std::minmax(end->self, end->peer) == std::minmax(a, b)) end->abort();
 }

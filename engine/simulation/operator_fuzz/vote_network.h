@@ -1,5 +1,5 @@
-// The election ports of simulated servers: host::ElectionConnectionManager runs on them in virtual time as it does on
-// sockets.
+// The election ports of simulated servers. host::ElectionConnectionManager runs on them in virtual time just as it does
+// on sockets.
 #pragma once
 
 #include <functional>
@@ -17,12 +17,11 @@ public:
     VoteNetwork(Scheduler& scheduler, std::function<bool(NodeId, NodeId)> isCut)
         : m_scheduler(scheduler), m_isCut(std::move(isCut)) {}
 
-    /// The network as a new process of the server sees it. Requires: the server's last process has ended.
+    /// Returns the transport for a new process. The server's previous process must have ended.
     std::unique_ptr<host::Transport> portOf(NodeId server);
-    /// Ends a process: its port closes, and so do its connections. To be called before its ElectionConnectionManager
-    /// are destroyed.
+    /// Closes a process's port and connections. Call this before destroying its ElectionConnectionManager.
     void closeAll(NodeId server);
-    /// Breaks the connections between two servers. Both ends learn of it at once.
+    /// Breaks the connections between two servers and notifies both ends immediately.
     void breakLinks(NodeId a, NodeId b);
 
 private:

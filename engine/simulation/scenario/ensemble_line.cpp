@@ -18,7 +18,7 @@ std::optional<NodeId> nodeOf(std::string_view text) {
     return n ? std::optional(NodeId{static_cast<std::uint8_t>(*n)}) : std::nullopt;
 }
 
-/// Calls `take` with each part of a text such as "a,b,c". Stops and returns false when `take` returns false.
+/// Calls `visit` for each part of a list such as "a,b,c". Stops and returns false as soon as `visit` does.
 template <class Visitor>
 bool forEachPart(std::string_view text, char separator, Visitor visit) {
     for (;;) {

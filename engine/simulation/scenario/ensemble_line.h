@@ -1,4 +1,4 @@
-// The `ensemble` line of a scenario: the configuration of a Lab as words KEY=VALUE.
+// Parses and formats a scenario's `ensemble` line, which configures the simulator with KEY=VALUE settings.
 #pragma once
 
 #include <map>
@@ -15,8 +15,8 @@ namespace qs::scenario {
 using Weights = std::map<NodeId, std::uint32_t>;
 using Groups = std::vector<NodeSet>;
 
-/// Text forms of weights ("1:2,3:0", node:weight) and of groups ("1,2|3,4,5"). Membership::problem()
-/// checks whether they fit the voters.
+/// Parse and format weights ("1:2,3:0", as node:weight) and groups ("1,2|3,4,5"). Membership::problem() validates them
+/// against the voters.
 std::optional<Weights> parseWeights(std::string_view text);
 std::string formatWeights(const Weights& weights);
 std::optional<Groups> parseGroups(std::string_view text);
@@ -24,9 +24,9 @@ std::string formatGroups(const Groups& groups);
 
 /// Reads the protocol and the settings after `ensemble`, up to the end of the line.
 void readEnsemble(LineReader& in, sim::SimulatorConfig& config);
-/// Reads a whole `ensemble` line. Errors: the place is "line:column", and the text says what was expected there.
+/// Parses a complete `ensemble` line. Errors are located as "line:column" and say what was expected.
 Result<sim::SimulatorConfig> parseEnsembleLine(std::string_view line);
-/// Writes a whole `ensemble` line without a line end. Rare settings appear only if they differ from the default.
+/// Formats a complete `ensemble` line without a newline. Uncommon settings appear only if they differ from the default.
 std::string formatEnsembleLine(const sim::SimulatorConfig& config);
 
 }  // namespace qs::scenario

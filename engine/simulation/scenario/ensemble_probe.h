@@ -1,4 +1,4 @@
-// Questions of the steps of a scenario to the ensemble that they watch: a Lab, or servers that run in real time.
+// The interface through which scenario steps query an ensemble, either in the simulator or in a local cluster.
 #pragma once
 
 #include <string>
@@ -15,28 +15,28 @@ class EnsembleProbe {
 public:
     virtual ~EnsembleProbe() = default;
     virtual const trace::Tables& tables() const = 0;
-    /// The nodes that a selection means at this moment; empty if it means none. Ignores Selection::any.
+    /// Returns the nodes that the selection currently matches. Ignores Selection::any.
     virtual std::vector<NodeId> nodes(const command::Selection& selection) const = 0;
-    /// The leader that serves; none: no leader serves.
+    /// Returns the serving leader, or an invalid ID if there is none.
     virtual NodeId leader() const = 0;
-    virtual trace::Role role(NodeId node) const = 0;  ///< Down while the node is dead
+    virtual trace::Role role(NodeId node) const = 0;  ///< Down if the node is not running.
     virtual bool serving(NodeId node) const = 0;
-    /// The tree that the node serves; null while it is dead, or if the protocol has none.
+    /// Returns the node's tree, or null if the node is down or the protocol has no tree.
     virtual const tree::Tree* treeOf(NodeId node) const = 0;
     virtual bool converged() const = 0;
-    /// Whether a client with this name, of this program or outside, is connected and has a session.
+    /// Returns true if a built-in or external client with this name is connected and has a session.
     virtual bool hasClient(const std::string& name) const = 0;
-    /// The names of all such clients, for the text of a failure.
+    /// Returns the names of all such clients, for failure messages.
     virtual std::vector<std::string> clients() const = 0;
     virtual const PaxosRules& paxos() const = 0;
-    /// The state of every node, for the text of a failure.
+    /// Describes the state of every node, for failure messages.
     virtual std::string status() const = 0;
 };
 
-/// A Lab tells of itself.
+/// The probe for a simulated ensemble.
 class SimulatorProbe final : public EnsembleProbe {
 public:
-    /// Requires: `lab` outlives this object.
+    /// `simulator` must outlive this object.
     explicit SimulatorProbe(const sim::Simulator& simulator) : m_simulator(simulator) {}
     const trace::Tables& tables() const override { return m_simulator.tables(); }
     std::vector<NodeId> nodes(const command::Selection& selection) const override {

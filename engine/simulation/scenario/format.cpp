@@ -9,7 +9,7 @@ namespace qs::scenario {
 
 namespace {
 
-/// Returns `text` in quotes. Unlike command::quote() it keeps letters outside ASCII.
+/// Returns `text` in quotes. Unlike command::quote(), it does not escape non-ASCII characters.
 std::string quoteText(const std::string& text) {
     std::string out = "\"";
     for (const char c : text) {
@@ -60,7 +60,7 @@ std::string lines(const Task& s, const std::string& indent) {
     return out;
 }
 
-/// The text of a step. `indent`: blanks before each further line.
+/// Formats a step. Continuation lines are prefixed with `indent`.
 std::string text(const Action& action, const std::string& indent) {
     return std::visit(
         overload{
@@ -131,7 +131,7 @@ std::string format(const Scenario& s) {
         out += "param" + option(p.name.c_str(), p.value) + "\n";
     out += formatEnsembleLine(s.config) + "\n";
     std::size_t begun = 0;
-    const auto beginBranches = [&](std::size_t upTo) {  // writes branch lines, also for branches without a step
+    const auto beginBranches = [&](std::size_t upTo) {  // Includes branches that have no steps.
         for (; begun < upTo; ++begun)
             out += "branch " + quoted(s.branches[begun]) + "\n";
     };

@@ -1,4 +1,4 @@
-// Words of the scenario language for values of the engine, shared by parser and formatter.
+// The keywords of the scenario language, shared by the parser and the formatter.
 #pragma once
 
 #include <algorithm>
@@ -43,7 +43,7 @@ inline constexpr Words<trace::CommandSource, 4> SourceKeywords{{{"user", trace::
 inline constexpr Words<trace::SyncMode, 3> SyncKeywords{
     {{"diff", trace::SyncMode::Diff}, {"trunc", trace::SyncMode::Trunc}, {"snap", trace::SyncMode::Snap}}};
 
-/// Requires: `words` has the value.
+/// `keywords` must contain the value.
 template <class T, std::size_t N>
 std::string keywordFor(const Words<T, N>& keywords, T value) {
     const auto it = std::find_if(keywords.begin(), keywords.end(), [&](const auto& w) { return w.second == value; });
@@ -51,7 +51,7 @@ std::string keywordFor(const Words<T, N>& keywords, T value) {
     return std::string(it->first);
 }
 
-/// The words as a list for error messages: "a, b or c".
+/// Lists the keywords for an error message, as in "a, b or c".
 template <class T, std::size_t N>
 std::string choices(const Words<T, N>& keywords) {
     std::string out;

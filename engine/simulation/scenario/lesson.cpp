@@ -1,4 +1,4 @@
-// The form of a lesson: which of its steps make a page, and what each page must have.
+// Validates the structure of a lesson and splits its steps into pages.
 #include <algorithm>
 
 #include "engine/simulation/scenario/scenario.h"
@@ -9,14 +9,14 @@ namespace {
 
 constexpr std::size_t MaxChoices = 4;
 
-/// Whether the step makes sure of something about the run.
+/// Returns true if the step is an `expect`.
 bool isExpectation(const Action& action) {
     return isOneOf<ExpectLeader, ExpectCommitted, ExpectResponse, ExpectResponses, ExpectRole, ExpectZnode, ExpectSync,
                    ExpectFired, ExpectConverged, ExpectEpoch, ExpectChosen, ExpectLearned, ExpectBallots,
                    ExpectViolation>(action);
 }
 
-/// Reads the steps one after the other, and says what is wrong with the first that does not fit.
+/// Validates steps one at a time. problem() returns an error message, or null if the step is valid.
 class LessonValidator {
 public:
     const char* problem(const Action& action) {
@@ -45,7 +45,7 @@ private:
         return good ? nullptr : "expected 2 to 4 choices indented below the question, exactly one of them `right`";
     }
 
-    bool m_open = false;  ///< a question was asked, and not explained yet
+    bool m_open = false;  ///< The current question has not been explained yet.
     bool m_hasTask = false;
     bool m_hasExpectation = false;
 };

@@ -1,5 +1,5 @@
-// Tracks a student's way through a lesson: the current page, what the lesson is waiting for, and whether the page's
-// task is done. Without a student the lesson never waits, and the runner does the tasks itself.
+// Tracks a student's progress through a lesson: the current page, what the lesson is waiting for, and whether the
+// page's task is done. Without a student, the lesson never waits and the runner performs the tasks itself.
 #pragma once
 
 #include <optional>
@@ -34,7 +34,7 @@ public:
     bool waitForTask(const sim::Simulator& simulator);
     void resume() { m_position = {m_position.page}; }
 
-    /// Must be called for every executed command, as resolveSelectors() returned it before the execution.
+    /// Call this for every executed command, with its selectors resolved before execution.
     void onCommand(const command::Command& command);
     /// Returns false if the student's command is a fault that would invalidate the explanation of this page.
     bool allows(const command::Command& command, Remaining steps);

@@ -14,7 +14,7 @@ using command::Token;
 
 namespace {
 
-/// Column of an error in command text: the N of its place "column N".
+/// Extracts N from an error location of the form "column N".
 int columnOf(const Error& e) {
     int column = 1;
     const std::string& location = e.location.english;
@@ -31,7 +31,8 @@ bool isNameChar(char c) {
     return isParameterChar(c) || c == '_' || c == '-';
 }
 
-/// Names a node or a role of the selection that the ensemble never has, whatever happens to it; empty: there is none.
+/// Returns an error message if the selection names a node or role that the ensemble can never have, or an empty string
+/// otherwise.
 std::string missingNode(const sim::SimulatorConfig& ensemble, const command::Selection& nodes) {
     command::NodeRoles whole{ensemble.membership(), {}, {}, {}};
     const NodeSet& voters = whole.membership.voters;
@@ -39,7 +40,7 @@ std::string missingNode(const sim::SimulatorConfig& ensemble, const command::Sel
     whole.following = voters;
     if (ensemble.protocol == Protocol::Paxos) whole.paxos = ensemble.paxos.rules;
     command::Selection named = nodes;
-    named.except.clear();  // a name that is bound later may stand for any node
+    named.except.clear();  // A name that is bound later may refer to any node.
     const auto found = command::select(whole, named);
     return found ? std::string() : found.error().text.english;
 }
@@ -79,7 +80,7 @@ LineReader::LineReader(std::string_view line, int number, const command::Binding
     }
 }
 
-/// A value stays one word: a token that it leaves empty or with blanks counts as quoted.
+/// A substituted value stays a single token. If the result is empty or contains whitespace, it is treated as quoted.
 void LineReader::replaceParameters(Token& token, const std::vector<Parameter>& parameters) {
     const std::string_view text = token.text;
     std::string out;
@@ -183,7 +184,7 @@ void LineReader::expectSupported(command::KeywordKind kind, const Token& word) {
     if (foreign) fail(word, foreign->error.english);
 }
 
-/// Fails at the foreign word, which stands in one of the words from the index `from` on, perhaps as a part of it.
+/// Fails at the first token from index `from` that contains the unsupported keyword.
 void LineReader::expectSupported(const std::optional<command::UnsupportedKeyword>& foreign, std::size_t from) {
     if (!foreign) return;
     const auto begin = m_tokens.begin() + static_cast<std::ptrdiff_t>(from);

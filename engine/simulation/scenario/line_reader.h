@@ -1,5 +1,5 @@
-// Reads one line of a scenario word by word. It keeps the first error, with its place as "line:column"; after an error
-// each function returns some value, and the caller goes on.
+// Reads one scenario line token by token. It keeps the first error, located as "line:column". After an error, every
+// function returns a placeholder value so that the caller can continue.
 #pragma once
 
 #include <optional>
@@ -13,7 +13,7 @@
 
 namespace qs::scenario {
 
-/// Whether the name of a parameter may hold the character: a letter or a digit.
+/// Returns true if the character is valid in a parameter name: a letter or a digit.
 bool isParameterChar(char c);
 
 /// Parses a decimal number. Returns nullopt if the text contains anything else or the number is out of range.
@@ -24,9 +24,9 @@ inline constexpr std::size_t MaxExpansionBytes = std::size_t{16} << 20U;
 
 class LineReader {
 public:
-    /// `names`: node names bound so far; they must outlive the reader. The reader replaces $NAME by the value of the
-    /// parameter NAME. It refuses words and nodes that `ensemble` does not have; null: it takes those of all ensembles.
-    /// `expansion` is the expansion() of the previous line.
+    /// `names` holds the node names bound so far and must outlive the reader. $NAME is replaced by the value of
+    /// parameter NAME. Keywords and nodes that `ensemble` does not have are rejected; pass null to accept those of any
+    /// ensemble. `expansion` is the expansion() of the previous line.
     LineReader(std::string_view line, int number, const command::Bindings& names,
                const std::vector<Parameter>& parameters, const sim::SimulatorConfig* ensemble = nullptr,
                std::size_t expansion = 0);
@@ -38,24 +38,25 @@ public:
 
     const std::optional<Error>& error() const { return m_error; }
     bool atEnd() const { return m_error || m_at >= m_tokens.size(); }
-    /// Column of the first word; 1 for an empty line.
+    /// Returns the column of the first token, or 1 for an empty line.
     int indent() const { return m_tokens.empty() ? 1 : m_tokens.front().column; }
 
     void fail(const command::Token& at, const std::string& text);
     /// Fails with the message "expected `what`, found TOKEN".
     void failExpected(const command::Token& found, std::string_view what);
-    /// Fails at a KEY=VALUE token with the message "KEY takes `what`, found VALUE".
+    /// Fails at a KEY=VALUE token with the message "KEY must be `what`, found VALUE".
     void failValue(const command::Token& found, std::string_view key, std::string_view what);
-    /// Fails at the next word, or at the end of the line, and says what was found there.
+    /// Fails at the next token, or at the end of the line, and appends what was found to the message.
     void failHere(const std::string& text);
     void expectEnd();
 
     command::Token next(const std::string& expected);
     command::Token peek() const;
     void back() { --m_at; }
-    /// Consumes the next word if it is `word`, without quotes.
+    /// Consumes the next token if it is the unquoted keyword `word`.
     bool consume(std::string_view word);
-    /// Takes the word KEY=VALUE out of the rest of the line, wherever it stands there; nullopt: there is none.
+    /// Removes and returns the KEY=VALUE token from anywhere in the rest of the line, or returns nullopt if there is
+    /// none.
     std::optional<command::Token> extract(std::string_view key);
 
     VirtualTime duration();
@@ -67,12 +68,12 @@ public:
     /// Reads a name that can be bound to a node: a letter, then letters, digits, _ and -.
     std::string name();
     std::string client();
-    /// Reads an answer that a step expects for a client: ok, lost, or the name of an error.
+    /// Reads an expected client result: ok, ConnectionLoss, refused or an error name.
     std::string result();
-    /// Returns the rest of the line after a check that it is a command. Bound names stay in the text: their nodes are
-    /// known only during the run.
+    /// Validates the rest of the line as a command and returns it. Bound names are left unresolved, because their nodes
+    /// are known only at run time.
     std::string commandText();
-    /// Fails at `word` if the protocol does not know it. Of a word KEY=VALUE only the key counts.
+    /// Fails at `word` if the protocol does not support it. For KEY=VALUE, only the key is checked.
     void expectSupported(command::KeywordKind kind, const command::Token& word);
     template <class T, std::size_t N>
     T keyword(const Words<T, N>& keywords) {
@@ -84,13 +85,13 @@ public:
         return keywords.front().second;
     }
 
-    // The functions below read words of the form KEY=VALUE.
+    // The functions below read KEY=VALUE tokens.
     static bool hasKey(const command::Token& t, std::string_view key);
     bool nextHasKey(std::string_view key) const { return !atEnd() && hasKey(m_tokens[m_at], key); }
-    /// Reads the next word, which must be KEY=VALUE, and returns VALUE. A path must begin with a slash.
+    /// Reads the next token, which must be KEY=VALUE, and returns VALUE. A path must start with a slash.
     std::string valueOf(std::string_view key);
     std::uint64_t numberIn(const command::Token& t, std::string_view key, std::uint64_t low, std::uint64_t high);
-    /// The duration in a word KEY=VALUE; it must be above zero.
+    /// Returns the duration in a KEY=VALUE token. It must be positive.
     VirtualTime durationIn(const command::Token& t, std::string_view key);
 
 private:

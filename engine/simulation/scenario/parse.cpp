@@ -44,7 +44,7 @@ public:
             LineReader line(text, ++m_line, m_names, m_out.parameters, m_anyProtocol ? nullptr : &m_out.config,
                             m_expansion);
             m_text.remove_prefix(end == std::string_view::npos ? m_text.size() : end + 1);
-            // expandBranches() copies the whole scenario once for each branch.
+            // expandBranches() copies the whole scenario once per branch.
             const std::size_t size = text.size() + (line.expansion() - m_expansion);
             m_size += size;
             line.expand(line.peek(), size * m_out.branches.size());
@@ -90,7 +90,7 @@ private:
             add(in, Delay{verb.text == "at", in.duration()});
             if (in.atEnd()) return;
         }
-        if (verb.quoted) return addCommand(in);  // a verb is not a text
+        if (verb.quoted) return addCommand(in);  // A quoted token is never a keyword.
         if (verb.text == "scenario") return header(in, verb);
         if (verb.text == "question") return question(in, verb);
         if (verb.text == "ensemble") return ensemble(in, verb);
@@ -118,13 +118,14 @@ private:
         addCommand(in);
     }
 
-    /// Reads a command whose verb was read.
+    /// Reads a command whose first token has already been consumed.
     void addCommand(LineReader& in) {
         in.back();
         add(in, Do{in.commandText(), 1});
     }
 
-    /// Reads a choice of the `ask`, or a command of the `task`, whose block the line stands in. False: there is none.
+    /// Reads a choice inside an `ask` block or a command inside a `task` block. Returns false if the line is in
+    /// neither.
     bool parseLessonLine(LineReader& in) {
         if (m_out.steps.empty() || static_cast<int>(m_blocks.size()) <= m_out.steps.back().depth) return false;
         Action& owner = m_out.steps.detach().back().action;
@@ -157,14 +158,14 @@ private:
         m_blocks.push_back(m_indent);
     }
 
-    /// Reads a text and, after the word zh_CN, its translation.
+    /// Reads a string and its optional zh_CN translation.
     static BilingualText bilingualText(LineReader& in, const std::string& expected) {
         BilingualText out{in.next(expected).text};
         if (in.consume("zh_CN")) out.chinese = in.next(expected).text;
         return out;
     }
 
-    /// The same for a text that must not be empty.
+    /// Like bilingualText(), but rejects an empty string.
     static BilingualText nonEmptyText(LineReader& in, const std::string& expected) {
         const Token first = in.peek();
         BilingualText out = bilingualText(in, expected);
@@ -319,7 +320,7 @@ private:
     void expectPaxos(LineReader& in, const std::string& what) {
         if (what == "nothing") {
             if (!in.consume("chosen")) return in.failHere("expected chosen");
-            add(in, ExpectChosen{});  // fails at once if a value is chosen, so it has no time limit
+            add(in, ExpectChosen{});  // Checked immediately, so it has no timeout.
         } else if (what == "ballots") {
             if (!in.consume(">=")) return in.failHere("expected >=");
             add(in, ExpectBallots{in.number("a number of ballots", 1, MaxEvents), within(in)});
@@ -365,7 +366,7 @@ private:
         add(in, e);
     }
 
-    std::string_view m_text;  ///< the lines that are still to be read
+    std::string_view m_text;  ///< The remaining input.
     const Settings m_settings;
     const bool m_anyProtocol;
     std::optional<Error> m_error;
@@ -376,7 +377,7 @@ private:
     std::vector<int> m_blocks;  ///< indents of the lines that opened the current blocks
     std::size_t m_branch = 0;
     bool m_ensemble = false;
-    command::Bindings m_names;  ///< names bound so far; the nodes behind them are known only during the run
+    command::Bindings m_names;  ///< The names bound so far. Their nodes are known only at run time.
     Scenario m_out;
 };
 

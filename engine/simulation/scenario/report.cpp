@@ -79,7 +79,7 @@ std::string formatCheckStatus(const trace::CheckerStatus& c) {
 
 std::string toText(const Scenario& scenario, const Report& report) {
     std::string out;
-    // The reason comes first, because test programs show the first line of what they caught.
+    // Put the reason first, because test runners show only the first line of the output.
     if (report.failure) out += printable(report.failure->message()) + "\n";
     for (const trace::CheckerStatus& check : report.checks)
         if (!report.failure || check.violations > 0) out += formatCheckStatus(check) + "\n";

@@ -1,4 +1,4 @@
-// The end of a run of a scenario: for a person, and as JUnit XML, which systems for continuous integration read.
+// Formats the result of a scenario run as text or as JUnit XML for CI systems.
 #pragma once
 
 #include <optional>
@@ -11,32 +11,32 @@
 namespace qs::scenario {
 
 struct Report {
-    std::size_t done = 0;          ///< number of steps that are done
-    std::optional<Error> failure;  ///< why the next one failed; none: all are done
+    std::size_t done = 0;          ///< The number of completed steps.
+    std::optional<Error> failure;  ///< Why the next step failed, if it did.
     std::vector<trace::CheckerStatus> checks;
     std::uint64_t violations = 0;  ///< number of violations that the scenario did not expect
     VirtualTime end;
-    bool isRealTime = false;  ///< server processes have played the scenario
-    /// 0: success, 1: a step failed, 3: a check found a violation that was not expected.
+    bool isRealTime = false;  ///< The scenario ran on a local cluster.
+    /// Returns 0 on success, 1 if a step failed, or 3 if there was an unexpected violation.
     int exitCode() const { return violations > 0 ? 3 : failure ? 1 : 0; }
 };
 
-/// A command of a scenario as reports quote it: as it is written, but with the hash of a password in its place.
+/// Returns the command as written, but with any password replaced by its hash.
 std::string withoutPassword(const std::string& command);
 /// "holds", "VIOLATED" or "not exercised".
 std::string statusText(const trace::CheckerStatus& check);
-/// One line for a check: "Z-03 Agreement: holds (premise true 12)".
+/// Formats a check as one line, such as "Z-03 Agreement: holds (premise true 12)".
 std::string formatCheckStatus(const trace::CheckerStatus& check);
-/// A line for the failure, one for each check, and the verdict. After a failure only broken checks have a line.
+/// Formats the failure, one line per check, and the verdict. After a failure, only violated checks are listed.
 std::string toText(const Scenario& scenario, const Report& report);
 
-/// A scenario without branches that was played, and how it has ended.
+/// A scenario without branches, and the result of running it.
 struct ScenarioResult {
     Scenario scenario;
     Report report;
 };
-/// For each run a test suite, with a test case for each step that waits or judges, for a command that failed, and for
-/// each check that found a violation. Requires: there is one run at least.
+/// Writes one test suite per run, with a test case for each waiting or verifying step, each failed command and each
+/// violated check. `runs` must not be empty.
 std::string toJunitXml(const std::vector<ScenarioResult>& runs);
 
 }  // namespace qs::scenario

@@ -21,8 +21,7 @@ void RunObserver::observe(const std::vector<trace::Record>& records, const trace
         for (const trace::TxnRef txn : m_order.advance(r, tables))
             recordCommitted(txn, tables);
         if (const auto* decided = trace::as<trace::Committed>(r)) {
-            recordCommitted(decided->txn,
-                            tables);  // in a run outside the model, it may not continue the committed order
+            recordCommitted(decided->txn, tables);  // Outside the fault model, it may not extend the committed order.
         } else if (const auto* proposed = trace::as<trace::Proposed>(r)) {
             m_proposed.insert_or_assign(proposed->zxid, proposed->txn);
         } else if (const auto* sent = trace::as<trace::MessageSent>(r)) {

@@ -1,5 +1,4 @@
-// Facts that the trace of a running scenario and the answers to its clients have shown so far, in the form in which the
-// steps need them.
+// Accumulates the state that scenario steps query, from the trace and the client responses.
 #pragma once
 
 #include <deque>
@@ -30,39 +29,38 @@ public:
     /// Returns true if the data in the responses that no step has examined exceeds MaxResponseBytes.
     bool holdsTooMuchData() const { return m_responseBytes > MaxResponseBytes; }
     static constexpr std::size_t MaxResponseBytes = std::size_t{256} << 20U;
-    /// No step examines the answer to the last request of the client.
+    /// Excludes the response to the client's last request from all steps.
     void ignoreLastRequest(const std::string& client) { m_ignored.emplace(client, m_requestCounts[client]); }
 
-    /// Whether a leader has committed a transaction about a znode that the pattern names (tree::matchesPattern()). That
-    /// may be a transaction of an earlier leader, which the new one committed with its epoch.
+    /// Returns true if a committed transaction affects a znode that matches the pattern (see tree::matchesPattern()).
+    /// This includes transactions that a new leader committed by establishing its epoch.
     bool committed(std::string_view pattern) const;
-    /// Number of watch events about the path that servers have sent since the start.
+    /// Returns the number of watch events for the path that servers have sent so far.
     int fired(const std::string& path) const { return valueOrDefault(m_fired, path); }
-    /// Mode that a leader last chose to synchronize the node; nullopt: none since the node last died.
+    /// Returns the mode of the node's last sync, or nullopt if it has not synced since its last crash.
     std::optional<trace::SyncMode> sync(NodeId node) const;
-    /// Epoch in which the node last began to serve; 0 if it never did.
+    /// Returns the epoch in which the node last started serving, or 0 if it never has.
     Epoch epoch(NodeId node) const { return valueOrDefault(m_epochs, node); }
-    /// Answers to the client that no step has examined, oldest first. Steps remove those they examine.
+    /// Returns the client's unexamined responses, oldest first. Steps remove the ones that they examine.
     std::deque<client::NamedResponse>& responses(const std::string& client) { return m_responses[client]; }
-    /// Number of the client's requests without an answer.
+    /// Returns the number of the client's pending requests.
     int pending(const std::string& client) const { return valueOrDefault(m_pending, client); }
-    /// Whether the client has submitted a request.
     bool hasSentRequests(const std::string& client) const { return m_pending.contains(client); }
     /// The transaction last proposed with this zxid; 0 if there is none.
     trace::TxnRef proposed(Zxid zxid) const { return valueOrDefault(m_proposed, zxid); }
-    /// The zxid that an ACK acknowledges, by the seq of its MessageSent record; 0: it is none. Known until the records
-    /// after those of its receipt are taken.
+    /// Returns the zxid of the ACK with this MessageSent seq, or 0 if the message is not an ACK. The entry is dropped
+    /// at the first observe() call after the ACK was received.
     Zxid ack(std::uint64_t sent) const { return valueOrDefault(m_acks, sent); }
-    /// Whether a quorum of Paxos has accepted the value.
+    /// Returns true if a quorum of acceptors has accepted the value.
     bool isChosen(const std::string& value) const { return m_chosen.contains(value); }
     bool isAnyChosen() const { return !m_chosen.empty(); }
-    /// Whether the running process of the node knows that the value is chosen.
+    /// Returns true if the node has learned the value since it last started.
     bool hasLearned(NodeId node, const std::string& value) const {
         const auto it = m_learned.find(node);
         return it != m_learned.end() && it->second == value;
     }
-    /// Number of different ballots that proposers of Paxos have begun. One whose round was not on disk when its
-    /// proposer died may begin twice.
+    /// Returns the number of distinct Paxos ballots started. A ballot can start twice if its proposer crashed before
+    /// persisting the round.
     std::uint64_t ballots() const { return m_ballots.size(); }
 
 private:
@@ -79,14 +77,14 @@ private:
     std::map<NodeId, trace::SyncMode> m_sync;
     std::map<NodeId, Epoch> m_epochs;
     std::map<Zxid, trace::TxnRef> m_proposed;
-    std::map<std::uint64_t, Zxid> m_acks;       ///< by seq of the MessageSent record; until ack() forgets it
-    std::vector<std::uint64_t> m_receivedAcks;  ///< their keys in m_acks
+    std::map<std::uint64_t, Zxid> m_acks;       ///< Keyed by the seq of the MessageSent record. See ack().
+    std::vector<std::uint64_t> m_receivedAcks;  ///< Keys to remove from m_acks.
     std::map<std::string, std::deque<client::NamedResponse>> m_responses;
     std::size_t m_responseBytes = 0;  ///< An upper bound for the data in m_responses. Exact if it exceeds the limit.
     std::map<std::string, int> m_pending;
     std::map<std::string, int> m_abandoned;  ///< The part of m_pending that was pending when the client was killed.
     std::int64_t m_totalPending = 0;
-    std::map<std::string, std::uint64_t> m_requestCounts;  ///< number of all requests, by client
+    std::map<std::string, std::uint64_t> m_requestCounts;  ///< Keyed by client.
     std::set<std::pair<std::string, std::uint64_t>> m_ignored;
     std::set<std::string> m_chosen;
     std::map<NodeId, std::string> m_learned;

@@ -46,8 +46,8 @@ trace::Batch Runner::takeBatch() {
     return std::exchange(m_pending, {});
 }
 
-/// Reads the trace records of the last event or command: lets the checks observe them, keeps them for takeBatch(), and
-/// notes what the steps need.
+/// Passes the trace records of the last event or command to the checkers and the step evaluator, and stores them for
+/// takeBatch().
 void Runner::collect() {
     trace::Batch batch = m_simulator.takeBatch();
     m_suite.observe(batch, m_simulator.tables());
@@ -134,7 +134,7 @@ bool Runner::isPaused() const {
     return std::holds_alternative<Say>(next) || std::holds_alternative<Do>(next);
 }
 
-/// Takes steps until one has to wait.
+/// Runs steps until one has to wait.
 void Runner::runSteps() {
     while (!finished() && !isPaused()) {
         const Action& action = m_scenario.steps[m_next].action;
@@ -198,7 +198,7 @@ bool Runner::waitForEvent(VirtualTime deadline, VirtualTime until) {
     return true;
 }
 
-/// Time at which the step gives up; for a delay, the time at which it ends.
+/// Returns the time at which the step times out, or at which a delay ends.
 VirtualTime Runner::deadlineOf(const Action& action) const {
     return std::visit(overload{
                           [this](const Delay& s) { return s.absolute ? s.time : m_stepStart + s.time; },
@@ -220,7 +220,7 @@ Runner::Progress Runner::fail(std::string text) {
     return Progress::Done;
 }
 
-/// Shows the words to the audience.
+/// Shows the text to the user.
 void Runner::narrate(const BilingualText& text) {
     m_pending.narrations.push_back({m_simulator.now(), m_lastSeq, text});
     m_commands.push_back(makeExecutedCommand(m_simulator, command::HealAll{}, m_source));

@@ -1,6 +1,6 @@
-// Runs a scenario on a Lab while the checks observe its trace: step by step for the window, or as a whole for the
-// command line and the tests. The runner tries a step when it begins and again after every event of the Lab, until the
-// step succeeds or its time limit is over.
+// Runs a scenario in the simulator while the checkers observe its trace. The GUI runs it step by step, and the command
+// line and tests run it in one go. A step is attempted when it starts and again after every simulator event, until it
+// succeeds or times out.
 #pragma once
 
 #include <functional>
@@ -17,24 +17,24 @@
 
 namespace qs::scenario {
 
-/// One command of a run, or a text for the audience, and its place in the run. The configuration and all executed
-/// commands reproduce the run.
+/// One command or narration in a run, with its position. The configuration and the executed commands together reproduce
+/// the run.
 struct ExecutedCommand {
     VirtualTime at;
     std::uint64_t events = 0;            ///< events handled before the command
-    bool hasSimultaneousEvents = false;  ///< other events due at the time `at` had not been handled yet
+    bool hasSimultaneousEvents = false;  ///< Other events due at `at` had not been handled yet.
     trace::CommandSource source = trace::CommandSource::Scenario;
     command::Command command;
-    bool settles = false;          ///< the Lab settled (sim::Simulator::settle()); `command` does not count
-    BilingualText narration = {};  ///< text for the audience; `command` does not count. Empty: a command
+    bool settles = false;          ///< This entry is a call to settle(), and `command` is unused.
+    BilingualText narration = {};  ///< If not empty, this entry is a narration, and `command` is unused.
 };
-/// The ExecutedCommand for a command that is about to be executed on `lab`.
+/// Creates the ExecutedCommand for a command that is about to be executed.
 ExecutedCommand makeExecutedCommand(const sim::Simulator& simulator, const command::Command& command,
                                     trace::CommandSource source);
 
 class Runner {
 public:
-    /// Content of the transcript. Sayings: the lines of the scenario itself. Transcript: also violations and notable
+    /// What the transcript includes. Narration records only the scenario's own lines. Full adds violations and notable
     /// trace records.
     enum class TranscriptMode { Full, Narration };
 
@@ -49,8 +49,8 @@ public:
     /// Calls `isCanceled` after every event and command, and ends the run with a failure as soon as it returns true.
     void cancelWhen(std::function<bool()> isCanceled) { m_isCanceled = std::move(isCanceled); }
 
-    /// Runs steps and events up to and including `until`. After the last step the events of the Lab go on, unless
-    /// `until` is never(). Stops at a step that fails, and when a limit is exceeded.
+    /// Runs steps and events up to and including `until`. After the last step, simulator events continue unless `until`
+    /// is never(). Stops when a step fails or a limit is exceeded.
     void runUntil(VirtualTime until);
     /// Whether all steps are done, or one has failed.
     bool finished() const { return m_next >= m_scenario.steps.size() || m_failure.has_value(); }
@@ -58,48 +58,50 @@ public:
     /// current step, the clock advances to that limit instead. The first call only takes steps. Returns false if there
     /// is nothing to do.
     bool step();
-    /// Time at which step() does its next work; nullopt: nothing is left to do.
+    /// Returns the time of the next step(), or nullopt if there is nothing left to do.
     std::optional<VirtualTime> nextAt() const;
-    /// On: the runner stands after each text, before the next step that says or does something, until markRead() is
-    /// called. It then handles no event, and time stands. Off, as at the start: texts hold nothing up.
+    /// If enabled, the simulation pauses after each narration, before the next narration or command, until markRead()
+    /// is called. Disabled by default.
     void setPauseOnNarration(bool on);
-    /// The text for which the runner stands or will stand; null: there is none.
+    /// Returns the narration that the runner is or will be paused on, or null if there is none.
     const BilingualText* unreadNarration() const;
     void markRead() { m_unreadNarration.reset(); }
-    /// Whether the next step waits for markRead(). Only then does nextAt() leave out what is pending.
+    /// Returns true if the runner is waiting for the user. While it is, nextAt() returns nullopt.
     bool isPaused() const;
-    /// Gives the lesson a pupil: plays up to the question of this page, and waits from there on at each question, task
-    /// and explanation. While it waits, time stands. Requires: the run has not begun, and 1 <= page <= number of pages.
+    /// Starts the lesson for a student. Runs up to the question on `page`, then pauses the simulation at each question,
+    /// task and explanation. The run must not have started, and `page` must be between 1 and the number of pages.
     void startLesson(std::size_t page);
     const LessonPosition& lessonPosition() const { return m_lesson.lessonPosition(); }
-    /// The pupil has made a guess, or has read the explanation. What stands before the next question is played at once.
+    /// Continues after the student has answered the question or read the explanation. After an explanation, the steps
+    /// up to the next question run immediately.
     void continueLesson();
-    /// Does what is missing of the task for the pupil. A command that is impossible ends the lesson.
+    /// Completes the task for the student. The lesson fails if a command is rejected.
     void doTask();
-    /// To be called after each command that was executed on simulator() directly, as resolveSelectors() returned it
-    /// before. It may do the task. A fault that is no part of it ends the lesson, as its explanation could be false.
+    /// Call this after each command executed directly on the simulator, with its selectors resolved before execution.
+    /// The command may complete the task. A fault that is not part of the task ends the lesson, because the explanation
+    /// might no longer be true.
     void onUserCommand(const command::Command& command);
     /// Runs the scenario to its end.
     void run() { runUntil(VirtualTime::never()); }
 
-    /// Reason why a step failed; nullopt if none has. The place is "file:line" of the step, or "step N" if the scenario
-    /// has no file.
+    /// Returns why a step failed, or nullopt if none has. The location is "file:line", or "step N" if the scenario has
+    /// no file.
     const std::optional<Error>& failure() const { return m_failure; }
     const sim::Simulator& simulator() const { return m_simulator; }
-    /// The ensemble, for commands outside the scenario between two calls of the runner.
+    /// Returns the simulator, so that the caller can execute its own commands between steps.
     sim::Simulator& simulator() { return m_simulator; }
-    /// Hands over the ensemble and its checks, which can go on without the scenario. The runner must not be used
-    /// afterwards.
+    /// Releases the simulator and its checkers so that they can continue without the scenario. The runner must not be
+    /// used afterward.
     std::pair<sim::Simulator, check::Suite> release() && { return {std::move(m_simulator), std::move(m_suite)}; }
     const Scenario& scenario() const { return m_scenario; }
-    /// Commands that the scenario has executed since the last call, and its texts, with the reason of a failure.
+    /// Returns the commands and narrations since the last call. A failure message counts as a narration.
     std::vector<ExecutedCommand> takeCommands() { return std::exchange(m_commands, {}); }
     /// Returns the responses to simulated clients since the last call, for display. After the first 16 MiB, an ellipsis
     /// replaces the data and the child names, so memory stays bounded when the caller cannot take them in between.
     std::vector<client::NamedResponse> takeResponses();
     /// Processes the trace records of commands that were executed on simulator() directly.
     void collect();
-    /// Trace records, findings, sayings and the state of all checks since the last call.
+    /// Returns the trace records, violations and narrations since the last call, and the status of all checks.
     trace::Batch takeBatch();
     /// The whole transcript since the start of the run.
     const std::string& transcript() const { return m_transcript.text(); }
@@ -150,7 +152,7 @@ private:
     Transcript m_transcript;
     std::size_t m_next = 0;
     bool m_pauseOnNarration = false;
-    std::optional<std::size_t> m_unreadNarration;  ///< the Say step whose text is unreadNarration()
+    std::optional<std::size_t> m_unreadNarration;  ///< The index of the unread Say step.
     VirtualTime m_stepStart;                       ///< time at which the current step was first tried
     std::uint64_t m_stepStartEvents = 0;           ///< events handled before the current step was first tried
     bool m_started = false;                        ///< the current step was tried at least once

@@ -1,6 +1,6 @@
-// A scenario as a value: an ensemble and the steps to take with it. resources/scenarios/GRAMMAR.md describes the text
-// form. A scenario that is formatted and parsed again stays the same, except for file and line numbers. `within` is the
-// time limit of a step that waits.
+// The data model of a scenario: an ensemble and the steps to run on it. resources/scenarios/GRAMMAR.md describes the
+// text format. Formatting and parsing a scenario preserves everything except file names and line numbers. In each
+// waiting step, `within` is the timeout.
 #pragma once
 
 #include <map>
@@ -21,22 +21,22 @@ namespace qs::scenario {
 
 /// `at 3s`, `after 200ms`, `wait 500ms`: waits until a time.
 struct Delay {
-    bool absolute = false;  ///< the time counts from the start of the run; otherwise from the previous step
+    bool absolute = false;  ///< Measure from the start of the run instead of from the previous step.
     VirtualTime time;
     bool operator==(const Delay&) const = default;
 };
-/// Executes a command. Looks up the bound names of nodes when the step is executed.
+/// Executes a command. Bound node names are resolved when the step runs.
 struct Do {
     std::string text;  ///< the command as written, with bound names
     int times = 1;     ///< `repeat N COMMAND`, all at the same instant
     bool operator==(const Do&) const = default;
 };
-/// `step N`: lets the ensemble handle its next N events, whenever they are due. `settle`: see sim::Simulator::settle().
+/// `step N` processes the next N events, whenever they are due. For `settle`, see the simulator's settle().
 struct HandleEvents {
     std::uint64_t events = 1;  ///< 0: `settle`
     bool operator==(const HandleEvents&) const = default;
 };
-/// `by user`: sets the source that the trace names for the commands that follow.
+/// `by user` sets the source that the trace records for the following commands.
 struct By {
     trace::CommandSource source = trace::CommandSource::Scenario;
     bool operator==(const By&) const = default;
@@ -45,32 +45,32 @@ struct Say {
     BilingualText text;
     bool operator==(const Say&) const = default;
 };
-/// `ask TEXT`: a question of a lesson. Begins a page, which ends with the next Explain. A run with a pupil waits for a
-/// guess.
+/// `ask TEXT`: a lesson question. It starts a page, which ends with the next Explain. If there is a student, the run
+/// waits for an answer.
 struct Ask {
     BilingualText question;
     std::vector<Choice> choices;
     bool operator==(const Ask&) const = default;
 };
-/// `task TEXT`: executes the commands. A run with a pupil waits until the pupil has done the same in some way.
+/// `task TEXT` executes the commands. If there is a student, the run waits until the student has done the equivalent.
 struct Task {
     BilingualText text;
     std::vector<std::string> commands;  ///< as written, with bound names
     bool operator==(const Task&) const = default;
 };
-/// `explain TEXT`: ends a page. A run with a pupil waits until the text is read.
+/// `explain TEXT` ends a page. If there is a student, the run waits until the text has been read.
 struct Explain {
     BilingualText text;
     bool operator==(const Explain&) const = default;
 };
-/// Whether `on NODES sent` can find a message of the kind by a path: it carries a transaction, or the zxid of one.
+/// Returns true if `on NODES sent` can match this message kind by path, because it carries a transaction or its zxid.
 constexpr bool refersToTxn(MessageKind kind) {
     return carriesPath(kind) || kind == MessageKind::Ack || kind == MessageKind::Commit;
 }
 /// `on NODES EVENT`: waits until the event happens at one of these nodes.
 struct On {
-    /// Proposed to Applied are events of a transaction, Sent and Received of a message, the others of the node itself.
-    /// Promised to Learned are events of Paxos.
+    /// Proposed through Applied are transaction events, Sent and Received are message events, and the rest are node
+    /// events. Promised through Learned apply only to Paxos.
     enum class What : std::uint8_t {
         Proposed,
         Logged,
@@ -90,53 +90,53 @@ struct On {
         Chosen,
         Learned,
     };
-    std::string node;  ///< a selection of nodes; `any`: all nodes
+    std::string node;  ///< A node selection. `any` matches all nodes.
     What what = What::Logged;
-    std::optional<MessageKind> kind;  ///< Sent, Received: kind of message; none: any
-    std::string peer;                 ///< Sent, Received: selection of nodes at the other end; empty: any
-    std::string path;                 ///< path of the transaction; empty: any
-    std::optional<Zxid> zxid;         ///< zxid of the transaction or message; none: any
+    std::optional<MessageKind> kind;  ///< For Sent and Received: the message kind, or nullopt for any.
+    std::string peer;                 ///< For Sent and Received: the nodes at the other end, or empty for any.
+    std::string path;                 ///< The transaction's path, or empty for any.
+    std::optional<Zxid> zxid;         ///< The zxid of the transaction or message, or nullopt for any.
     VirtualTime within;
     bool operator==(const On&) const = default;
 };
 struct ExpectLeader {
-    bool none = false;   ///< `expect no leader`: no node serves as leader
-    std::string except;  ///< `not A`: selection of nodes that must not be the leader; empty: none
+    bool none = false;   ///< `expect no leader`: no node is serving as leader.
+    std::string except;  ///< `not A`: the nodes that must not be the leader. May be empty.
     VirtualTime within;
-    std::string as;  ///< name to bind to the leader; empty: none
+    std::string as;  ///< The name to bind to the leader. May be empty.
     bool operator==(const ExpectLeader&) const = default;
 };
-/// Waits until a transaction about the path (tree::affectsPath()) has been committed.
+/// Waits until a transaction that affects the path (see tree::affectsPath()) has been committed.
 struct ExpectCommitted {
     std::string path;
     VirtualTime within;
     bool operator==(const ExpectCommitted&) const = default;
 };
-/// Waits until the client has an answer that no step has examined yet, and checks the oldest of these answers.
+/// Waits for the client's oldest unexamined response and checks it.
 struct ExpectResponse {
     std::string client;
-    std::string result;               ///< "ok", the name of an error such as "NoNode", or "lost" (outcome unknown)
-    std::optional<std::string> data;  ///< expected result of a get; none: any
-    std::string path;                 ///< expected path of a created znode; empty: any
+    std::string result;               ///< "ok", "ConnectionLoss", "refused" or an error name such as "NoNode".
+    std::optional<std::string> data;  ///< The expected data of a get, or nullopt for any.
+    std::string path;                 ///< The expected path of a created znode, or empty for any.
     VirtualTime within;
     bool operator==(const ExpectResponse&) const = default;
 };
-/// Waits until every request of the client is answered. Each answer that no step has examined yet must be `answer`.
+/// Waits until all of the client's requests have completed. Every unexamined response must match `result`.
 struct ExpectResponses {
     std::string client;
     std::string result;
     VirtualTime within;
     bool operator==(const ExpectResponses&) const = default;
 };
-/// Waits until each of these nodes has the role. With a role other than Looking and Down it must also serve.
+/// Waits until each of these nodes has the role. For roles other than Looking and Down, it must also be serving.
 struct ExpectRole {
     std::string node;
     trace::Role role = trace::Role::Following;
     VirtualTime within;
     bool operator==(const ExpectRole&) const = default;
 };
-/// `expect present path=/x data=v on A`, `expect discarded path=/x on A`: waits until the tree that node A serves has
-/// this znode, or lacks it.
+/// `expect present path=/x data=v on A` and `expect absent path=/x on A` wait until node A is serving a tree with or
+/// without this znode.
 struct ExpectZnode {
     bool present = true;
     std::string path;
@@ -145,66 +145,65 @@ struct ExpectZnode {
     VirtualTime within;
     bool operator==(const ExpectZnode&) const = default;
 };
-/// Waits until a leader has chosen this mode to synchronize the node. Only the last choice since the node last died
-/// counts.
+/// Waits until a leader syncs the node in this mode. Only the latest sync since the node's last crash counts.
 struct ExpectSync {
     std::string node;
     trace::SyncMode mode = trace::SyncMode::Diff;
     VirtualTime within;
     bool operator==(const ExpectSync&) const = default;
 };
-/// Waits until exactly this number of watch events about the path have been sent since the start.
+/// Waits until exactly this many watch events for the path have been sent since the start of the run.
 struct ExpectFired {
     std::string path;
     int times = 1;
     VirtualTime within;
     bool operator==(const ExpectFired&) const = default;
 };
-/// Waits until there is a leader, every living node serves, and the trees of these nodes are equal.
+/// Waits until there is a leader and all running nodes are serving identical trees.
 struct ExpectConverged {
     VirtualTime within;
     bool operator==(const ExpectConverged&) const = default;
 };
-/// Waits until a leader of this epoch serves.
+/// Waits until the leader of this epoch is serving.
 struct ExpectEpoch {
     std::uint32_t epoch = 0;
     VirtualTime within;
     bool operator==(const ExpectEpoch&) const = default;
 };
-/// `expect chosen VALUE`: waits until a quorum of Paxos has accepted the value. `expect nothing chosen`: fails if a
-/// value is chosen.
+/// `expect chosen VALUE` waits until a quorum of acceptors has accepted the value. `expect nothing chosen` fails if any
+/// value has been chosen.
 struct ExpectChosen {
-    std::string value;  ///< empty: nothing is chosen
+    std::string value;  ///< Empty for `expect nothing chosen`.
     VirtualTime within;
     bool operator==(const ExpectChosen&) const = default;
 };
-/// Waits until each of these nodes knows that the value is chosen.
+/// Waits until each of these nodes has learned the value.
 struct ExpectLearned {
     std::string value;
     std::string node;
     VirtualTime within;
     bool operator==(const ExpectLearned&) const = default;
 };
-/// Waits until the proposers have begun at least so many ballots.
+/// Waits until the proposers have started at least this many ballots.
 struct ExpectBallots {
     std::uint64_t min = 1;
     VirtualTime within;
     bool operator==(const ExpectBallots&) const = default;
 };
-/// Waits until the check has found a violation. A scenario outside the fault model shows it on purpose, so no violation
-/// of this check makes the run fail.
+/// Waits until the check reports a violation. Scenarios outside the fault model use this to demonstrate a violation on
+/// purpose, so violations of this check do not fail the run.
 struct ExpectViolation {
     std::string check;
     VirtualTime within;
     bool operator==(const ExpectViolation&) const = default;
 };
-/// Fails if one of the checks has found a violation that no ExpectViolation announced.
+/// Fails if any of the checks has reported a violation that no ExpectViolation step expected.
 struct Verify {
-    std::vector<std::string> checks;  ///< ids such as Z-01; empty: all checks
+    std::vector<std::string> checks;  ///< Check IDs such as Z-01, or empty for all checks.
     bool operator==(const Verify&) const = default;
 };
 
-/// `wait client NAME`: waits until a client with this name, such as a program outside, has connected.
+/// `wait client NAME` waits until a client with this name, typically an external one, has connected.
 struct WaitClient {
     std::string client;
     VirtualTime within;
@@ -221,14 +220,15 @@ bool isOneOf(const Action& action) {
 }
 
 struct Step {
-    int line = 0;   ///< line in the file, from 1; 0: the step comes from a program
+    int line = 0;   ///< The 1-based line number, or 0 for a generated step.
     int depth = 0;  ///< number of `on` and `branch` blocks around the step
     Action action;
-    std::size_t branch = 0;  ///< 0: the step belongs to every branch; otherwise only to branches[branch - 1]
-    /// Compares everything but `line`, the place in the file.
+    /// 0 if the step belongs to every branch. Otherwise it belongs only to branches[branch - 1].
+    std::size_t branch = 0;
+    /// Compares everything except `line`.
     bool operator==(const Step& other) const;
 };
-/// The steps of a scenario. Copies share them, because a saved run has as many steps as its clients had requests.
+/// The steps of a scenario. They are copy-on-write, because a saved run has a step for every client request.
 class Steps {
 public:
     Steps() = default;
@@ -244,7 +244,7 @@ public:
     void push_back(Step step);
     /// Appends a top-level step that has no line in a file.
     void add(Action action);
-    /// The steps, to be changed; copies made before keep what they have.
+    /// Returns the steps for modification, detaching them from any copies.
     std::vector<Step>& detach();
     bool operator==(const Steps& other) const;
 
@@ -253,43 +253,43 @@ private:
     std::shared_ptr<std::vector<Step>> m_steps;
 };
 
-/// `param NAME=VALUE`: $NAME stands for VALUE in all later lines.
+/// `param NAME=VALUE` replaces $NAME with VALUE in all later lines.
 struct Parameter {
     std::string name;
     std::string value;
     bool operator==(const Parameter&) const = default;
 };
-/// Parameter values by name; they replace the values in the file.
+/// Parameter overrides, keyed by name.
 using Settings = std::map<std::string, std::string, std::less<>>;
 
 struct Scenario {
     std::string file;  ///< name of the file, for error messages; may be empty
     BilingualText name;
     BilingualText question;             ///< question that the run answers; may be empty
-    std::vector<Parameter> parameters;  ///< parameters with the values in use
+    std::vector<Parameter> parameters;  ///< With overrides applied.
     sim::SimulatorConfig config;
-    std::vector<BilingualText> branches;  ///< names of the branches; no two have the same first text
+    std::vector<BilingualText> branches;  ///< The branch names. The English names are unique.
     Steps steps;
 };
 
-/// Maximum size of a scenario in bytes, for those that write one and those that read it. A saved run contains
-/// everything that outside clients sent: a day with 15 writes a second fits.
+/// The maximum size of a scenario file, for both reading and writing. A saved run contains everything that external
+/// clients sent. The limit allows a day at 15 writes per second.
 inline constexpr std::size_t MaxScenarioBytes = std::size_t{1} << 28U;
 
-/// Errors: the place is "file:line:column", with the name `file`, or `file` alone if no line is at fault; the text says
-/// what was expected there. `anyProtocol`: takes the words of every protocol (command/protocol_words.h), since the text
-/// is for several ensembles.
+/// Parses a scenario. Errors say what was expected and are located as "file:line:column", or as "file" if no single
+/// line is responsible. `anyProtocol` accepts the keywords of every protocol (command/protocol_words.h), for text that
+/// is shared by several ensembles.
 Result<Scenario> parse(std::string_view text, const std::string& file, const Settings& settings = {},
                        bool anyProtocol = false);
-/// parse() in portions, for a caller that shows its progress or may give up.
+/// An incremental version of parse(), for callers that show progress or may cancel.
 class IncrementalParser {
 public:
     /// Requires: `text` outlives this object.
     IncrementalParser(std::string_view text, std::string file, Settings settings = {}, bool anyProtocol = false);
     ~IncrementalParser();
-    /// Reads lines of about `bytes` together. Returns whether there is more to read.
+    /// Parses about `bytes` of input, in whole lines. Returns true if more input remains.
     bool parseMore(std::size_t bytes);
-    /// The scenario, or the first error. To be called once, when there is no more to read.
+    /// Returns the scenario or the first error. Call this once, after all input has been parsed.
     Result<Scenario> finish();
 
 private:
@@ -298,16 +298,16 @@ private:
 };
 
 std::string format(const Scenario& scenario);
-/// The text of one step; that of a lesson has several lines.
+/// Formats one step. A lesson step can span several lines.
 std::string format(const Action& action);
-/// The pages of a lesson; empty: the scenario is none.
+/// Returns the pages of a lesson, or an empty list if the scenario is not a lesson.
 std::vector<LessonPage> lessonPages(const Scenario& scenario);
-/// The first mistake in how the questions, tasks and explanations of a lesson stand; nullopt: there is none.
-/// Its place is "line:column".
+/// Returns the first error in the structure of a lesson's questions, tasks and explanations, located as "line:column",
+/// or nullopt if there is none.
 std::optional<Error> validateLesson(const Scenario& scenario);
-/// TEXT of the grammar: the words in quotes, with their translation if there is one.
+/// Formats a TEXT token of the grammar: a quoted string and its optional translation.
 std::string quoted(const BilingualText& bilingual);
-/// One scenario for each branch, to run from the start; the scenario itself if it has no branches.
+/// Returns one complete scenario per branch, or the scenario itself if it has no branches.
 std::vector<Scenario> expandBranches(const Scenario& scenario);
 
 }  // namespace qs::scenario

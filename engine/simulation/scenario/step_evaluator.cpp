@@ -17,7 +17,7 @@ std::string resultName(const client::NamedResponse& a) {
     return a.error == tree::ErrorCode::Ok ? "ok" : tree::toString(a.error);
 }
 
-/// A step that does not wait for what the ensemble does.
+/// A step that does not wait for a condition in the ensemble.
 template <class S>
 concept ActionStep =
     std::same_as<S, Delay> || std::same_as<S, Do> || std::same_as<S, HandleEvents> || std::same_as<S, By> ||
@@ -51,7 +51,7 @@ std::uint64_t StepEvaluator::violations(const std::vector<trace::CheckerStatus>&
     return out;
 }
 
-/// One look at a step.
+/// One evaluation of a step.
 class StepEvaluator::Evaluation {
 public:
     Evaluation(StepEvaluator& evaluator, const EnsembleProbe& probe, const std::vector<trace::CheckerStatus>& checks)
@@ -63,7 +63,7 @@ public:
         return true;
     }
 
-    /// Whether the transaction is about the path; an empty path stands for any.
+    /// Returns true if the transaction affects the path. An empty path matches any transaction.
     bool affectsPath(const std::string& path, trace::TxnRef ref) const {
         const tree::TxnPtr& txn = m_probe.tables().txn(ref);
         return path.empty() || (txn && tree::affectsPath(txn->body, path));
@@ -99,7 +99,7 @@ public:
         return false;
     }
 
-    /// The part of matches() for steps that wait for an event of a message or of a node itself.
+    /// The part of matches() that handles message and node events.
     bool matchesOther(const On& s, const trace::Record& r, const std::vector<NodeId>& nodes) const {
         if (std::find(nodes.begin(), nodes.end(), r.node) == nodes.end()) return false;
         const auto isPeer = [&](NodeId node) {
@@ -132,8 +132,8 @@ public:
         return node + " is only an acceptor and does not learn the chosen value";
     }
 
-    /// The reason for which none of the step's nodes can ever do what it waits for, as their roles in Paxos do not;
-    /// empty: one can.
+    /// Returns an error message if the Paxos roles of the step's nodes rule out the event, or an empty string
+    /// otherwise.
     std::string roleMismatch(const On& s) const {
         using enum On::What;
         const bool learns = s.what == Learned;
@@ -150,7 +150,7 @@ public:
         if (std::string why = roleMismatch(s); !why.empty()) return failed(std::move(why));
         if (std::ranges::none_of(m_evaluator.m_latestRecords, [&](const auto& r) { return matches(s, r); }))
             return false;
-        m_evaluator.m_latestRecords.clear();  // one event completes only one `on` step
+        m_evaluator.m_latestRecords.clear();  // An event completes at most one `on` step.
         return true;
     }
 
@@ -206,7 +206,7 @@ public:
 
     Result<bool> operator()(const ExpectZnode& s) {
         return holdsForAll(s.node, [&](NodeId n) {
-            const tree::Tree* tree = m_probe.treeOf(n);  // null on a node of Paxos
+            const tree::Tree* tree = m_probe.treeOf(n);  // Null for a Paxos node.
             if (!tree || !m_probe.serving(n)) return false;
             const tree::Znode* znode = tree->find(s.path);
             if (!s.present) return znode == nullptr;
@@ -262,7 +262,7 @@ public:
 
 private:
     static Error failed(std::string text) { return {{}, std::move(text)}; }
-    /// The nodes that a selection means at this moment; with `any`, all nodes of the set.
+    /// Resolves a selection against the current state. For `any`, returns all candidates.
     std::vector<NodeId> nodesOf(const std::string& selector) const { return m_evaluator.nodesOf(selector, m_probe); }
     /// Returns false if the selection is empty.
     template <class Predicate>

@@ -1,5 +1,5 @@
-// Decides whether a step that waits is done: an `on`, an `expect`, a `verify` or a `wait client`. It sees the trace and
-// the answers to clients, and asks the ensemble through a Witness.
+// Decides whether a waiting step (`on`, `expect`, `verify` or `wait client`) is complete. It observes the trace and the
+// client responses, and queries the ensemble through an EnsembleProbe.
 #pragma once
 
 #include <optional>
@@ -15,24 +15,24 @@ namespace qs::scenario {
 
 class StepEvaluator {
 public:
-    /// Takes the records of the last event or command. An `on` looks for its event among them.
+    /// Processes the records of the last event or command. An `on` step looks for its event among them.
     void observe(const std::vector<trace::Record>& records, const trace::Tables& tables);
     void onClientKilled(const std::string& client) { m_observed.onClientKilled(client); }
     const RunObserver& observed() const { return m_observed; }
     void observe(std::vector<client::NamedResponse> responses) { m_observed.observe(std::move(responses)); }
-    /// The scenario has told this client to ask something.
+    /// Records that the scenario sent a request from this client.
     void onRequestSent(const std::string& client) { m_observed.onRequestSent(client); }
-    /// The last request of this client is the pupil's own, and no step examines its answer.
+    /// Marks this client's last request as the student's, so that no step examines its response.
     void ignoreLastRequest(const std::string& client) { m_observed.ignoreLastRequest(client); }
-    /// To be called before each event and each command. A leader that dies was the leader before. `on`: the first `on`
-    /// step that can be completed by what comes; null: there is none.
+    /// Call this before each event and command, so that selectors such as `leader` resolve to the state before it. `on`
+    /// is the first `on` step that the event could complete, or null if there is none.
     void resolveNodesBefore(const On* on, const EnsembleProbe& probe);
 
-    /// Whether the step is done. Errors: it has failed. Requires: decides(action).
+    /// Returns whether the step is complete, or an error if it failed. Requires canEvaluate(action).
     Result<bool> isDone(const Action& action, const EnsembleProbe& probe,
                         const std::vector<trace::CheckerStatus>& checks);
     static bool canEvaluate(const Action& action);
-    /// Text for a step whose time limit is over: what it waited for, and the state of all nodes.
+    /// Describes a step that timed out: what it was waiting for, and the state of all nodes.
     std::string timeoutMessage(const Action& action, const EnsembleProbe& probe) const;
 
     /// Nodes that the scenario has bound to names.
@@ -46,12 +46,12 @@ private:
 
     RunObserver m_observed;
     command::Bindings m_names;
-    std::vector<trace::Record> m_latestRecords;     ///< records of the last event or command, for On steps
-    std::vector<NodeId> m_nodesBefore;              ///< nodes that the next On step meant before that event or command
-    std::set<std::string, std::less<>> m_expected;  ///< checks with a violation that the scenario expected
+    std::vector<trace::Record> m_latestRecords;  ///< records of the last event or command, for On steps
+    std::vector<NodeId> m_nodesBefore;  ///< The nodes that the next On step selected before that event or command.
+    std::set<std::string, std::less<>> m_expected;  ///< Checks whose violation the scenario expected.
 };
 
-/// Time limit of a step that waits: zero for one that does not, never() for one without a limit.
+/// Returns a step's timeout: zero if it does not wait, or never() if it waits indefinitely.
 VirtualTime timeoutOf(const Action& action);
 
 }  // namespace qs::scenario

@@ -18,14 +18,14 @@ command::Selection resolve(const command::Selection& nodes, const sim::Simulator
     return out;
 }
 
-/// Whether `is` holds for each node of the selection, or for one if any of them will do.
+/// Returns true if the predicate holds for every selected node, or for at least one if the selection is `any`.
 template <class Predicate>
 bool holdsForSelection(const command::Selection& nodes, const sim::Simulator& simulator, Predicate predicate) {
     const std::vector<NodeId> found = simulator.nodes(nodes);
     return nodes.any ? std::ranges::any_of(found, predicate) : std::ranges::all_of(found, predicate);
 }
 
-/// Whether all links of the command, or none of them, are cut.
+/// Returns true if every link in the command is cut (if `cut` is set) or intact (otherwise).
 template <class Links>
 bool areCut(const Links& links, const sim::Simulator& simulator, bool cut) {
     return holdsForSelection(links.from, simulator, [&](NodeId a) {
@@ -41,7 +41,7 @@ bool isWrite(command::ClientVerb verb) {
     return verb == ClientVerb::Create || verb == ClientVerb::Set || verb == ClientVerb::Multi;
 }
 
-/// Whether the ensemble is as the command leaves it; nullopt: no state tells.
+/// Returns whether the command's effect is in place, or nullopt if that cannot be determined from the ensemble's state.
 std::optional<bool> isInEffect(const command::Command& wanted, const sim::Simulator& simulator) {
     if (const auto* c = std::get_if<command::Kill>(&wanted))
         return holdsForSelection(c->nodes, simulator, [&](NodeId n) { return !simulator.alive(n); });
@@ -56,7 +56,7 @@ std::optional<bool> isInEffect(const command::Command& wanted, const sim::Simula
     return std::nullopt;
 }
 
-/// The command without those of its nodes for which it is done.
+/// Returns the command without the nodes for which it is already in effect.
 command::Command remainingPart(command::Command wanted, const sim::Simulator& simulator) {
     std::visit(
         [&](auto& c) {
@@ -72,7 +72,7 @@ command::Command remainingPart(command::Command wanted, const sim::Simulator& si
     return wanted;
 }
 
-/// A change that a fault makes: the index of its command, and a node, or a link from one node to another.
+/// One effect of a fault: the command's variant index, and a node or a directed link.
 using Change = std::tuple<std::size_t, NodeId, NodeId>;
 
 std::set<Change> changesOf(const command::Command& command) {

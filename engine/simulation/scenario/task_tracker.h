@@ -1,5 +1,5 @@
-// Notices when the task of a lesson is done, however the pupil does it. A fault counts when the ensemble is as the
-// commands of the task would leave it. A request counts whatever its client is called, and whatever value it writes.
+// Detects when a lesson task is complete, however the student does it. A fault counts once the ensemble is in the state
+// that the task's commands would produce. A request counts regardless of the client's name or the value written.
 #pragma once
 
 #include <map>
@@ -11,31 +11,30 @@
 
 namespace qs::scenario {
 
-/// The command with the nodes that it means at this moment, by their numbers, and the holder of the lock by its name.
+/// Resolves the command's node selectors to node IDs, and the lock holder to a client name, using the current state.
 command::Command resolveSelectors(command::Command command, const sim::Simulator& simulator);
-/// Whether the command crashes, freezes or cuts off nodes, or ends that.
+/// Returns true if the command crashes, freezes or isolates nodes, or undoes such a fault.
 bool isFault(const command::Command& command);
-/// Whether the command is such a fault and no part of the task. Both are as resolveSelectors() returns them.
+/// Returns true if the command is such a fault and is not part of the task. All commands must already be resolved.
 bool isUnrelatedFault(const command::Command& executed, const std::vector<command::Command>& task);
 
 class TaskTracker {
 public:
-    /// Forgets all commands given so far. To be called when a page of a lesson begins.
+    /// Forgets all commands so far. Call this at the start of each lesson page.
     void clear() { m_executed.clear(); }
-    /// To be called for each command that the Lab has carried out, as resolveSelectors() returned it before.
+    /// Records a command that the simulator executed. It must have been resolved before execution.
     void add(const command::Command& executed);
-    /// The commands of a task that are still to be done; empty: it is done. `task`: all, as resolveSelectors() returns
-    /// them.
+    /// Returns the commands of `task` that remain to be done. The commands must already be resolved.
     std::vector<command::Command> remaining(const std::vector<command::Command>& task,
                                             const sim::Simulator& simulator) const;
 
 private:
-    using Servers = std::map<std::string, command::Selection>;  ///< the servers that a client tries, by its name
+    using Servers = std::map<std::string, command::Selection>;  ///< The servers that each client connects to.
 
     bool wasExecuted(const command::Command& wanted, const Servers& servers) const;
 
     Servers m_servers;
-    std::vector<command::Command> m_executed;  ///< with nodes by number
+    std::vector<command::Command> m_executed;  ///< With selectors resolved.
 };
 
 }  // namespace qs::scenario

@@ -1,5 +1,5 @@
-// The transcript of a scenario: one line for each `say` step, failed step, violation and notable trace record. Within
-// one step it shows only the first records of each kind and counts the others, so that a thousand writes stay readable.
+// The transcript of a scenario, with one line per `say` step, failure, violation and notable trace record. Each step
+// shows only the first few records of each kind and counts the rest, so that a thousand writes stay readable.
 #pragma once
 
 #include <map>
@@ -14,7 +14,7 @@ public:
     void add(const trace::Batch& batch, const trace::Tables& tables);
     /// Adds a line of the scenario itself: the text of a `say` step, or a failure.
     void line(VirtualTime at, const std::string& text);
-    /// Ends a step: writes how many records were left out, and starts to count again.
+    /// Ends a step. Writes the number of omitted records and resets the counts.
     void stepDone();
     const std::string& text() const { return m_text; }
 

@@ -1,5 +1,5 @@
 // The connections between clients and nodes, and the faults on them. Built-in clients are part of the simulation
-// (sim_clients.h). External clients exchange bytes with the caller of the Lab and are named after their sessions.
+// (sim_clients.h). External clients exchange bytes with the simulator's caller and are named after their sessions.
 #pragma once
 
 #include <list>

@@ -57,7 +57,7 @@ const T& anyOf(const std::vector<T>& all, Rng& rng) {
 
 }  // namespace
 
-// --- Start and end of a process ------------------------------------------------------------------------------------
+// --- Process lifecycle ---------------------------------------------------------------------------------------------
 
 std::optional<Durable> Disk::start(NodeId node, const tree::Tree& fresh, Journal& journal) {
     m_failure = {};
@@ -97,7 +97,7 @@ void Disk::losePower(Rng& rng) {
     m_skippedFsync = false;
 }
 
-// --- Work ----------------------------------------------------------------------------------------------------------
+// --- File operations -----------------------------------------------------------------------------------------------
 
 bool Disk::busyWithMoreThanSessions() const {
     return m_syncing && !m_storage->isWritingOnlySessions();
@@ -123,8 +123,8 @@ Disk::Work Disk::advance(const Journal& journal) {
     }
 }
 
-/// If the next operation is an append, writes the first half of its bytes and leaves the second half to it, since
-/// write(2) may take fewer bytes than it was given. Returns false if the process must end.
+/// Simulates a short write(2). If the next operation is an append, writes the first half of its bytes and leaves the
+/// rest queued. Returns false if the process must exit.
 bool Disk::writeHalf() {
     auto* append = std::get_if<storage::Append>(&m_steps.front().op);
     if (!append || append->bytes.size() < 2) return true;
@@ -179,7 +179,7 @@ bool Disk::performOp(const storage::FileOp& op) {
         return m_scheduledCrash->power ? fail(makeText<Phrase::PowerLostDuringIo>(), true)
                                        : fail(makeText<Phrase::CrashedDuringIo>());
     if (m_faults.has(trace::DiskState::Full) && needsSpace(op)) {
-        // A full disk still takes a part of the bytes before it reports the error.
+        // A full disk still accepts some of the bytes before it reports the error.
         if (const auto* append = std::get_if<storage::Append>(&op))
             m_files.execute(storage::Append{append->name, append->bytes.substr(0, append->bytes.size() / 2)});
         return failWithDiskError(makeText<Phrase::DiskFull>());
@@ -201,7 +201,7 @@ void Disk::change(trace::DiskChanged what) {
     if (!m_faults.any()) m_scheduledCrash.reset();
 }
 
-// --- Damage to the files of a dead process --------------------------------------------------------------------------
+// --- Offline corruption ---------------------------------------------------------------------------------------------
 
 Text Disk::damageProblem(const command::DiskFault& damage) const {
     const storage::Files files = m_files.read();
@@ -257,7 +257,7 @@ Text Disk::flipBit(std::optional<Zxid> zxid, Rng& rng) {
     return makeText<Phrase::DiskBitFlipped>(location.name, at);
 }
 
-/// Clears the end mark of the last record, as if a crash had cut off its write.
+/// Clears the end marker of the last record, as if a crash had interrupted the write.
 Text Disk::tearLastRecord() {
     const storage::Files files = m_files.read();
     const RecordLocation location = records(files).back().second;
@@ -267,8 +267,8 @@ Text Disk::tearLastRecord() {
     return makeText<Phrase::DiskRecordTruncated>(location.name);
 }
 
-/// Overwrites one sector of a file with noise or, if `misdirected`, with another sector of the same file. If the draw
-/// gives the same sector twice, noise replaces it.
+/// Overwrites one sector of a file with random bytes or, if `misdirected`, with another sector of the same file. Falls
+/// back to random bytes if the same sector is picked twice.
 Text Disk::corruptSector(bool misdirected, Rng& rng) {
     const storage::Files files = m_files.read();
     const std::string name = anyOf(namesOf(files, false), rng);

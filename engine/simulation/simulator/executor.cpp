@@ -95,7 +95,7 @@ public:
         const ClientLink* link = m_sim.clientNetwork.find(connection);
         return link && link->isOpenExternally();
     }
-    /// A program that connects may inherit the name of its earlier session or connection.
+    /// A connecting client may inherit the name of its earlier session or connection.
     bool isNameTaken(const std::string& name, trace::CommandSource source) const override {
         const bool mayInherit = source == trace::CommandSource::ExternalClient;
         return m_sim.clients.find(name) || (!mayInherit && m_sim.clientNetwork.isExternal(name));

@@ -1,5 +1,5 @@
-// Latency distributions as tables of quantiles. The simulator uses no floating point, so that every computer draws the
-// same latencies. Entry i is the quantile at (i + 1/2) / 64, in 1024ths of the table's mean.
+// Latency distributions as quantile tables. The simulator avoids floating point so that every machine draws the same
+// latencies. Entry i is the quantile at (i + 1/2) / 64, in units of 1/1024 of the table's mean.
 #pragma once
 
 #include <array>
@@ -16,8 +16,8 @@ inline constexpr std::array<std::int64_t, 64> Exponential{
     730,  763,  797,  833,  870,  908,  947,  989,  1032, 1076, 1123, 1172, 1224, 1278, 1335, 1396,
     1460, 1529, 1602, 1681, 1767, 1861, 1964, 2079, 2207, 2355, 2527, 2733, 2992, 3338, 3864, 4995,
 };
-/// Pareto distribution with shape 3/2: quantile function (1 - u)^(-2/3). Its variance is infinite; the last entry cuts
-/// its tail.
+/// Pareto distribution with shape 3/2: quantile function (1 - u)^(-2/3). Its variance is infinite, and the last entry
+/// truncates the tail.
 inline constexpr std::array<std::int64_t, 64> Pareto{
     390, 394,  398,  403,  407,  412,  416,  421,  426,  432,  437,  443,  448,  454,  460,  467,
     473, 480,  487,  494,  502,  509,  518,  526,  535,  544,  554,  564,  574,  585,  597,  609,
@@ -25,7 +25,7 @@ inline constexpr std::array<std::int64_t, 64> Pareto{
     998, 1043, 1094, 1152, 1218, 1294, 1383, 1490, 1619, 1781, 1991, 2276, 2692, 3368, 4735, 9849,
 };
 
-/// The latency that the table entry `quantile` stands for if the distribution has this mean.
+/// Scales a table entry to a distribution with the given mean.
 constexpr VirtualTime scaled(VirtualTime mean, std::int64_t quantile) {
     return VirtualTime{mean.us / 1024 * quantile + mean.us % 1024 * quantile / 1024};
 }

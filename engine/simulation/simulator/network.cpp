@@ -9,7 +9,7 @@ namespace qs::sim {
 
 namespace {
 
-/// Whether the flight carries a transaction that changes a znode which the pattern names.
+/// Returns true if the payload carries a transaction that changes a znode matching the pattern.
 bool carriesTxnAbout(const Payload& payload, std::string_view pattern) {
     const auto* message = std::get_if<Message>(&payload);
     return message && message->txn && tree::affectsPath(message->txn->body, pattern);
@@ -28,7 +28,7 @@ bool matches(const MessagePattern& p, const InFlightMessage& f) {
            (p.sent == 0 || p.sent == f.sent);
 }
 
-/// A message that nothing holds is delivered only if the pattern names it.
+/// A message that is not held is delivered only if the pattern names it explicitly.
 bool mayDeliver(const MessagePattern& messages, const InFlightMessage& flight) {
     return (flight.held || messages.sent != 0) && matches(messages, flight);
 }
@@ -40,8 +40,8 @@ VirtualTime Network::drawLatency() {
     return VirtualTime{m_latency.us * percent / 100};
 }
 
-/// Draws the flight's time of arrival. It is never before that of an earlier flight on the same lane: one direction of
-/// a quorum connection, or of the election channel between two nodes. A datagram is a lane of its own.
+/// Draws an arrival time that is not before that of any earlier message in the same lane. A lane is one direction of a
+/// quorum connection or election channel. Each datagram has its own lane.
 VirtualTime Network::arrivalOf(const InFlightMessage& flight) {
     VirtualTime alone;
     VirtualTime& last = flight.datagram != 0 ? alone : m_lastArrival[laneOf(flight)];
@@ -52,7 +52,7 @@ VirtualTime Network::arrivalOf(const InFlightMessage& flight) {
     return last;
 }
 
-/// Updates traffic() after a change of the flight's state.
+/// Updates traffic() after the message's state has changed.
 void Network::count(InFlightMessage& flight) {
     const bool idle = flight.sent == 0 || flight.held || flight.arrived || flight.isRetransmission;
     count(flight, !idle && !flight.routine);
@@ -65,7 +65,7 @@ void Network::count(InFlightMessage& flight, bool busy) {
     flight.counted = busy;
 }
 
-/// Schedules the arrival of the flight that was added last, and returns its time; never() if the flight must wait.
+/// Schedules the arrival of the most recently added message. Returns its time, or never() if the message is held.
 VirtualTime Network::schedule(InFlightMessage& flight) {
     if (flight.channel == trace::Channel::Datagram) flight.datagram = m_lastFlight;
     flight.held = mustWait(flight);
@@ -75,8 +75,7 @@ VirtualTime Network::schedule(InFlightMessage& flight) {
     return due;
 }
 
-/// Adds a flight that is not planned yet. It stays where it is until it arrives, because a message is expensive to
-/// move.
+/// Adds a message without scheduling it. It stays in place until it arrives, because messages are expensive to move.
 InFlightMessage& Network::add(InFlightMessage&& flight) {
     return m_flights.emplace_hint(m_flights.end(), ++m_lastFlight, std::move(flight))->second;
 }
@@ -102,8 +101,7 @@ void Network::send(NodeId from, Send&& send, std::uint32_t receiverIncarnation) 
     dispatch(flight);
 }
 
-/// Plans the arrival of a message that was added last, and writes the message to the trace. Returns the seq of its
-/// MessageSent record.
+/// Schedules and traces the most recently added message. Returns the seq of its MessageSent record.
 std::uint64_t Network::dispatch(InFlightMessage& flight) {
     const VirtualTime due = schedule(flight);
     auto& message = std::get<Message>(flight.payload);
@@ -168,7 +166,7 @@ void Network::forget(std::uint32_t connection) {
     });
 }
 
-/// Whether a new flight must wait: a cut or a hold applies to it, or an earlier flight on its lane is held.
+/// Returns true if a cut or hold applies to a new message, or an earlier message in its lane is held.
 bool Network::mustWait(const InFlightMessage& flight) const {
     if (isCut(flight.from, flight.to)) return true;
     if (m_holds.empty()) return false;
@@ -179,8 +177,8 @@ bool Network::mustWait(const InFlightMessage& flight) const {
                        [&](const auto& f) { return f.second.held && laneOf(f.second) == lane; });
 }
 
-/// Decides anew which flights from `from` to `to` are held, in order of sending. Must be called after a change of the
-/// cuts or holds of this direction, and after a message was delivered or dropped.
+/// Recomputes which messages from `from` to `to` are held, in send order. Call this after the direction's cuts or holds
+/// change, and after a message is delivered or dropped.
 void Network::updateHolds(NodeId from, NodeId to) {
     std::set<Lane> blocked;
     for (auto& [id, flight] : m_flights) {
@@ -241,7 +239,7 @@ int Network::deliver(const MessagePattern& messages) {
         if (flight.from != messages.from || flight.to != messages.to || flight.arrived) continue;
         const bool head = seen.insert(laneOf(flight)).second;
         if (!head || !mayDeliver(messages, flight)) continue;
-        if (!flight.held) ++flight.attempt;  // the planned arrival no longer counts
+        if (!flight.held) ++flight.attempt;  // Cancel the scheduled arrival.
         flight.held = false;
         flight.forced = true;
         count(flight);
@@ -334,7 +332,7 @@ void Network::delay(NodeId from, NodeId to, ExtraLatency added) {
     if (isShorter) reschedule(from, to);
 }
 
-/// Draws a new time of arrival for each flight from `from` to `to` that is not held. The earlier times do not count.
+/// Draws a new arrival time for each message from `from` to `to` that is not held.
 void Network::reschedule(NodeId from, NodeId to) {
     for (auto& [lane, last] : m_lastArrival) {
         if (std::get<0>(lane) == from && std::get<1>(lane) == to) last = m_journal->now();

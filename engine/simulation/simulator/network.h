@@ -1,7 +1,7 @@
-// The simulated network between replicas. Connections and votes are FIFO channels with latency; datagrams overtake each
-// other. A connection breaks as a whole, as in TCP; a held message also holds those behind it in its connection. A cut
-// holds the bytes of one direction silently; after the heal they arrive, unless an end has closed. A new vote replaces
-// the held votes of the same sender to the same receiver, as in ZooKeeper's election queues.
+// The simulated network between replicas. Connections and votes use FIFO channels with latency, while datagrams can be
+// reordered. As in TCP, a connection breaks as a whole, and a held message blocks the messages behind it. A cut
+// silently holds the traffic in one direction, which arrives after the link heals unless either end has closed. As in
+// ZooKeeper's election queues, a new vote replaces any held vote between the same sender and receiver.
 #pragma once
 
 #include <map>
@@ -17,51 +17,51 @@
 
 namespace qs::sim {
 
-/// The acceptor's positive answer to a dial, on its way back to the dialer.
+/// Notifies the dialer that its connection was accepted.
 struct Accepted {};
 struct Refused {};
-/// Tells one end of a connection that the process at the other end has closed the connection or died.
+/// Notifies one end of a connection that the other end has closed it or crashed.
 struct Fin {};
 using Payload = std::variant<Message, Accepted, Refused, Fin>;
 
-/// A message on its way from one node to another, or an Accepted, Refused or Fin.
+/// A message in flight between two nodes, or an Accepted, Refused or Fin.
 struct InFlightMessage {
     NodeId from;
     NodeId to;
-    std::uint32_t connection = 0;  ///< quorum connection; 0: another channel, or Refused
-    std::uint64_t datagram = 0;    ///< Channel::Datagram: number of the message, for its lane; 0: another channel
+    std::uint32_t connection = 0;  ///< The quorum connection, or 0 for other channels and for Refused.
+    std::uint64_t datagram = 0;    ///< A unique lane number for Channel::Datagram, otherwise 0.
     std::uint32_t receiverIncarnation = 0;
     Payload payload;
     std::uint64_t sent = 0;   ///< seq of the MessageSent record; 0 for Accepted, Refused and Fin
-    std::uint64_t cause = 0;  ///< Accepted, Refused, Fin: seq of the record that caused the flight
+    std::uint64_t cause = 0;  ///< For Accepted, Refused and Fin: the seq of the causing record.
     trace::MessageKind kind = trace::MessageKind::End;  ///< kind of the message; End for Accepted, Refused and Fin
     trace::Channel channel{};
     Zxid zxid;                      ///< zxid in the packet
-    bool held = false;              ///< a cut or a hold stops the flight, or the flight waits behind a held one
-    bool forced = false;            ///< a command delivers the flight, so holds do not stop it
-    bool arrived = false;           ///< the flight waits at a frozen or busy process
-    bool isRetransmission = false;  ///< a vote that repeats an earlier one, because a timer ran out
-    bool routine = false;           ///< a heartbeat, or a message by which the ensemble opens a session
-    bool counted = false;           ///< traffic() includes the flight
-    /// Number of planned arrivals that became invalid. A MessageArrives event with another number is stale.
+    bool held = false;              ///< Blocked by a cut, a hold or an earlier held message.
+    bool forced = false;            ///< A command delivered it, so holds do not apply.
+    bool arrived = false;           ///< Queued at a frozen or busy process.
+    bool isRetransmission = false;  ///< A vote that was resent by a timer.
+    bool routine = false;           ///< A heartbeat, or a message for session creation.
+    bool counted = false;           ///< Included in traffic().
+    /// Incremented when a scheduled arrival is canceled. An arrival event with a different value is stale.
     std::uint32_t attempt = 0;
 };
 
-/// Selects messages from one node to another. A field without a value matches every message.
+/// Selects messages from one node to another. An unset field matches every message.
 struct MessagePattern {
     NodeId from;
     NodeId to;
     std::optional<trace::MessageKind> kind;
     std::optional<Zxid> zxid;
     std::string path;
-    std::uint64_t sent = 0;  ///< seq of the MessageSent record of a single message; 0: any
+    std::uint64_t sent = 0;  ///< The seq of one message's MessageSent record, or 0 for any.
     bool operator==(const MessagePattern&) const = default;
 };
-/// Counts of messages under way between replicas, without routine ones (InFlightMessage::routine).
+/// Counts of in-flight messages between replicas, excluding routine ones.
 struct Traffic {
     int electing = 0;  ///< messages of elections, discovery and synchronization
     int writing = 0;   ///< all others
-    /// Number of times since the start that a message began to count or ceased to.
+    /// Incremented whenever a message starts or stops counting.
     std::uint64_t changes = 0;
 };
 /// Latency that a command adds to one direction.
@@ -82,33 +82,33 @@ public:
     void setCut(NodeId from, NodeId to, bool cut);
     const std::set<std::pair<NodeId, NodeId>>& cuts() const { return m_cuts; }
 
-    /// Holds matching messages, present and future. Returns false if the same hold exists already.
+    /// Holds all current and future messages that match. Returns false if the same hold already exists.
     bool hold(const MessagePattern& messages);
-    /// Ends the hold with exactly this pattern. Returns false if there is none.
+    /// Removes the hold with exactly this pattern. Returns false if there is none.
     bool release(const MessagePattern& messages);
     const std::vector<MessagePattern>& holds() const { return m_holds; }
-    /// Delivers messages now: on each connection, the first message from `messages.from` to `messages.to`, if it is
-    /// held or named by `messages.sent`, and matches. Delivers none while this direction is cut. Returns the number of
-    /// messages delivered.
+    /// Immediately delivers the first message on each connection from `messages.from` to `messages.to`, if it matches
+    /// and is either held or named by `messages.sent`. Delivers nothing while the direction is cut. Returns the number
+    /// of messages delivered.
     int deliver(const MessagePattern& messages);
     /// Whether deliver() would find a message.
     bool deliverable(const MessagePattern& messages) const;
     /// Whether drop() and duplicate() would find a message.
     bool hasMatchingMessage(const MessagePattern& messages) const;
-    /// Loses the matching messages and returns their number. The loss of a message on a quorum connection is outside
-    /// the fault model (trace::isLossy).
+    /// Drops the matching messages and returns their count. Dropping a message on a quorum connection is outside the
+    /// fault model (trace::isLossy).
     int drop(const MessagePattern& messages);
-    /// Sends each matching message a second time, behind everything sent on the same connection. Returns the number of
-    /// copies. A copy on a quorum connection is outside the fault model (trace::isLossy).
+    /// Queues a copy of each matching message at the end of its connection and returns the number of copies.
+    /// Duplicating a message on a quorum connection is outside the fault model (trace::isLossy).
     int duplicate(const MessagePattern& messages);
     /// Returns an error message if too many messages are in flight for duplicate(), or an empty text otherwise.
     Text duplicateRefusal() const;
-    /// Adds `extra` to the latency of messages sent from `from` to `to` from now on. A mean of 0 ends the delay.
+    /// Adds `extra` to the latency of messages sent from `from` to `to`. A mean of 0 removes the delay.
     void delay(NodeId from, NodeId to, ExtraLatency extra);
     const std::map<std::pair<NodeId, NodeId>, ExtraLatency>& delays() const { return m_delays; }
-    /// Delays all messages from `from` to `to`, also those under way, until `time` has passed.
+    /// Blocks all messages from `from` to `to`, including those in flight, for the duration `time`.
     void clog(NodeId from, NodeId to, VirtualTime time);
-    /// Ends the clog from `from` to `to`, if there is one. Messages under way arrive as if they were sent now.
+    /// Removes any clog from `from` to `to`. Messages in flight arrive as if they had just been sent.
     void unclog(NodeId from, NodeId to);
     /// The directions that are clogged at `now`.
     std::vector<std::pair<NodeId, NodeId>> clogs(VirtualTime now) const;
@@ -118,11 +118,11 @@ public:
     void send(NodeId from, Send&& send, std::uint32_t receiverIncarnation);
     /// Schedules an Accepted, Refused or Fin; these have no MessageSent record.
     void sendControl(InFlightMessage flight);
-    /// Receiver of a flight that is due now; no node if the flight was held, rescheduled or dropped meanwhile.
+    /// Returns the receiver of a due message, or an invalid ID if it has since been held, rescheduled or dropped.
     NodeId receiver(const MessageArrives& due) const;
-    /// Keeps a due flight at its receiver, whose process is frozen or busy. Cuts and holds no longer affect the flight.
+    /// Queues a due message at its frozen or busy receiver. Cuts and holds no longer affect it.
     void waitAtReceiver(const MessageArrives& due);
-    /// Removes and returns a flight that is due now; empty if it was held, rescheduled or dropped meanwhile.
+    /// Removes and returns a due message. The result is empty if it has since been held, rescheduled or dropped.
     using Arrived = std::map<std::uint64_t, InFlightMessage>::node_type;
     Arrived arrive(const MessageArrives& due);
     /// Discards the ordering state of a closed quorum connection.
@@ -132,16 +132,16 @@ public:
 
     /// The number of messages in the network, including held ones.
     std::size_t inFlight() const { return m_flights.size(); }
-    /// Messages under way, without held messages and repeated votes.
+    /// Returns the counts of in-flight messages, excluding held messages and resent votes.
     const Traffic& traffic() const { return m_traffic; }
-    /// `on`: the votes sent from now on only repeat earlier ones, because a timer ran out.
+    /// While `on` is set, outgoing votes are marked as retransmissions.
     void setRetransmitting(bool on) { m_retransmitting = on; }
-    /// Whether the flight is a routine message, an Accepted, a Refused or a Fin, the first on its lane, and on a link
-    /// that is not clogged at `now`.
+    /// Returns true for a routine message, Accepted, Refused or Fin that is first in its lane and whose link is not
+    /// clogged at `now`.
     bool isRoutine(const MessageArrives& due, VirtualTime now) const;
 
 private:
-    /// Sender, receiver, channel, and connection or datagram. Messages on one lane arrive in order of sending.
+    /// Sender, receiver, channel, and connection or datagram number. Each lane is FIFO.
     using Lane = std::tuple<NodeId, NodeId, trace::Channel, std::uint64_t>;
 
     static Lane laneOf(const InFlightMessage& flight) {
@@ -162,11 +162,11 @@ private:
     Journal* m_journal = nullptr;
     Scheduler* m_scheduler = nullptr;
     Rng m_rng;
-    Rng m_faultRng;  ///< draws extra latencies; separate, so that a delay does not change the latencies of other links
+    Rng m_faultRng;  ///< Separate, so that a delay on one link does not change the latencies of others.
     VirtualTime m_latency;
     std::set<std::pair<NodeId, NodeId>> m_cuts;
     std::vector<MessagePattern> m_holds;
-    /// The paths in m_holds. A release names its path by the same reference as the hold, however old that is.
+    /// The paths in m_holds. A release must use the same TextRef as its hold, however old that is.
     std::map<std::string, trace::TextRef> m_heldPaths;
     std::map<std::pair<NodeId, NodeId>, ExtraLatency> m_delays;
     std::map<std::pair<NodeId, NodeId>, VirtualTime> m_clogs;  ///< end of each clog

@@ -154,14 +154,13 @@ std::string Process::describe(const EnvironmentRequest& request, std::uint64_t d
     return replica() ? replica()->describe(request.word, environment) : std::string();
 }
 
-/// The snapshot holds only applied transactions. These are committed, so no leader will order a truncation that removes
-/// one of them.
+/// The snapshot contains only applied transactions. They are committed, so no leader will ask to truncate them.
 zab::SnapshotPtr Process::snapshotUpTo(Zxid zxid) const {
     const zab::Core& core = replica()->peer().core();
     return serving() && core.appliedZxid() <= zxid ? core.snapshotNow() : nullptr;
 }
 
-// --- Facts about the protocol --------------------------------------------------------------------------------------
+// --- Protocol properties -------------------------------------------------------------------------------------------
 
 bool opensSession(const Message& message, const trace::Interner& known) {
     const auto* peer = std::get_if<zab::PeerMessage>(&message.content);
@@ -173,7 +172,7 @@ TimeLimits timeLimitsOf(const SimulatorConfig& config) {
     TimeLimits out;
     if (config.protocol == Protocol::Paxos || config.protocol == Protocol::Eventual) {
         out.tick = config.protocol == Protocol::Paxos ? config.paxos.retry : config.eventual.antiEntropy;
-        // There and back, each within 120 % of the latency, and up to 8 syncs between.
+        // One round trip at up to 120% of the latency each way, plus up to 8 fsyncs.
         out.connectTimeout = VirtualTime{(config.latency.us * 240 + config.fsync.us * 960) / 100};
         return out;
     }
@@ -182,9 +181,9 @@ TimeLimits timeLimitsOf(const SimulatorConfig& config) {
     out.syncLimit = config.syncLimit;
     out.finalizeWait = config.finalizeWait;
     out.maxNotificationInterval = zab::Config{}.maxNotificationInterval;
-    // A dial and its answer take up to 120 % of the latency each.
+    // A connection attempt and its reply each take up to 120% of the latency.
     const VirtualTime dial = zab::Learner::RedialDelay + VirtualTime{config.latency.us * 240 / 100};
-    constexpr std::int64_t Syncs = 10;  // more than a leader and its followers need one after the other
+    constexpr std::int64_t Syncs = 10;  // More than a leader and its followers need in sequence.
     out.connectTimeout = VirtualTime{std::max(zab::Learner::MaxDials * dial.us, Syncs * config.fsync.us * 120 / 100)};
     return out;
 }

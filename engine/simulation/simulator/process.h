@@ -1,5 +1,5 @@
-// The process of one simulated node: the state machine of a protocol behind types that know none. In
-// engine/simulation/simulator only process.* and storage.* name a protocol (tests/tidy/layers.py).
+// The process of one simulated node. It wraps a protocol's state machine in protocol-independent types. Within
+// engine/simulation/simulator, only process.* and storage.* refer to specific protocols (tests/tidy/layers.py).
 #pragma once
 
 #include <variant>
@@ -15,16 +15,16 @@
 
 namespace qs::sim {
 
-/// Content: a message as its protocol has it. Durable: the state with which a process starts, as the storage of its
-/// protocol has read it (storage.h).
+/// Content is a protocol-specific message. Durable is the state that a process starts with, as recovered by its
+/// protocol's storage (storage.h).
 using Content = std::variant<zab::PeerMessage, paxos::Message, eventual::Message>;
 using Durable = std::variant<zab::DurableState, paxos::Durable, eventual::Durable>;
 
-/// A message between replicas. The network and the trace read only what it says.
+/// A message between replicas. The network and the trace never look at `content`.
 struct Message {
-    trace::MessageSent record;  ///< without receiver, connection and time of arrival, which the network adds
-    tree::TxnPtr txn;           ///< the transaction in the message; null: none
-    std::optional<Text> text;   ///< the text in the message, such as a value of Paxos
+    trace::MessageSent record;  ///< The network fills in the receiver, connection and arrival time.
+    tree::TxnPtr txn;           ///< May be null.
+    std::optional<Text> text;   ///< For example, a Paxos value.
     Content content;
 };
 using Send = machine::Send<Message>;
@@ -35,8 +35,8 @@ using paxos::Propose;
 /// The effects of one step, in order.
 class Effects {
 public:
-    /// Calls `handler` with each effect, which it may move from: Send, EnvironmentRequest, or one of
-    /// engine/protocols/common/step.h, with the protocol's own type in a Persist.
+    /// Calls `handler` with each effect, which it may move from. An effect is a Send, an EnvironmentRequest, or a type
+    /// from engine/protocols/common/step.h. A Persist carries the protocol's own operation type.
     template <class Handler>
     void forEach(const Handler& handler) {
         const auto pass = [&](auto& e) { handler(e); };
@@ -45,14 +45,14 @@ public:
             handler(packet);
         };
         for (node::Effect& effect : m_replicaEffects) {
-            std::visit(
-                overload{
-                    [&](zab::Send& e) { send(e); },
-                    [](zab::EnsembleChanged&) {},  // simulated ensembles are never reconfigured
-                    [](zab::RestartReplica&) {},   // never sent: a simulated replica starts with its whole history
-                    pass,
-                },
-                effect);
+            std::visit(overload{
+                           [&](zab::Send& e) { send(e); },
+                           [](zab::EnsembleChanged&) {},  // simulated ensembles are never reconfigured
+                           // Never sent, because a simulated replica starts with its full history.
+                           [](zab::RestartReplica&) {},
+                           pass,
+                       },
+                       effect);
         }
         for (paxos::Effect& effect : m_paxosEffects)
             std::visit(overload{[&](paxos::Send& e) { send(e); }, pass}, effect);
@@ -75,7 +75,7 @@ private:
     eventual::Effects m_storeEffects;
 };
 
-/// State of a process, as commands, expectations and the command `status` ask for it.
+/// The state of a process, as reported to commands and expectations.
 struct Status {
     trace::Role role = trace::Role::Down;
     Epoch epoch;
@@ -83,19 +83,19 @@ struct Status {
     bool serving = false;
 };
 
-/// The data that a process serves: equal for two processes exactly if the data are.
+/// A fingerprint of the data that a process serves. Equal fingerprints mean equal data.
 struct DataFingerprint {
     std::uint64_t digest = 0;
-    Zxid zxid;  ///< last transaction in the data; 0: the data have no order
+    Zxid zxid;  ///< The last applied transaction, or 0 if the protocol has no total order.
     bool operator==(const DataFingerprint&) const = default;
 };
 
 using StateMachine = std::variant<node::Replica, paxos::Node, eventual::Store>;
 
-/// The process of one node, whatever its protocol. A copy is a checkpoint.
+/// The process of one node, for any protocol. Copying it creates a checkpoint.
 class Process {
 public:
-    /// `wallClockOffset`: how far the node's wall clock is ahead of true time. `now`: by the node's own clock.
+    /// `wallClockOffset` is how far the node's wall clock is ahead of true time. `now` is by the node's own clock.
     Process(const SimulatorConfig& config, NodeId self, VirtualTime wallClockOffset, const Durable& durable,
             VirtualTime now);
 
@@ -118,19 +118,19 @@ public:
             std::get<eventual::Store>(m_machine).step(std::forward<Input>(input), now, out.m_storeEffects);
         }
     }
-    /// Sets the wall clock, see the constructor.
+    /// Sets the wall clock offset. See the constructor.
     void setClock(const SimulatorConfig& config, VirtualTime wallClockOffset);
 
     Status status() const;
-    /// The state in words, as the command `status` prints it.
+    /// Describes the process for the `status` command.
     std::string describe(bool frozen) const;
     bool serving() const { return !replica() || replica()->serving(); }
     /// Whether other nodes can open connections to this one.
     bool isListening() const { return replica() && replica()->acceptsLearners(); }
-    /// The znode tree in memory; null: the protocol has none.
+    /// Returns the in-memory znode tree, or null if the protocol has none.
     const tree::Tree* tree() const;
     DataFingerprint dataFingerprint() const;
-    /// The answer to a four-letter word. `diskBytes`: size of the node's files.
+    /// Returns the response to a four-letter word. `diskBytes` is the total size of the node's files.
     std::string describe(const EnvironmentRequest& request, std::uint64_t diskBytes) const;
     /// Returns a snapshot of the applied transactions, or null if the process is not serving or has applied a
     /// transaction after `zxid`. Requires ZAB.
@@ -144,13 +144,13 @@ private:
     bool m_isRestart;
 };
 
-/// Whether the message belongs to the opening of a session. `known`: tables that hold the transactions of the ensemble.
+/// Returns true if the message is part of creating a session. `known` must contain the ensemble's transactions.
 bool opensSession(const Message& message, const trace::Interner& known);
 /// Time limits of the protocol in an ensemble with this configuration.
 TimeLimits timeLimitsOf(const SimulatorConfig& config);
-/// Whether messages of the kind belong to an election, to discovery or to synchronization.
+/// Returns true if this message kind belongs to election, discovery or synchronization.
 bool isElectionMessage(trace::MessageKind kind);
-/// Whether the node only repeats earlier messages when this timer runs out.
+/// Returns true if this timer only retransmits earlier messages.
 bool isRetransmitTimer(TimerKind timer);
 
 }  // namespace qs::sim

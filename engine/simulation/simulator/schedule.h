@@ -1,5 +1,5 @@
-// The events planned in a simulation, ordered by virtual time. Events that are due at the same time keep the order
-// in which they were planned.
+// The scheduled events of a simulation, ordered by virtual time. Events that are due at the same time keep the order in
+// which they were scheduled.
 #pragma once
 
 #include <algorithm>
@@ -16,11 +16,11 @@
 
 namespace qs::sim {
 
-/// A message between replicas, the answer to a dial, or the end of a connection reaches its receiver.
+/// A peer message, a reply to a dial, or a connection close reaches its receiver.
 struct MessageArrives {
     std::uint64_t flight = 0;
-    std::uint32_t attempt =
-        0;  ///< InFlightMessage::attempt at the time of planning; if it has changed, the event is stale
+    /// The event is stale if InFlightMessage::attempt has changed since it was scheduled.
+    std::uint32_t attempt = 0;
 };
 struct DialArrives {
     std::uint64_t dial = 0;
@@ -34,7 +34,7 @@ struct DiskDone {
     NodeId node;
     std::uint32_t incarnation = 0;
 };
-/// A client opens a connection, sends bytes or closes the connection, and this reaches the replica.
+/// A client's connection attempt, data or close reaches the replica.
 struct ClientReachesNode {
     enum class What : std::uint8_t { Opened, Bytes, Closed };
     ConnectionId connection;
@@ -43,8 +43,7 @@ struct ClientReachesNode {
     std::uint64_t cause = 0;  ///< seq of the record that caused the event
     bool counted = false;     ///< ClientNetwork::traffic() includes the event
 };
-/// A replica accepts or refuses a connection, sends bytes or closes the connection, and this reaches the simulated
-/// client.
+/// A replica's acceptance, refusal, data or close reaches the simulated client.
 struct NodeReachesClient {
     enum class What : std::uint8_t { Opened, Refused, Bytes, Closed };
     ConnectionId connection;
@@ -59,11 +58,11 @@ struct ClientTimerDue {
     std::uint64_t cause = 0;  ///< seq of the record that led the client to arm the timer
 };
 
-/// The holder of a lock writes again, unless it holds the lock by another token by now.
+/// The lock holder's next write is due, unless its fencing token has changed.
 struct WorkDue {
     std::string client;
     Zxid token;
-    std::uint64_t cause = 0;  ///< seq of the record that led the client to plan the write
+    std::uint64_t cause = 0;  ///< The seq of the record that caused the write to be scheduled.
 };
 
 /// A slow node has finished an event and takes the next one from its backlog.
@@ -74,8 +73,8 @@ struct NodeReady {
 using ScheduledEvent = std::variant<MessageArrives, DialArrives, TimerDue, DiskDone, ClientReachesNode,
                                     NodeReachesClient, ClientTimerDue, WorkDue, NodeReady>;
 
-/// A priority queue of planned events: a binary heap of small entries that point to the events, so that sorting
-/// does not move events.
+/// A priority queue of scheduled events. The binary heap holds small entries that point to the events, so reordering
+/// does not move the events.
 class Schedule {
 public:
     void at(VirtualTime when, ScheduledEvent what) {
@@ -99,7 +98,7 @@ public:
         std::pop_heap(m_heap.begin(), m_heap.end(), Later());
         return takeLast();
     }
-    /// Removes and returns the earliest event that `wanted` accepts; none: there is no such event. Looks at all events.
+    /// Removes and returns the earliest event that satisfies `wanted`, if any. Takes linear time.
     template <class Wanted>
     std::optional<ScheduledEvent> popFirst(const Wanted& wanted) {
         auto first = m_heap.end();
@@ -115,7 +114,7 @@ public:
         VirtualTime at;
         ScheduledEvent what;
     };
-    /// Removes and returns all events that `wanted` accepts, in their order. Looks at all events.
+    /// Removes and returns all events that satisfy `wanted`, in order. Scans the whole queue.
     template <class Wanted>
     std::vector<Due> popAll(const Wanted& wanted) {
         const auto taken =

@@ -12,9 +12,9 @@ namespace qs::sim {
 
 namespace {
 
-/// On every third connection, a rude client reads responses only after this delay.
+/// On every third connection, a misbehaving client reads responses only after this delay.
 constexpr VirtualTime MisbehavingReadDelay = VirtualTime::ofMs(60);
-/// The time that a rude client waits before it dials again.
+/// The time that a misbehaving client waits before it reconnects.
 constexpr VirtualTime MisbehavingBackoff = VirtualTime::ofMs(10);
 
 }  // namespace
@@ -183,7 +183,7 @@ void SimClients::apply(const recipe::RecipeClients::Effects& effects) {
     }
 }
 
-/// A rude client sometimes resumes its session on two connections at once, to the same server or to different servers.
+/// A misbehaving client sometimes resumes its session on two connections at once, to the same or different servers.
 void SimClients::dial(SimClient& c, NodeId server) {
     const auto open = [&](NodeId node) {
         const bool readsLate = c.start.misbehaving && ++c.dials % 3 == 0;

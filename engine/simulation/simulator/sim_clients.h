@@ -18,8 +18,8 @@ struct SimClient {
     std::vector<NodeId> servers;   ///< The servers that the client dials.
     ConnectionId connection = {};  ///< The connection that is open or being opened, if any.
     std::uint64_t timerGeneration = 0;
-    std::uint32_t dials = 0;  ///< The number of connections that a rude client has opened.
-    ConnectionId twin = {};   ///< A second connection on which a rude client is about to resume its session.
+    std::uint32_t dials = 0;  ///< The number of connections that a misbehaving client has opened.
+    ConnectionId twin = {};   ///< A second connection on which a misbehaving client is about to resume its session.
     trace::ClientProcessState state = trace::ClientProcessState::Running;
     std::uint64_t requests = 0;  ///< The number of requests that commands have submitted.
     std::uint64_t closing = 0;   ///< The number of the close request, or 0 if there is none or it was withdrawn.

@@ -101,7 +101,7 @@ void Simulator::runUntil(VirtualTime until) {
     m_simulation->journal.setTime(until);
 }
 
-// --- Questions -----------------------------------------------------------------------------------------------------
+// --- Queries -------------------------------------------------------------------------------------------------------
 
 bool Simulator::alive(NodeId node) const {
     return m_simulation->nodes[node].process.has_value();

@@ -1,4 +1,4 @@
-// Valid ranges for the settings of a Lab, shared by scenario files, the command line and the window's dialogs.
+// The valid ranges of simulator settings, shared by scenario files, the command line and the GUI's dialogs.
 #pragma once
 
 #include <cstdint>
@@ -19,8 +19,8 @@ namespace bounds {
 
 inline constexpr Bounds<int> Voters{1, 9};
 inline constexpr Bounds<int> Observers{0, 9};
-inline constexpr Bounds<int> Roles{1, 9};                 ///< proposers, and acceptors, of Paxos
-inline constexpr Bounds<int> Learners{0, 9};              ///< learners of Paxos
+inline constexpr Bounds<int> Roles{1, 9};                 ///< Paxos proposers and acceptors.
+inline constexpr Bounds<int> Learners{0, 9};              ///< Paxos learners.
 inline constexpr Bounds<int> Limit{1, 1000};              ///< initLimit and syncLimit, in ticks
 inline constexpr Bounds<int> Transactions{1, 1'000'000};  ///< snapCount and committedWindow
 inline constexpr Bounds<std::uint32_t> StartCounter{0, std::numeric_limits<std::uint32_t>::max() - 2};
@@ -29,15 +29,15 @@ inline constexpr Bounds<VirtualTime> FinalizeWait{VirtualTime{}, VirtualTime::of
 inline constexpr Bounds<VirtualTime> Grace{VirtualTime{}, VirtualTime::ofMs(24LL * 3600 * 1000)};
 /// Range of latency and fsync: above zero, and at most the longest duration that a scenario file can express.
 inline constexpr Bounds<VirtualTime> Duration{VirtualTime{1}, VirtualTime::ofMs(1000LL * 24 * 3600 * 1000)};
-/// Range of the periodic timers retry and entropy. A shorter period would flood the network.
+/// The range of the retry and antiEntropy intervals. A shorter interval would flood the network.
 inline constexpr Bounds<VirtualTime> Period{VirtualTime::ofMs(1), Duration.max};
-/// Range of tick. Timeouts of sessions are whole milliseconds in 32 bits, and the longest one is 20 ticks.
+/// The range of tick. Session timeouts are 32-bit millisecond counts of at most 20 ticks.
 inline constexpr Bounds<VirtualTime> Tick{VirtualTime::ofMs(1), VirtualTime::ofMs(24LL * 3600 * 1000)};
-/// Longest virtual time of a run. Far below the range of VirtualTime, so that no sum of times within a run overflows.
+/// The maximum virtual duration of a run. It is far below the range of VirtualTime, so sums of times cannot overflow.
 inline constexpr VirtualTime MaxRunDuration = VirtualTime::ofMs(10'000LL * 24 * 3600 * 1000);
-/// The limit for Simulator::messagesInFlight(). Held and delayed messages can accumulate without end.
+/// The limit for Simulator::messagesInFlight(). Held and delayed messages could otherwise accumulate indefinitely.
 inline constexpr std::size_t MaxMessagesInFlight = 1'000'000;
-inline constexpr std::uint32_t MaxWeight = 1000;  ///< greatest weight of a voter
+inline constexpr std::uint32_t MaxWeight = 1000;
 
 }  // namespace bounds
 

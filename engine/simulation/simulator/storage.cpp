@@ -90,8 +90,8 @@ std::uint64_t ReplicaStorage::snapshotIfDue(NodeId node, const Process& process,
 
 // --- Paxos ---------------------------------------------------------------------------------------------------------
 
-/// If the last process died between the renaming of the file and the sync of the directory, a loss of power could still
-/// bring the old file back. So the start syncs the directory before the node speaks for what it has read.
+/// If the previous process crashed between renaming the file and syncing the directory, a power failure could still
+/// bring back the old file. Sync the directory before the node acts on what it has read.
 Result<storage::Steps> PaxosStorage::read(const storage::Files& files, const tree::Tree&) {
     m_state = {};
     const auto file = files.find(paxos::StateFile);
@@ -110,7 +110,7 @@ std::string PaxosStorage::validate(const storage::Files& files) const {
     return recovered ? std::string() : recovered.error().message();
 }
 
-/// The disk may hold more than the trace knows: a crash can fall between a write and the news of it.
+/// The disk may be ahead of the trace, because a crash can occur after a write but before it is reported.
 Durable PaxosStorage::open(NodeId node, bool damaged, Journal& journal) {
     reopen();
     const auto ballotOf = [](const std::optional<paxos::Proposal>& p) { return p ? p->ballot : Ballot{}; };
@@ -168,8 +168,8 @@ void ChosenValueDetector::observe(std::size_t first, Journal& journal) {
 
 // --- The AP store --------------------------------------------------------------------------------------------------
 
-/// The last process may have died before a part of its log, or the name of the file, was synced. So the start syncs
-/// both before the server speaks for what it has read.
+/// The previous process may have crashed before part of its log or the file's directory entry was synced. Sync both
+/// before the server acts on what it has read.
 Result<storage::Steps> StoreStorage::read(const storage::Files& files, const tree::Tree&) {
     const auto file = files.find(eventual::StoreFile);
     m_recovered = {};
@@ -197,11 +197,11 @@ std::string StoreStorage::validate(const storage::Files& files) const {
     return recovered ? std::string() : recovered.error().message();
 }
 
-/// The disk may hold more than the trace knows: a crash can fall between a write and the news of it.
+/// The disk may be ahead of the trace, because a crash can occur after a write but before it is reported.
 Durable StoreStorage::open(NodeId node, bool damaged, Journal& journal) {
     reopen();
     bool lacks = false;
-    std::vector<tree::TxnPtr> forgotten;  // a log that is not damaged lacks only deletions that it says are forgotten
+    std::vector<tree::TxnPtr> forgotten;  // An intact log omits only tombstones that it has garbage-collected.
     m_known.versions.forEach([&](const eventual::VersionSet& known) {
         const eventual::VersionSet* recovered = m_recovered.versions.find(tree::pathOf(known.newest()->body));
         const eventual::Revision mark = recovered ? eventual::revisionOf(*recovered) : eventual::Revision{};
@@ -238,8 +238,8 @@ storage::Steps StoreStorage::write(const Journal&) {
             {storage::Fsync{eventual::StoreFile}, lastQueuedId()}};
 }
 
-/// Writes to the trace that the operation is durable, and applies it to the state that the trace knows. Of siblings
-/// that come together, the newest stands for all in the place of those that they replace.
+/// Traces the operation as durable and applies it to the traced state. If several siblings arrive together, the newest
+/// is recorded as replacing all the removed versions.
 void StoreStorage::recordDurable(NodeId node, const eventual::DurableOp& op, Journal& journal) {
     const auto* kept = std::get_if<eventual::SaveVersions>(&op);
     const auto versions = [&] {

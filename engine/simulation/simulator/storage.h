@@ -1,6 +1,6 @@
-// The storage of one simulated node: how a protocol keeps its durable state in files. It turns the persists of a
-// process into file operations, and writes to the trace what is ordered and what is durable. It stays with the disk
-// when the process ends. A copy is part of a checkpoint.
+// The storage layer of one simulated node, which maps a protocol's durable state to files. It translates persists to
+// file operations and traces what is queued and what is durable. It belongs to the disk and outlives the process. It is
+// copied as part of a checkpoint.
 #pragma once
 
 #include <deque>
@@ -22,42 +22,42 @@ namespace qs::sim {
 
 using trace::Journal;
 
-/// The storage of one node, whatever its protocol.
+/// The protocol-independent storage interface.
 class Storage {
 public:
     virtual ~Storage() = default;
 
-    /// Reads the files with which a process starts. `fresh` is the tree that a new disk begins with. Returns the
-    /// repairs that the caller must carry out before open(). Errors: the files cannot be read.
+    /// Reads the files at process startup. `fresh` is the initial tree of a new disk. Returns the repairs that the
+    /// caller must execute before open(), or an error if the files cannot be read.
     virtual Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) = 0;
-    /// Reason why no process can start with the files; empty if one can.
+    /// Returns why a process cannot start from these files, or an empty string if it can.
     virtual std::string validate(const storage::Files& files) const = 0;
-    /// Begins with what read() found. Writes to the trace how that differs from what it has recorded so far.
-    /// `damaged`: see trace::DurableStateTracker::learn.
+    /// Opens the state that read() recovered and traces how it differs from what was recorded so far. For `damaged`,
+    /// see trace::DurableStateTracker::learn.
     virtual Durable open(NodeId node, bool damaged, Journal& journal) = 0;
-    /// Begins with what read() found, and tells the trace nothing.
+    /// Opens the state that read() recovered, without tracing anything.
     virtual void reopen() = 0;
     virtual bool isOpen() const = 0;
     /// Drops all operations that are not durable. Nothing is written until the storage is opened again.
     virtual void close() = 0;
 
-    /// The transaction that ends the log once all operations ordered so far are done; 0: the protocol has no log.
+    /// Returns the transaction that will end the log once all queued operations complete, or 0 if the protocol has no
+    /// log.
     virtual trace::TxnRef lastQueuedTxn() const { return {}; }
-    /// Id of the last persist that was ordered and is not durable; 0: there is none.
+    /// Returns the ID of the last queued persist that is not yet durable, or 0 if there is none.
     virtual std::uint64_t lastQueuedId() const = 0;
-    /// Seq of the trace record that caused the first persist for write(); nullopt: none waits.
+    /// Returns the seq of the trace record that caused the first unwritten persist, or nullopt if there is none.
     virtual std::optional<std::uint64_t> firstWaitingCause() const = 0;
-    /// Whether all persists that write() has returned, and that are not durable yet, store openings of sessions. False:
-    /// there is none.
+    /// Returns true if there are persists in flight and all of them are session creations.
     virtual bool isWritingOnlySessions() const { return false; }
     /// Returns the file operations for all waiting persists. Adjacent transactions share a sync.
     virtual storage::Steps write(const Journal& journal) = 0;
-    /// A file operation with Step::durable == `step` is done. Returns the id of the last persist that is durable by it;
-    /// 0: it makes none durable.
+    /// Call this when a file operation with Step::durable == `step` completes. Returns the ID of the last persist that
+    /// it made durable, or 0 if there is none.
     virtual std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) = 0;
-    /// Begins to shorten what a start has to read, if it is time to: adds file operations to `out`, and returns the seq
-    /// of the trace record that caused them. Otherwise returns 0. `snapCount`: see SimulatorConfig. Requires: `process`
-    /// is that of this node, and no file operation is under way.
+    /// Starts a snapshot or log compaction if one is due (see SimulatorConfig::snapCount). Appends its file operations
+    /// to `out` and returns the seq of the trace record that caused them, or 0 if nothing is due. `process` must belong
+    /// to this node, and no file operation may be in progress.
     virtual std::uint64_t snapshotIfDue(NodeId /*node*/, const Process& /*process*/, std::size_t /*snapCount*/,
                                         Journal&, std::deque<storage::Step>& /*out*/) {
         return 0;
@@ -88,8 +88,8 @@ protected:
         for (; m_inFlight < m_waiting.size(); ++m_inFlight)
             write(m_waiting[m_inFlight].persist);
     }
-    /// Calls `tell` with the operation of each persist up to the id `step`, and its cause in the journal. Returns
-    /// `step`.
+    /// Calls `onDurable` with the operation of each persist up to ID `step`, with the journal's cause set to that
+    /// persist's. Returns `step`.
     template <class OnDurable>
     std::uint64_t finishUpTo(std::uint64_t step, Journal& journal, const OnDurable& onDurable) {
         const std::uint64_t cause = journal.cause();
@@ -109,7 +109,7 @@ protected:
 
     bool m_isOpen = false;
     std::deque<Waiting> m_waiting;  ///< persists that are not durable
-    std::size_t m_inFlight = 0;     ///< number of these that are written and not synced
+    std::size_t m_inFlight = 0;     ///< How many of them are written but not yet synced.
 };
 
 /// Keeps ZAB's log, snapshots and epochs in ZooKeeper's formats.
@@ -131,10 +131,10 @@ public:
                                 std::deque<storage::Step>& out) override;
 
 private:
-    std::optional<storage::Recovered> m_recovered;  ///< what read() found, until open() or reopen()
-    std::optional<storage::Store> m_store;          ///< none while no process runs
+    std::optional<storage::Recovered> m_recovered;  ///< The result of read(), until open() or reopen().
+    std::optional<storage::Store> m_store;          ///< Empty while no process is running.
     zab::PersistTrace m_persistTrace;
-    Zxid m_lastWrittenZxid;  ///< zxid of the last transaction in the log once the file operations under way are done
+    Zxid m_lastWrittenZxid;           ///< The last zxid in the log once the current file operations complete.
     std::size_t m_sinceSnapshot = 0;  ///< number of transactions in the log since the last snapshot
 };
 
@@ -150,11 +150,11 @@ public:
     std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) override;
 
 private:
-    paxos::Durable m_state;  ///< state after all persists that write() has returned
-    paxos::Durable m_known;  ///< state on disk as the trace tells it
+    paxos::Durable m_state;  ///< The state after all persists that write() has handled.
+    paxos::Durable m_known;  ///< The durable state according to the trace.
 };
 
-/// Keeps the versions of a server of the AP store in a log, which is written anew from time to time.
+/// Stores an AP store server's versions in a log that is compacted periodically.
 class StoreStorage : public PersistQueue<eventual::Persist> {
 public:
     Result<storage::Steps> read(const storage::Files& files, const tree::Tree& fresh) override;
@@ -163,16 +163,16 @@ public:
 
     storage::Steps write(const Journal& journal) override;
     std::uint64_t finish(NodeId node, std::uint64_t step, Journal& journal) override;
-    /// Writes the whole log anew when it has grown by `snapCount` records, and by as many as it has versions.
+    /// Compacts the log once it has grown by at least `snapCount` records and at least the number of stored versions.
     std::uint64_t snapshotIfDue(NodeId node, const Process& process, std::size_t snapCount, Journal& journal,
                                 std::deque<storage::Step>& out) override;
 
 private:
     void recordDurable(NodeId node, const eventual::DurableOp& op, Journal& journal);
 
-    std::size_t m_recordsSinceCompaction = 0;  ///< number of records since the log was last written as a whole
-    eventual::Durable m_recovered;             ///< what read() has found, until open()
-    eventual::Durable m_known;                 ///< state on disk as the trace tells it
+    std::size_t m_recordsSinceCompaction = 0;
+    eventual::Durable m_recovered;  ///< The result of read(), until open().
+    eventual::Durable m_known;      ///< The durable state according to the trace.
 };
 
 /// Holds the Storage of any protocol by value.
@@ -201,22 +201,22 @@ private:
     std::variant<ReplicaStorage, PaxosStorage, StoreStorage> m_storage;
 };
 
-/// Whether the file holds the votes or the log of a node. Rot can hit such a file.
+/// Returns true if the file holds a node's votes or log. The `rot` fault targets these files.
 bool isLog(const std::string& name);
 
-/// Writes to the trace what follows from the disks of several nodes. For Paxos: a value is chosen as soon as a quorum
-/// has accepted one of its proposals on disk, whether or not anybody knows.
+/// Traces conclusions that depend on the disks of several nodes. In Paxos, a value is chosen as soon as a quorum has
+/// durably accepted it in one ballot, even if no node knows that yet.
 class ChosenValueDetector {
 public:
     explicit ChosenValueDetector(const SimulatorConfig& config) : m_rules(config.paxos.rules) {}
 
-    /// Reads the records of the journal from the index `first` in Journal::fresh() on.
+    /// Processes the records in Journal::fresh(), starting at index `first`.
     void observe(std::size_t first, Journal& journal);
 
 private:
     PaxosRules m_rules;
-    std::map<Ballot, std::uint64_t> m_acceptors;  ///< of each ballot, as NodeSet bits
-    std::set<std::uint32_t> m_chosen;             ///< indices of the texts of the chosen values
+    std::map<Ballot, std::uint64_t> m_acceptors;  ///< The acceptors of each ballot, as NodeSet bits.
+    std::set<std::uint32_t> m_chosen;             ///< The text indices of the chosen values.
 };
 
 }  // namespace qs::sim

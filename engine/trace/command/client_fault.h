@@ -6,17 +6,17 @@
 namespace qs::command {
 
 struct ClientFault {
-    NodeSet cutFrom;    ///< nodes from which the client is cut off: bytes wait, in order, until it is healed
-    VirtualTime delay;  ///< added to the latency of each direction
+    NodeSet cutFrom;    ///< Nodes that the client cannot reach. Data is buffered in order until the link is healed.
+    VirtualTime delay;  ///< Extra latency in each direction.
     bool any() const { return !cutFrom.empty() || delay.us != 0; }
     bool operator==(const ClientFault&) const = default;
 };
 
-/// How an ensemble uses the name of a client at one moment.
+/// The current use of a client name in an ensemble.
 struct ClientNameStatus {
-    bool isBuiltIn = false;   ///< a client of this program has the name
-    bool isExternal = false;  ///< a program outside has a session or a connection by this name
-    ClientFault fault;        ///< the fault in force, which outlasts sessions
+    bool isBuiltIn = false;   ///< A built-in client has this name.
+    bool isExternal = false;  ///< An external client has a session or connection with this name.
+    ClientFault fault;        ///< The active fault, which persists across sessions.
 };
 
 }  // namespace qs::command

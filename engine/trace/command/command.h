@@ -138,7 +138,7 @@
 
 namespace qs::command {
 
-/// Nodes by number or by role. A role is resolved when the command is executed.
+/// Selects nodes by number or by role. Roles are resolved when the command is executed.
 struct NodeSelector {
     enum class Kind : std::uint8_t {
         Node,
@@ -154,8 +154,7 @@ struct NodeSelector {
         Learner,
     };
     Kind kind = Kind::All;
-    /// Node: its number. Proposer, Acceptor, Learner: the number among the nodes with that role, as in A2; no node: all
-    /// of them.
+    /// For Kind::Node, the node ID. For a Paxos role, the number within that role (2 in A2), or None for all of them.
     NodeId node;
     static NodeSelector of(NodeId n) { return {Kind::Node, n}; }
     static NodeSelector leader() { return {Kind::Leader, {}}; }
@@ -163,7 +162,7 @@ struct NodeSelector {
     bool operator==(const NodeSelector&) const = default;
 };
 std::string toString(const NodeSelector& s);  ///< "3", "leader", "A2", "acceptors" ...
-/// A selection of nodes, in text `[any] SET [not SET]`.
+/// A selection of nodes, written as `[any] SET [not SET]`.
 struct Selection {
     Selection() = default;
     Selection(std::initializer_list<NodeSelector> nodes) : set(nodes) {}
@@ -171,12 +170,11 @@ struct Selection {
     std::vector<NodeSelector> except;
     bool any = false;
     bool operator==(const Selection&) const = default;
-    /// Whether the nodes are selected as a group: with `any`, with `not`, or by a single word for several nodes, such
-    /// as followers. A command skips those nodes of a group that it cannot act on. If the nodes are no group, it fails
-    /// when it cannot act on one of them.
+    /// Whether the selection is a group, meaning that it uses `any`, `not` or a collective keyword such as followers. A
+    /// command skips group members to which it does not apply, but fails on an explicitly listed node.
     bool isGroup() const;
 };
-/// The selection of one node.
+/// Returns a selection of one node.
 inline Selection selectNode(NodeId node) {
     return {NodeSelector::of(node)};
 }
@@ -236,23 +234,24 @@ struct DiskFault {
     };
     Selection nodes;
     Kind kind = Kind::Ok;
-    std::uint32_t number = 0;  ///< Slow: factor, 2 to 1000; Crash, PowerOff: file operations that are still done
-    std::optional<Zxid> zxid;  ///< Rot: zxid of the log record to damage; none: any place in a log
-    Selection other = {};      ///< Swap: the node with the other disk
+    /// Slow: the factor, from 2 to 1000. Crash, PowerOff: the remaining file operations.
+    std::uint32_t number = 0;
+    std::optional<Zxid> zxid;  ///< Rot: the log record to corrupt, or nullopt for a random position.
+    Selection other = {};      ///< Swap: the other node.
     bool operator==(const DiskFault&) const = default;
     bool hasNumber() const { return kind == Kind::Slow || kind == Kind::Crash || kind == Kind::PowerOff; }
 };
 std::string_view toString(DiskFault::Kind kind);
 
-/// The messages that a command acts on.
+/// Selects the messages that a command applies to.
 struct MessageSelector {
     Selection from;
     Selection to;
     bool bidirectional = false;
     std::optional<MessageKind> kind;
-    std::optional<Zxid> zxid;   ///< zxid of the packet; none: any
-    std::string path;           ///< path of the transaction in a PROPOSAL or INFORM; empty: any
-    std::uint64_t sentSeq = 0;  ///< seq of the MessageSent record of one message; 0: any. Always 0 in Hold and Release
+    std::optional<Zxid> zxid;   ///< The packet's zxid, or nullopt to match any.
+    std::string path;           ///< The transaction path in a PROPOSAL or INFORM, or empty to match any.
+    std::uint64_t sentSeq = 0;  ///< The seq of a MessageSent record, or 0 to match any. Always 0 in Hold and Release.
     bool operator==(const MessageSelector&) const = default;
 };
 struct Hold {
@@ -282,7 +281,7 @@ struct Delay {
     Selection from;
     Selection to;
     bool bidirectional = false;
-    VirtualTime latency;  ///< added to the latency of each message; 0: ends the delay
+    VirtualTime latency;  ///< Extra latency per message. 0 clears the delay.
     LatencyDistribution distribution = LatencyDistribution::None;
     bool operator==(const Delay&) const = default;
 };
@@ -296,34 +295,34 @@ struct Clog {
 struct Reset {
     Selection from;
     Selection to;
-    bool bidirectional = false;  ///< counts only for `after`: a connection always breaks in both directions
-    std::uint32_t after = 0;     ///< messages from `from` to `to` that still arrive before the break
+    bool bidirectional = false;  ///< Affects only `after`, because a reset always closes both directions.
+    std::uint32_t after = 0;     ///< The number of messages from `from` to `to` that arrive before the reset.
     bool operator==(const Reset&) const = default;
 };
 struct ResetClient {
     std::string client;
-    std::uint32_t after = 0;  ///< bytes that still pass before the break, both directions together
+    std::uint32_t after = 0;  ///< The number of bytes, in both directions combined, transferred before the reset.
     bool operator==(const ResetClient&) const = default;
 };
-/// Whether the client is one of this program or another program, it is known by its name.
+/// Applies to both built-in and external clients, which are identified by name.
 struct CutClient {
     std::string client;
-    Selection nodes;  ///< the nodes from which the client is cut off; an empty set: all
+    Selection nodes;  ///< The nodes to cut the client off from. Empty means all nodes.
     bool operator==(const CutClient&) const = default;
 };
 struct HealClient {
     std::string client;
-    Selection nodes;  ///< an empty set: all
+    Selection nodes;  ///< Empty means all nodes.
     bool operator==(const HealClient&) const = default;
 };
 struct DelayClient {
     std::string client;
-    VirtualTime latency;  ///< added to the latency of each direction; 0: ends the delay
+    VirtualTime latency;  ///< Extra latency in each direction. 0 clears the delay.
     bool operator==(const DelayClient&) const = default;
 };
-/// The leader ends a session, as if it had heard nothing of it for the session's timeout.
+/// Makes the leader expire a session as if it had timed out.
 struct ExpireSession {
-    std::string client;  ///< name of the client that has the session; empty: `session` tells it
+    std::string client;  ///< The client that owns the session, or empty to use `session`.
     SessionId session;
     bool operator==(const ExpireSession&) const = default;
 };
@@ -333,17 +332,17 @@ struct PowerOff {
 };
 struct Slow {
     Selection nodes;
-    VirtualTime cost;  ///< virtual time that each event takes; 0: none
+    VirtualTime cost;  ///< The virtual time that each event takes. 0 clears the fault.
     bool operator==(const Slow&) const = default;
 };
 struct Skew {
     Selection nodes;
-    VirtualTime offset;  ///< lead of the wall clock over the true time; may be negative
+    VirtualTime offset;  ///< The offset of the wall clock from true time. May be negative.
     bool operator==(const Skew&) const = default;
 };
 struct Drift {
     Selection nodes;
-    std::uint32_t perMille = 1000;  ///< speed of the clocks in thousandths, 500 to 2000
+    std::uint32_t perMille = 1000;  ///< The clock rate, from 500 to 2000.
     bool operator==(const Drift&) const = default;
 };
 
@@ -353,7 +352,7 @@ struct FireTimer {
     bool operator==(const FireTimer&) const = default;
 };
 
-/// Hands a value to proposers of Paxos, as a client does.
+/// Submits a client value to Paxos proposers.
 struct Propose {
     Selection nodes;
     std::string value;
@@ -384,7 +383,7 @@ struct ConnectionClose {
     bool operator==(const ConnectionClose&) const = default;
 };
 
-/// Gives an outside client a name, by a connection that it has now. Its session keeps the name.
+/// Names the external client on an open connection. The name stays with the client's session.
 struct NameClient {
     ConnectionId connection;
     std::string name;
@@ -394,10 +393,10 @@ struct NameClient {
 struct ClientStart {
     std::string name;
     Selection nodes;
-    std::string chroot = {};       ///< prefix of all paths of this client; empty: none
-    bool readOnly = false;         ///< the client accepts a server that serves only reads
-    bool misbehaving = false;      ///< see client::ClientConfig::rude
-    VirtualTime sendTimeout = {};  ///< time after which a request that was not sent is withdrawn; 0: never
+    std::string chroot = {};       ///< A prefix for all of this client's paths. May be empty.
+    bool readOnly = false;         ///< Whether the client may connect to a read-only server.
+    bool misbehaving = false;      ///< See client::ClientConfig.
+    VirtualTime sendTimeout = {};  ///< An unsent request is canceled after this time. 0 disables the timeout.
     bool operator==(const ClientStart&) const = default;
 };
 /// One operation of a multi.
@@ -415,38 +414,37 @@ struct ClientRequest {
     ClientVerb verb = ClientVerb::Get;
     std::string path;
     std::string data;     ///< Auth: "user:password"
-    bool hashed = false;  ///< Auth: `data` is "user:hash" as in an ACL, which only the servers of a Lab take
+    bool hashed = false;  ///< Auth: `data` is "user:hash", as in an ACL. Only simulated servers accept this.
     std::int32_t version = -1;
     bool ephemeral = false;
     bool sequential = false;
     bool watch = false;
     bool container = false;
-    std::int64_t ttlMs = 0;  ///< time to live of a TTL znode; 0: another kind of znode
-    std::string acl;         ///< ACL in the format of tree/acl_text.h; empty: open to everyone
+    std::int64_t ttlMs = 0;  ///< The time to live, or 0 if this is not a TTL znode.
+    std::string acl;         ///< In the format of tree/acl_text.h. Empty means the open ACL.
     bool recursive = false;
     std::vector<MultiOperation> parts;
     bool operator==(const ClientRequest&) const = default;
 };
 
-/// Lets clients of this program run a recipe, or changes how they run it. A setting without a value stays as it is.
+/// Starts a recipe on built-in clients or changes its settings. Settings that are nullopt remain unchanged.
 struct RunRecipe {
     static constexpr std::uint32_t MaxClients = 100;
     static constexpr std::uint32_t MaxNames = 100;
     Recipe recipe = Recipe::Lock;
-    std::string path;                           ///< Config: the znode with the value; others: parent of the znodes
-    std::optional<std::uint32_t> clients = {};  ///< number of clients that run, 1 to MaxClients
-    std::optional<bool> wakesAll = {};  ///< Lock, Election: a place that gets free wakes all that wait; at first false
-    std::optional<bool> usesFencing = {};   ///< Lock: the file of the holder refuses older tokens; at first true
-    std::optional<std::string> value = {};  ///< Config: value to publish, 1 to 100 bytes; at first none
-    std::optional<std::uint32_t> namesPerClient =
-        {};  ///< Names: names that each client takes, 1 to MaxNames; at first 1
+    std::string path;  ///< Config: the znode that stores the value. Other recipes: the parent znode.
+    std::optional<std::uint32_t> clients = {};  ///< From 1 to MaxClients.
+    std::optional<bool> wakesAll = {};          ///< Lock, Election: a release wakes all waiters. Initially false.
+    std::optional<bool> usesFencing = {};       ///< Lock: the shared resource rejects stale tokens. Initially true.
+    std::optional<std::string> value = {};      ///< Config: the value to publish, 1 to 100 bytes. Initially none.
+    std::optional<std::uint32_t> namesPerClient = {};  ///< Names: from 1 to MaxNames. Initially 1.
     bool operator==(const RunRecipe&) const = default;
 };
-/// Acts on the process of a client of this program.
+/// An action on the process of a built-in client.
 struct ClientAction {
     enum class Kind : std::uint8_t { Release, Kill, Freeze, Thaw };
     Kind kind = Kind::Release;
-    /// Name of the client; empty: the one that holds the lock. Invariant: not empty for Thaw.
+    /// The client name, or empty for the current lock holder. Never empty for Thaw.
     std::string client;
     bool operator==(const ClientAction&) const = default;
 };
@@ -481,19 +479,19 @@ struct Command : CommandVariant {
 /// Nodes that a scenario has bound to names (`expect leader as A`).
 using Bindings = std::map<std::string, NodeId, std::less<>>;
 
-/// Parses one command. Errors: place is "column N"; text says what was expected and names the offending word.
+/// Parses one command. An error has the location "column N" and names the expected and the actual token.
 Result<Command> parse(std::string_view text, const Bindings& bindings = {});
-/// Canonical text of a command: parse(format(c)) == c.
+/// Returns the canonical text of a command, such that parse(format(c)) == c.
 std::string format(const Command& command);
-/// The same text with the hash of a password in its place: for records, logs and files, which keep no password.
+/// Like format(), but replaces a password with its hash. Use this for traces, logs and files.
 std::string formatRedacted(const Command& command);
-/// The request with the hash of its password; a request without a password stays as it is.
+/// Returns the request with its password, if any, replaced by the hash.
 ClientRequest withoutPassword(ClientRequest request);
-/// Parses a selection of nodes alone, as scenario steps contain it.
+/// Parses a standalone node selection, as used in scenario steps.
 Result<Selection> parseSelection(std::string_view text, const Bindings& bindings = {});
-/// Whether the word selects nodes by role, as "leader" or "followers" do. Such a word cannot be bound to a node.
+/// Whether `word` is a role keyword such as "leader" or "followers". These cannot be bound to a node.
 bool isRoleKeyword(std::string_view word);
-/// Whether the word can name a client: letters, digits, _ and -, at least one.
+/// Whether `word` is a valid client name: one or more letters, digits, underscores or hyphens.
 bool isClientName(std::string_view word);
 
 }  // namespace qs::command

@@ -37,12 +37,12 @@ std::string_view verbKeyword(ClientVerb verb) {
     return "?";
 }
 
-/// Quotes a path that ends in a semicolon: without quotes the semicolon would end a part of a multi.
+/// Quotes a path that ends in a semicolon, which would otherwise end an operation of a multi.
 std::string pathText(const std::string& path) {
     return path.ends_with(';') ? quote(path) : quoteIfNeeded(path);
 }
 
-/// Path and data of a request, or of one part of a multi.
+/// Formats the path and data of a request or of one operation of a multi.
 template <class R>
 std::string operands(const R& r) {
     std::string out = ' ' + pathText(r.path);
@@ -112,7 +112,7 @@ std::string afterText(std::uint32_t after) {
     return after > 0 ? fmt::format(" after {}", after) : std::string();
 }
 
-/// `nodes`: an empty set stands for all nodes, which need no words.
+/// Returns an empty string for an empty selection, which means all nodes.
 std::string atText(const Selection& nodes) {
     return nodes.set.empty() ? std::string() : " at " + text(nodes);
 }
@@ -209,7 +209,7 @@ std::string format(const Command& command) {
             [](const FireTimer& c) { return fmt::format("fire {} {}", c.timer, text(c.nodes)); },
             [](const DiskFault& c) { return diskText(c); },
             [](const Propose& c) {
-                // Without quotes, `not` would begin the nodes to leave out.
+                // Without quotes, `not` would start a list of excluded nodes.
                 return "propose " + text(c.nodes) + ' ' + (c.value == "not" ? quote(c.value) : quoteIfNeeded(c.value));
             },
             [](const RunRecipe& c) { return recipeText(c); },

@@ -1,4 +1,4 @@
-// Words of the command language for sets of nodes and for client operations, shared by parser and formatter.
+// Keywords for node sets and client operations, shared by the parser and the formatter.
 #pragma once
 
 #include <array>
@@ -20,7 +20,7 @@ inline constexpr std::array<std::pair<std::string_view, NodeSelector::Kind>, 10>
      {"proposers", NodeSelector::Kind::Proposer},
      {"acceptors", NodeSelector::Kind::Acceptor},
      {"learners", NodeSelector::Kind::Learner}}};
-/// The letters before the number of a node among those with its role.
+/// The role prefixes in Paxos node names such as A2.
 inline constexpr std::array<std::pair<char, NodeSelector::Kind>, 3> RoleLetters{
     {{'P', NodeSelector::Kind::Proposer}, {'A', NodeSelector::Kind::Acceptor}, {'L', NodeSelector::Kind::Learner}}};
 

@@ -1,4 +1,4 @@
-// The part of the parser for simulated clients and their requests.
+// Parses commands for simulated clients and their requests.
 #include <algorithm>
 #include <array>
 
@@ -84,7 +84,7 @@ Command Parser::request(const Token& name) {
     return out;
 }
 
-/// Parses the words after the path: data, ACL and version.
+/// Parses the arguments after the path: data, ACL and version.
 void Parser::operands(ClientRequest& out) {
     if (out.verb == ClientVerb::Create && !atEnd()) {
         out.data = next(Phrase::ExpectData).text;
@@ -112,7 +112,8 @@ void Parser::acl(ClientRequest& out) {
     out.acl = tree::formatAcl(*acl);
 }
 
-/// Parses the parts of a multi. A semicolon separates them, as a word of its own or at the end of an unquoted word.
+/// Parses the operations of a multi. They are separated by semicolons, either standalone or at the end of an unquoted
+/// token.
 void Parser::multi(ClientRequest& out) {
     std::vector<Token> tokens(m_tokens.begin(), m_tokens.begin() + static_cast<std::ptrdiff_t>(m_position));
     for (std::size_t i = m_position; i < m_tokens.size(); ++i) {
@@ -151,7 +152,7 @@ void Parser::flags(ClientRequest& out) {
     const bool reads = out.verb == Get || out.verb == Exists || out.verb == List;
     while (!atEnd() && !m_tokens[m_position].quoted && m_tokens[m_position].text.starts_with('-')) {
         const Token t = next(Phrase::ExpectFlag);
-        // A container goes with no other flag, and an ephemeral has no TTL, as in zkCli.
+        // As in zkCli, -c cannot be combined with other flags, and -e cannot be combined with -t.
         const bool conflicts =
             t.text == "-c" ? out.ephemeral || out.sequential || out.ttlMs != 0
                            : out.container || (t.text == "-t" && out.ephemeral) || (t.text == "-e" && out.ttlMs != 0);

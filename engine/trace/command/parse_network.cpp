@@ -1,4 +1,4 @@
-// The part of the parser for messages, links and clocks.
+// Parses commands for messages, links and clocks.
 #include "engine/base/enum_names.h"
 #include "engine/trace/command/parser.h"
 
@@ -23,7 +23,7 @@ std::optional<Zxid> Parser::zxidOption(const Token& token) {
     return out;
 }
 
-/// Parses `after N`, if it is there; otherwise returns 0.
+/// Parses an optional `after N`. Returns 0 if it is absent.
 std::uint32_t Parser::after(Phrase what) {
     std::uint32_t out = 0;
     if (!consume("after")) return out;
@@ -32,8 +32,8 @@ std::uint32_t Parser::after(Phrase what) {
     return out;
 }
 
-/// Parses a selection of messages after `verb`. hold and release take no sent=, since a future message has no record
-/// yet. deliver takes only sent=, since it delivers the first message of a connection, whatever that contains.
+/// Parses the message selector after `verb`. hold and release do not accept sent=, because future messages have no
+/// record yet. deliver accepts only sent=, because it always delivers the first message of a connection.
 MessageSelector Parser::messages(std::string_view verb) {
     const bool byContent = verb != "deliver";
     const bool byRecord = verb != "hold" && verb != "release";
@@ -69,7 +69,7 @@ Command Parser::hold(std::string_view verb) {
     if (verb == "release" && consume("timers")) return ReleaseTimers{nodes()};
     const Token kind = atEnd() ? Token{"", m_endColumn, false} : m_tokens[m_position];
     const MessageSelector selected = messages(verb);
-    // TCP repeats a lost FIN, so the end of a connection always arrives.
+    // TCP retransmits a lost FIN, so a connection close always arrives.
     if (verb == "drop" && selected.kind == MessageKind::End)
         failAt(kind.column, makeText<Phrase::CannotDropEnd>(quote(kind.text)));
     if (verb == "duplicate" && selected.kind == MessageKind::End)

@@ -1,4 +1,4 @@
-// The part of the parser for recipes and for the processes of clients.
+// Parses commands for recipes and client processes.
 #include "engine/base/enum_names.h"
 #include "engine/trace/command/parser.h"
 #include "engine/zookeeper/tree/tree.h"
@@ -33,7 +33,7 @@ Command Parser::recipe() {
         return HealAll{};
     }
     const Token path = next(Phrase::ExpectPath);
-    // Names may stand below the root, whose first number a scenario can choose.
+    // The naming recipe may use the root, whose first sequence number a scenario can set.
     const bool isRoot = path.text == "/" && *known != Recipe::Names;
     if (tree::validatePath(path.text) || isRoot) fail(path, Phrase::ExpectNonRootPath);
     RunRecipe out{*known, path.text};
@@ -47,7 +47,7 @@ void Parser::recipeSetting(RunRecipe& out) {
     const Token token = next(expected);
     const std::string_view text = token.text;
     const bool isQueue = out.recipe == Recipe::Lock || out.recipe == Recipe::Election;
-    /// Takes the number behind `name`, if the word begins so and the setting has no value yet.
+    /// Parses the number after `name` if the token has that prefix and the setting is still unset.
     const auto parseSetting = [&](std::string_view name, std::optional<std::uint32_t>& setting, std::uint32_t limit) {
         std::uint32_t count = 0;
         if (setting || !text.starts_with(name) || !number(text.substr(name.size()), count)) return false;
@@ -68,8 +68,8 @@ void Parser::recipeSetting(RunRecipe& out) {
     }
 }
 
-/// Parses an act on a client, such as `kill holder` or `freeze client ada`. None: another command. A scenario may have
-/// bound the words `holder` and `client` to nodes.
+/// Parses a client action such as `kill holder` or `freeze client ada`. Returns nullopt for other commands, including
+/// when a scenario has bound `holder` or `client` to a node.
 std::optional<Command> Parser::clientAction(std::string_view verb) {
     using enum ClientAction::Kind;
     if (verb == "release" && consume("lock")) return ClientAction{Release, {}};

@@ -1,5 +1,5 @@
-// Recursive-descent parser for one command. It keeps the first error; after an error each function returns some valid
-// value, and the caller goes on.
+// A recursive-descent parser for one command. It records only the first error. After an error, each function returns a
+// valid placeholder so that the caller can continue.
 #pragma once
 
 #include <charconv>
@@ -19,7 +19,7 @@ public:
     Result<Selection> parseNodes();
 
 private:
-    static constexpr std::size_t MaxValueBytes = 100;  ///< of a value that is proposed or published, in bytes
+    static constexpr std::size_t MaxValueBytes = 100;  ///< The limit for a proposed or published value.
 
     Command dispatch(const Token& verb);
     Command disk();
@@ -35,18 +35,18 @@ private:
     void acl(ClientRequest& out);
     void multi(ClientRequest& out);
     void part(ClientRequest& out, ClientVerb verb);
-    // The functions from recipe() to clientAction() are defined in parse_recipe.cpp.
+    // recipe() through clientAction() are defined in parse_recipe.cpp.
     Command recipe();
     void recipeSetting(RunRecipe& out);
     std::optional<Command> clientAction(std::string_view verb);
-    // The functions from hold() to after() are defined in parse_network.cpp.
+    // hold() through after() are defined in parse_network.cpp.
     Command hold(std::string_view verb);
     Command delay();
     Command clog();
     Command reset();
     Command expire();
     std::string clientName();
-    /// Parses `NAME [at NODES]`. C: CutClient or HealClient.
+    /// Parses `NAME [at NODES]`. C is CutClient or HealClient.
     template <class C>
     Command clientLink() {
         C out{clientName(), {}};
@@ -67,15 +67,14 @@ private:
         if (m_failed) return m_error;
         return out;
     }
-    /// The next word. Behind the last one this is an error, which says what was expected: a phrase, or a word of the
-    /// command language.
+    /// Returns the next token. At the end of the input, records an error that names `expected`, a phrase or a keyword.
     template <class E>
     Token next(E expected) {
         if (m_position < m_tokens.size()) return m_tokens[m_position++];
         if (!m_failed) failAt(m_endColumn, makeText<Phrase::ExpectedFoundEnd>(textOf(expected)));
         return {"", m_endColumn, false};
     }
-    /// The next word, which must be one of the command language: what stands in quotes is a text.
+    /// Returns the next token, which must be a keyword and therefore unquoted.
     template <class E>
     Token keyword(E expected) {
         Token out = next(expected);
@@ -83,12 +82,12 @@ private:
         return out;
     }
     bool atEnd() const { return m_position >= m_tokens.size(); }
-    /// A word in quotes is a value, and never a word of the command language.
+    /// A quoted token is always a value and never matches a keyword.
     bool nextIs(std::string_view word) const {
         return !atEnd() && !m_tokens[m_position].quoted && m_tokens[m_position].text == word;
     }
     bool consume(std::string_view word);
-    /// Notes that something else than `token` was expected.
+    /// Records an error stating that `expected` was expected instead of `token`.
     template <class E>
     void fail(const Token& token, E expected) {
         if (!m_failed) failAt(token.column, makeText<Phrase::ExpectedFound>(textOf(expected), quote(token.text)));

@@ -14,9 +14,9 @@ constexpr unsigned Paxos = 2;
 constexpr unsigned Store = 4;  ///< the AP store
 
 struct Row {
-    unsigned protocols;  ///< a bit for each
+    unsigned protocols;  ///< A bit mask.
     KeywordKind kind;
-    std::string_view keywords;  ///< apart by single blanks
+    std::string_view keywords;  ///< Separated by single spaces.
 };
 
 constexpr Row Table[] = {
@@ -47,7 +47,7 @@ constexpr Row Table[] = {
     {Zab | Store, KeywordKind::Role, "following"},
 };
 
-/// The protocols that know the word, as bits; 0: all.
+/// Returns the bit mask of protocols that support the keyword, or 0 if all do.
 unsigned supportingProtocols(KeywordKind kind, std::string_view keyword) {
     for (const Row& row : Table) {
         if (row.kind != kind) continue;
@@ -60,7 +60,7 @@ unsigned supportingProtocols(KeywordKind kind, std::string_view keyword) {
     return 0;
 }
 
-/// 0: a protocol for tests alone, which is asked for nothing.
+/// Returns 0 for a test-only protocol, which accepts every keyword.
 unsigned bitOf(Protocol protocol) {
     switch (protocol) {
         case Protocol::Zab:
@@ -82,7 +82,7 @@ Text namesOf(unsigned protocols) {
     return out;
 }
 
-/// `table`: the word as the table has it, such as acceptors for A2.
+/// `canonical` is the keyword as it appears in the table, such as "acceptors" for "A2".
 std::optional<UnsupportedKeyword> checkKeyword(Protocol protocol, KeywordKind kind, std::string_view canonical,
                                                const std::string& keyword) {
     if (supportsKeyword(protocol, kind, canonical)) return std::nullopt;
@@ -91,7 +91,7 @@ std::optional<UnsupportedKeyword> checkKeyword(Protocol protocol, KeywordKind ki
                                                          namesOf(bitOf(protocol)))};
 }
 
-/// Finds the first word of a command that the protocol does not know.
+/// Finds the first keyword in a command that the protocol does not support.
 class KeywordScanner {
 public:
     explicit KeywordScanner(Protocol protocol) : m_protocol(protocol) {}
@@ -110,7 +110,7 @@ public:
                 [](const CutClient&) { return "client"; }, [](const HealClient&) { return "client"; },
                 [](const DelayClient&) { return "client"; }, [](const ConnectionOpen&) { return "conn"; },
                 [](const ConnectionSend&) { return "conn"; }, [](const ConnectionClose&) { return "conn"; },
-                [](const auto&) { return ""; },  // every protocol has computers, disks, links and messages
+                [](const auto&) { return ""; },  // all protocols have machines, disks, links and messages
             },
             command);
         check(KeywordKind::Verb, keyword, keyword);

@@ -1,6 +1,6 @@
-// The words that only some protocols know: commands, roles of nodes, kinds of messages and timers, and what a scenario
-// can wait for. The table in protocol_keywords.cpp is their only place. Every reader of commands and scenarios refuses
-// a word of another protocol, because it could only wait in vain.
+// Keywords that apply only to some protocols: commands, node roles, message types, timers and scenario events. They are
+// all listed in one table in protocol_keywords.cpp. Command and scenario parsers reject keywords of other protocols,
+// because a step that used one would wait forever.
 #pragma once
 
 #include <optional>
@@ -14,28 +14,28 @@
 namespace qs::command {
 
 enum class KeywordKind : std::uint8_t {
-    Verb,         ///< first word of a command
+    Verb,         ///< the first word of a command
     Nodes,        ///< a role that selects nodes
-    Message,      ///< kind of message
-    Timer,        ///< kind of timer
-    Content,      ///< what a message can be selected by: zxid or path
+    Message,      ///< a message type
+    Timer,        ///< a timer name
+    Content,      ///< a message filter: zxid or path
     Event,        ///< scenario: `on NODES EVENT`
     Expectation,  ///< scenario: `expect WHAT`
     Role,         ///< scenario: `expect role NODE ROLE`
 };
 
-/// Whether an ensemble of the protocol knows the word. A word that is not in the table belongs to all protocols.
+/// Whether `protocol` supports the keyword. Keywords that are not in the table apply to all protocols.
 bool supportsKeyword(Protocol protocol, KeywordKind kind, std::string_view keyword);
 
-/// A word that an ensemble does not know.
+/// A keyword that the ensemble's protocol does not support.
 struct UnsupportedKeyword {
     std::string keyword;
-    Text error;  ///< "PROMISE belongs to Paxos, and this ensemble runs ZAB"
+    Text error;  ///< "PROMISE applies only to Paxos, but this ensemble runs ZAB"
 };
-/// The word itself, if the protocol does not know it.
+/// Returns the keyword and an error message if `protocol` does not support it, or nullopt otherwise.
 std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, KeywordKind kind,
                                                          const std::string& keyword);
-/// The first word of the command, or of the selection, that the protocol does not know; nullopt: it knows them all.
+/// Returns the first unsupported keyword in the command or selection, or nullopt if there is none.
 std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, const Command& command);
 std::optional<UnsupportedKeyword> findUnsupportedKeyword(Protocol protocol, const Selection& nodes);
 

@@ -18,7 +18,7 @@ public:
             out = out.unite(resolveOne(s));
         return out;
     }
-    /// Reason why the selection cannot be resolved; empty if it can.
+    /// Returns why the selection could not be resolved, or an empty text on success.
     const Text& error() const { return m_error; }
 
 private:
@@ -55,7 +55,7 @@ private:
     NodeSet member(NodeId node) {
         return m_roles.membership.all().contains(node) ? NodeSet::of(node) : fail(makeText<Phrase::NoSuchNode>(node));
     }
-    /// The node with the number s.node among those with the role; all of them if there is no number.
+    /// Returns the node with number s.node within the role, or all nodes with the role if no number is given.
     NodeSet withRole(const NodeSet& role, const NodeSelector& s) {
         if (!s.node) return requireNonEmpty(role, Phrase::NoSuchRole);
         const std::vector<NodeId> nodes = role.nodes();
@@ -67,8 +67,8 @@ private:
     NodeSet first(NodeSet set, Phrase emptyError) {
         return set.empty() ? fail({emptyError, {}}) : NodeSet::of(set.nodes().front());
     }
-    /// A set of voters that is no quorum, while the remaining voters form one. Takes the leader first, if there is one,
-    /// then further voters in order of their numbers, as long as the remaining voters form a quorum.
+    /// Returns a set of voters that is not a quorum and whose complement is a quorum. Adds the leader first, if any,
+    /// and then other voters in ID order.
     NodeSet minority() const {
         const Membership& membership = m_roles.membership;
         NodeSet out;
@@ -82,7 +82,7 @@ private:
             add(n);
         return out;
     }
-    /// Records the first problem, and returns an empty set.
+    /// Records the first error and returns an empty set.
     NodeSet fail(Text text) {
         if (m_error.empty()) m_error = std::move(text);
         return {};

@@ -13,24 +13,24 @@
 
 namespace qs::command {
 
-/// The roles of the nodes at one moment.
+/// A snapshot of the current node roles.
 struct NodeRoles {
     Membership membership;
-    NodeId leader;  ///< no node if there is no leader
+    NodeId leader;  ///< None if there is no leader.
     NodeSet following;
-    PaxosRules paxos = {};  ///< without nodes for other protocols
+    PaxosRules paxos = {};  ///< Empty for other protocols.
 };
 
-/// The nodes that a selection means, in ascending order, never empty. Ignores Selection::any: only the caller knows
-/// which nodes it can act on. Errors: a node outside the ensemble, a role that no node has, or no node left.
+/// Returns the selected nodes in ascending order. Ignores Selection::any, because only the caller knows which nodes are
+/// eligible. Fails if a node is not in the ensemble, no node has a selected role, or the result is empty.
 Result<std::vector<NodeId>> select(const NodeRoles& roles, const Selection& selection);
-/// The selected nodes for which `fits` is true. Skips the nodes of a group that do not fit; with Selection::any it
-/// returns only the first node that fits. Errors: those of select(); a node that does not fit and is not one of a group
-/// ("2 is alive", with the phrase `misfit` for "is alive"); a group without a node that fits.
+/// Returns the selected nodes that satisfy `isEligible`, or only the first one if Selection::any is set. Ineligible
+/// members of a group are skipped. Fails if select() fails, if an explicitly listed node is ineligible, or if a group
+/// has no eligible node. `reason` completes the error message, as in "2 is running".
 Result<std::vector<NodeId>> selectEligible(const NodeRoles& roles, const Selection& selection,
                                            const std::function<bool(NodeId)>& isEligible, Phrase reason);
-/// The pairs (sender, receiver) that a link such as 1->2 means. Errors: those of select(); the link has no two
-/// different nodes.
+/// Returns the (sender, receiver) pairs for a link such as 1->2. Fails if select() fails or if the link does not
+/// connect two different nodes.
 Result<std::vector<std::pair<NodeId, NodeId>>> selectLinks(const NodeRoles& roles, const Selection& from,
                                                            const Selection& to, bool bidirectional);
 

@@ -18,8 +18,7 @@ int columnOf(std::size_t index) {
     return static_cast<int>(index) + 1;
 }
 
-/// Reads the escape whose backslash is just before `i`, and moves `i` past the escape. Returns false if there is no
-/// such escape.
+/// Reads the escape sequence whose backslash precedes `i`, and advances `i` past it. Returns false if it is invalid.
 bool readEscape(std::string_view line, std::size_t& i, std::string& out) {
     if (i >= line.size()) return false;
     const char c = line[i++];
@@ -67,8 +66,8 @@ Result<Token> readQuoted(std::string_view line, std::size_t& i) {
     return errorAt(token.column, makeText<Phrase::QuoteNotClosed>());
 }
 
-/// Bytes of the letter in UTF-8 with which the text begins: Latin with a mark, Greek, Cyrillic or Chinese. 0: it begins
-/// with something else, which may be invisible. Requires: !text.empty().
+/// Returns the UTF-8 length of the first character if it is an accented Latin, Greek, Cyrillic or Chinese letter.
+/// Returns 0 for other characters, which may be invisible. Requires: !text.empty().
 std::size_t letterLength(std::string_view text) {
     const auto first = static_cast<unsigned char>(text[0]);
     const bool isShort = (first >= 0xc3 && first <= 0xc8) || (first >= 0xce && first <= 0xd1);
@@ -107,7 +106,7 @@ Result<std::vector<Token>> tokenize(std::string_view line, bool comments) {
     return out;
 }
 
-/// Letters stay as they are, so that a path in Chinese can be read.
+/// Letters are not escaped, so that Chinese paths remain readable.
 std::string quote(std::string_view text) {
     std::string out = "\"";
     for (std::size_t at = 0; at < text.size(); ++at) {

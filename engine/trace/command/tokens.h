@@ -1,5 +1,5 @@
-// Splits a line of command or scenario text into words with their columns. A word may stand in quotes, with the escapes
-// \" \\ \n \t \xHH.
+// Splits a line of a command or scenario into tokens. A token may be quoted and may then contain the escapes \" \\ \n
+// \t \xHH.
 #pragma once
 
 #include <string>
@@ -12,24 +12,24 @@ namespace qs::command {
 
 struct Token {
     std::string text;
-    int column = 1;  ///< position of the first byte in the line, from 1
+    int column = 1;  ///< The 1-based position of the token's first byte in the line.
     bool quoted = false;
 };
 
-/// Splits `line` into words. `comments`: a word that begins with # starts a comment. Errors: an unterminated quote or
-/// an unknown escape; the error's place is "column N".
+/// Splits `line` into tokens. If `comments` is true, a token that starts with # begins a comment. Fails with the
+/// location "column N" on an unterminated quote or an unknown escape.
 Result<std::vector<Token>> tokenize(std::string_view line, bool comments = false);
 
-/// Returns `text` in a form that tokenize() reads as one word. Quotes it if it is empty, begins with -, or holds a
+/// Returns `text` in a form that tokenize() reads as one token. Quotes it if it is empty, starts with -, or contains a
 /// space, a quote, a backslash, # or a byte that is not printable ASCII.
 std::string quoteIfNeeded(std::string_view text);
 /// Returns `text` in quotes, with escapes.
 std::string quote(std::string_view text);
 
-/// Value of a hexadecimal digit; -1: it is none.
+/// Returns the value of a hexadecimal digit, or -1 for any other character.
 int hexDigit(char c);
 
-/// An error whose place is "column N".
+/// Returns an error with the location "column N".
 Error errorAt(int column, Text text);
 
 }  // namespace qs::command

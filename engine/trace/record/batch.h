@@ -1,5 +1,5 @@
-// One delivery of an ensemble to its consumers: new records, new table entries, and the findings of the checks.
-// Findings and sayings are not part of the trace: a trace file is the same with and without checks.
+// A batch of output from an ensemble: new records, new table entries and invariant violations. Violations and narration
+// are not part of the trace, so a trace file is the same with and without checkers.
 #pragma once
 
 #include <memory>
@@ -12,38 +12,39 @@
 
 namespace qs::trace {
 
-/// One violation of a property that a check judges.
+/// An invariant violation reported by a checker.
 struct Violation {
-    std::string checkerId;  ///< id of the check, such as "Z-03"
-    std::uint64_t record;   ///< seq of the violating record
-    Text text;              ///< one sentence: what was promised and what happened
+    std::string checkerId;  ///< For example, "Z-03".
+    std::uint64_t record;   ///< The seq of the violating record.
+    Text text;              ///< One sentence that describes the violation.
 };
 
-/// A sentence that a running scenario shows to the user: the text of a `say` step, or the reason of a failure.
+/// A message that a running scenario shows to the user: the text of a `say` step or a failure reason.
 struct Narration {
     VirtualTime at;
-    std::uint64_t after = 0;  ///< seq of the last record before the saying; 0: none
+    std::uint64_t after = 0;  ///< The seq of the preceding record, or 0 if there is none.
     BilingualText message;
 };
 
-/// Result of one check so far; the window shows it as a lamp.
+/// The cumulative result of one checker, shown in the Invariants panel.
 struct CheckerStatus {
-    std::string_view id;            ///< id, such as "Z-03"; points to a literal, as do `name` and `words`
-    std::string_view name;          ///< name, such as "Agreement"
-    std::string_view description;   ///< the property in one sentence
-    std::uint64_t evaluated = 0;    ///< number of evaluations
-    std::uint64_t premiseTrue = 0;  ///< evaluations whose premise was true; 0 means "not exercised", never "holds"
+    std::string_view id;            ///< For example, "Z-03". All three views point to string literals.
+    std::string_view name;          ///< For example, "Agreement".
+    std::string_view description;   ///< The invariant in one sentence.
+    std::uint64_t evaluated = 0;    ///< The number of evaluations.
+    std::uint64_t premiseTrue = 0;  ///< Evaluations whose premise was true. 0 means "not exercised", not "holds".
     std::uint64_t violations = 0;
 };
 
 struct Batch {
-    VirtualTime endTime;  ///< time at the end of the batch; may be later than the last record
+    VirtualTime endTime;  ///< May be later than the last record.
     std::vector<Record> records;
-    std::vector<Text> texts;     ///< new entries of the text table
-    std::vector<TxnEntry> txns;  ///< new entries of the transaction table
+    std::vector<Text> texts;     ///< New text table entries.
+    std::vector<TxnEntry> txns;  ///< New transaction table entries.
     std::vector<Violation> violations;
     std::vector<Narration> narrations;
-    std::vector<CheckerStatus> checkers;  ///< status of every check at the end of the batch; empty: unchanged
+    /// The status of every checker at the end of the batch, or empty if unchanged.
+    std::vector<CheckerStatus> checkers;
 };
 using BatchPtr = std::shared_ptr<const Batch>;
 

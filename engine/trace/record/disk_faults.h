@@ -1,5 +1,5 @@
-// The faults that a disk has at one moment, as the DiskChanged records of its node add them up. A disk can have
-// several: a slow one can be full as well. The value has 8 bytes, so that threads can share it as an atomic.
+// The active faults of a disk, accumulated from its node's DiskChanged records. Faults can be combined, such as slow
+// and full. The object is 8 bytes, so that threads can share it through an atomic.
 #pragma once
 
 #include <vector>
@@ -10,7 +10,7 @@ namespace qs::trace {
 
 class DiskFaults {
 public:
-    /// Adds the fault, or ends all of them: Ok. A second Slow replaces the factor of the first.
+    /// Adds a fault, or clears all faults for DiskState::Ok. A second Slow replaces the previous factor.
     constexpr void apply(DiskChanged event) {
         m_faults = event.state == DiskState::Ok ? 0 : m_faults | bit(event.state);
         if (event.state == DiskState::Slow) m_factor = event.factor;
@@ -18,9 +18,9 @@ public:
     }
     constexpr bool any() const { return m_faults != 0; }
     constexpr bool has(DiskState fault) const { return (m_faults & bit(fault)) != 0; }
-    /// How many times as long a sync takes; 1: the disk is not slow.
+    /// Returns the sync slowdown factor, or 1 if the disk is not slow.
     constexpr std::uint32_t factor() const { return m_factor; }
-    /// The changes that give a disk without faults these faults.
+    /// Returns the events that reproduce these faults on a healthy disk.
     std::vector<DiskChanged> changes() const {
         using enum DiskState;
         std::vector<DiskChanged> out;
@@ -35,7 +35,7 @@ private:
         return fault == DiskState::Ok ? 0 : 1U << static_cast<unsigned>(fault);
     }
 
-    std::uint32_t m_faults = 0;  ///< a bit for each fault
+    std::uint32_t m_faults = 0;  ///< One bit per fault.
     std::uint32_t m_factor = 1;
 };
 

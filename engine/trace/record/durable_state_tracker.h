@@ -1,5 +1,5 @@
-// The durable state of one replica as the Persisted records of its trace give it. When a starting replica has read its
-// disk, reconcile() writes the Persisted records that lead from this state to the state on the disk.
+// Tracks a replica's durable state according to the Persisted records in its trace. After a starting replica has read
+// its disk, reconcile() writes the Persisted records that bring the tracked state in line with the disk.
 #pragma once
 
 #include <vector>
@@ -8,22 +8,22 @@
 
 namespace qs::trace {
 
-/// Durable state that a starting replica has read from its disk.
+/// The durable state that a replica has read from its disk at startup.
 struct RecoveredState {
-    TxnRef snapshotTxn;           ///< last transaction of the snapshot; 0: no snapshot
-    std::vector<TxnRef> logTxns;  ///< transactions of the log after the snapshot, in zxid order
+    TxnRef snapshotTxn;           ///< The last transaction in the snapshot, or 0 if there is no snapshot.
+    std::vector<TxnRef> logTxns;  ///< The logged transactions after the snapshot, in zxid order.
     Epoch acceptedEpoch;
     Epoch currentEpoch;
 };
 
 class DurableStateTracker {
 public:
-    /// Last transaction of the durable history.
+    /// Returns the last durable transaction.
     TxnRef txn() const { return m_txn; }
     void apply(const Persisted& record);
-    /// Writes Persisted records for every difference between the known state and `found`. `damaged`: the disk was
-    /// damaged since the last start. If `found` then lacks a part of the known state, reconcile() writes a DiskLost
-    /// record first, and the known state counts as empty.
+    /// Writes a Persisted record for each difference between the tracked state and `found`. If the disk was `damaged`
+    /// since the last startup and has lost part of the tracked state, first writes a DiskLost record and resets the
+    /// tracked state.
     void reconcile(NodeId node, const RecoveredState& found, bool damaged, Journal& journal);
 
 private:

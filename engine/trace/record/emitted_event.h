@@ -1,5 +1,5 @@
-// An event as the state machine of a replica emits it: its text and its transaction are still values. The driver
-// interns both and adds the other fields of the record.
+// An event as emitted by a replica's state machine, with its text and transaction still stored by value. The driver
+// interns both and fills in the remaining record fields.
 #pragma once
 
 #include <optional>
@@ -13,7 +13,7 @@ namespace qs::trace {
 struct EmittedEvent {
     Event event;
     tree::TxnPtr txn = nullptr;
-    std::optional<Text> text = {};  ///< none for most events, which are then cheap to move
+    std::optional<Text> text = {};  ///< Unset for most events, which keeps them cheap to move.
 };
 
 }  // namespace qs::trace

@@ -1,4 +1,4 @@
-// The configuration of the ensemble that a trace comes from. The checks need it to judge the records.
+// The configuration of the ensemble that produced a trace. Checkers need it to interpret the records.
 #pragma once
 
 #include <cstdint>
@@ -14,13 +14,12 @@ namespace qs::trace {
 struct EnsembleSettings {
     Membership membership;
     TimeLimits limits = {};
-    std::uint32_t startCounter = 0;  ///< the first transaction of each epoch has the counter startCounter + 1
-    std::int32_t firstSequence = 0;  ///< number of the first sequential znode under "/"
+    std::uint32_t startCounter = 0;  ///< The first transaction of each epoch has counter startCounter + 1.
+    std::int32_t firstSequence = 0;  ///< The sequence number of the first sequential znode under "/".
     Protocol protocol = Protocol::Zab;
     ProtocolVariant variant = ProtocolVariant::None;
-    /// Protocol::Paxos: the roles of the nodes. The acceptors are the voters of `membership`, and all others its
-    /// observers. `limits.tick` is the time after which a node repeats a message without an answer, and
-    /// `limits.connectTimeout` the longest time that an answer takes.
+    /// The node roles for Protocol::Paxos. In `membership`, acceptors are voters and all other nodes are observers.
+    /// `limits.tick` is the retransmission interval, and `limits.connectTimeout` is the maximum response time.
     PaxosRules paxos = {};
     StoreRules store = {};  ///< Protocol::Eventual
 };

@@ -1,4 +1,4 @@
-// A set of event types. Each check (engine/invariants/checker.h) names the set of the event types that it reads.
+// A set of event types. Each checker (engine/invariants/checker.h) declares the event types that it reads.
 #pragma once
 
 #include <bitset>
@@ -23,7 +23,7 @@ public:
     }
 
     static constexpr std::size_t Count = std::variant_size_v<Event>;
-    /// `kind`: index of the event type in the variant Event.
+    /// `kind` is the index of the event type in the Event variant.
     bool contains(std::size_t kind) const { return m_bits.test(kind); }
     EventTypeSet operator|(const EventTypeSet& other) const {
         EventTypeSet out = *this;

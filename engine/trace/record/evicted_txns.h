@@ -1,5 +1,5 @@
-// Zxids and predecessors of the oldest transactions of a table, whose contents are forgotten. A leader numbers its
-// transactions one after the other, and so does the table; such a run takes as much memory as a single transaction.
+// Stores the zxids and predecessors of transactions whose contents have been evicted from a table. Zxids and table
+// indices are usually both consecutive, so the entries are run-length encoded.
 #pragma once
 
 #include <cstddef>
@@ -12,22 +12,22 @@ namespace qs::trace {
 
 class EvictedTxns {
 public:
-    /// Number of transactions: these have the indices from 1 to size().
+    /// Returns the number of transactions. Their indices range from 1 to size().
     std::uint32_t size() const { return m_size; }
-    /// Adds the transaction with the index size() + 1. `isKnown`: it is no stand-in (tree/stand_in.h).
+    /// Appends a transaction with index size() + 1. `isKnown` is false for a placeholder transaction.
     void add(Zxid zxid, TxnRef previous, bool isKnown);
-    /// Requires of both functions: 1 <= ref.index <= size().
+    /// Both functions require 1 <= ref.index <= size().
     Zxid zxid(TxnRef ref) const;
     TxnRef previous(TxnRef ref) const;
-    /// The newest transaction with this zxid, stand-ins excluded; 0: there is none.
+    /// Returns the newest non-placeholder transaction with this zxid, or 0 if there is none.
     TxnRef find(Zxid zxid) const;
 
 private:
-    /// Transactions with ascending indices and zxids, each the predecessor of the next.
+    /// A chain of transactions with consecutive indices and zxids.
     struct Run {
         std::uint32_t first = 0;  ///< index of the first transaction
-        Zxid zxid;                ///< its zxid
-        TxnRef previous;          ///< its predecessor
+        Zxid zxid;                ///< zxid of the first transaction
+        TxnRef previous;          ///< predecessor of the first transaction
         bool isKnown = true;
     };
     const Run& runOf(std::uint32_t index) const;

@@ -1,5 +1,5 @@
-// QS_FIELDS(Type, member...) lists the members of an event, directly below its definition. The trace stream and the
-// JSON trace are written and read through these lists, so their order is part of the format (stream_writer.h).
+// QS_FIELDS(Type, member...) lists the members of an event directly below its definition. The binary and JSON traces
+// are read and written through these lists, so the order is part of the format (stream_writer.h).
 //
 // The macro defines typeName(event), and fields(visit, event), which calls visit("member", event.member) for each
 // member. Its structured binding makes an incomplete list a compile error.
@@ -17,7 +17,7 @@
     }                                                                                      \
     static_assert(__VA_OPT__(!) std::is_empty_v<Type>)
 
-// A macro cannot call itself, so there is one for each position in the list.
+// Macros cannot recurse, so there is one macro per list position.
 // clang-format off
 #define QS_FIELD_1(name, ...) visit(#name, object.name); __VA_OPT__(QS_FIELD_2(__VA_ARGS__))
 #define QS_FIELD_2(name, ...) visit(#name, object.name); __VA_OPT__(QS_FIELD_3(__VA_ARGS__))

@@ -6,8 +6,8 @@
 
 namespace qs::trace {
 
-/// Calls visit("name", field) for each field of the event, in the order of the trace stream. The visitor may assign to
-/// the fields. The content of a MessageSent is flattened, and its type follows from the kind, which comes first.
+/// Calls visit("name", field) for each field of the event, in stream order. The visitor may modify the fields. The
+/// content of a MessageSent is flattened; its type is determined by the kind, which is visited first.
 template <class Visit>
 void visitFields(Event& event, Visit&& visit) {
     const auto visitMessage = [&](MessageSent& message) {
@@ -23,10 +23,10 @@ void visitFields(Event& event, Visit&& visit) {
     std::visit(overload{visitMessage, [&](auto& other) { fields(visit, other); }}, event);
 }
 
-/// The event with its TextRef and TxnRef fields set to the interned `emitted.text` and `emitted.txn`. `previous`: the
-/// transaction before `emitted.txn`, used when `tables` does not hold `emitted.txn` yet.
+/// Returns the event with `emitted.text` and `emitted.txn` interned into its TextRef and TxnRef fields. `previous` is
+/// the predecessor of `emitted.txn`, and is used only if the transaction is not yet in `tables`.
 Event resolve(const EmittedEvent& emitted, Interner& tables, TxnRef previous);
-/// The event with `first` in its first TextRef field, and `second` in the other one, if it has such fields.
+/// Returns the event with its TextRef fields, if any, set to `first` and `second`.
 Event withTexts(Event event, TextRef first, TextRef second);
 
 }  // namespace qs::trace

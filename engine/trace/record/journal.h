@@ -1,5 +1,5 @@
-// Writes the trace of an ensemble or of one server process: adds seq, time, node and cause to each event, interns its
-// text and its transaction, and hands out the records in batches.
+// Writes the trace of an ensemble or a single server. It stamps each event with its seq, time, node and cause, interns
+// its text and transaction, and returns the records in batches.
 #pragma once
 
 #include "engine/trace/record/batch.h"
@@ -11,14 +11,14 @@ class Journal {
 public:
     void setTime(VirtualTime now) { m_now = now; }
     VirtualTime now() const { return m_now; }
-    /// Sets the cause of all records written from here on: the seq of a record, or 0 for none.
+    /// Sets the cause of subsequent records to the given seq, or to none for 0.
     void setCause(std::uint64_t cause) { m_cause = cause; }
     std::uint64_t cause() const { return m_cause; }
 
-    /// Appends a record; returns its seq.
+    /// Appends a record and returns its seq.
     std::uint64_t write(NodeId node, const Event& event);
     std::uint64_t write(NodeId node, const EmittedEvent& emitted, TxnRef previous = {});
-    /// Records since the last call of takeBatch().
+    /// Returns the records written since the last takeBatch().
     const std::vector<Record>& pendingRecords() const { return m_records; }
     void setRoles(const PaxosRules& roles) { m_tables.setRoles(roles); }
     TextRef text(const Text& text) { return m_tables.intern(text); }
@@ -26,10 +26,10 @@ public:
         return m_tables.intern(txn, previous, state);
     }
     const Interner& tables() const { return m_tables; }
-    /// Records and table entries since the last call.
+    /// Removes and returns the records and table entries added since the last call.
     Batch takeBatch();
-    /// Lets the tables forget old entries, so that they stay small (Interner::evict()). To be called before each
-    /// takeBatch(). Requires: nobody reads the last batch with tables() any more, or keeps references to texts.
+    /// Evicts old table entries to bound memory use (Interner::evict()). Call this before each takeBatch(). Requires:
+    /// the previous batch is no longer read through tables(), and no references to texts are held.
     void evict() { m_tables.evict(); }
 
 private:

@@ -1,4 +1,4 @@
-// The level of detail of a trace. Pings of clients are in no trace.
+// The level of detail of a trace. Client pings are never traced.
 #pragma once
 
 #include <cstdint>
@@ -7,7 +7,7 @@ namespace qs::trace {
 
 enum class Level : std::uint8_t {
     Off,
-    Protocol,  ///< everything but client reads that set no watch
+    Protocol,  ///< Everything except client reads that do not set a watch.
     Full,
 };
 

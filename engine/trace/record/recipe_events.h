@@ -1,5 +1,5 @@
-// Events of clients that run a recipe (engine/client/recipes/member.h), and of faults between any client and the nodes.
-// They are of no node. Part of record.h.
+// Events of recipe clients (engine/client/recipes/member.h) and of client network faults. These events have no node.
+// Included by record.h.
 #pragma once
 
 #include "engine/base/command_enums.h"
@@ -11,55 +11,54 @@ namespace qs::trace {
 
 enum class ClientProcessState : std::uint8_t { Running, Frozen, Dead };
 
-/// The session belongs to the client of this program that has this name, and runs this recipe.
+/// Associates a session with a built-in client and its recipe.
 struct SessionNamed {
     TextRef client;
     SessionId session;
     command::Recipe recipe;
 };
 QS_FIELDS(SessionNamed, client, session, recipe);
-/// Clients of this program run the recipe at `path` in this way from here on. The fields that another recipe has are as
-/// at first.
+/// The settings of the recipe at `path` changed. Fields that do not apply to the recipe have their default values.
 struct RecipeChanged {
     command::Recipe recipe;
     TextRef path;
-    std::uint32_t clients;  ///< number of clients that run
-    bool wakesAll;          ///< Lock, Election: a release wakes all that wait, not the next alone
-    bool usesFencing;       ///< Lock: the file of the holder refuses a token below the highest one that it has seen
-    std::uint32_t namesPerClient;  ///< Names: names that each client takes
+    std::uint32_t clients;         ///< The number of running clients.
+    bool wakesAll;                 ///< Lock, Election: a release wakes all waiters instead of only the next one.
+    bool usesFencing;              ///< Lock: the shared resource rejects tokens lower than the highest it has seen.
+    std::uint32_t namesPerClient;  ///< Used only by the Names recipe.
 };
 QS_FIELDS(RecipeChanged, recipe, path, clients, wakesAll, usesFencing, namesPerClient);
-/// The client takes the lock for its own, or itself for the leader, from here on, whether or not the ensemble agrees.
+/// The client's own view of whether it holds the lock or is the leader changed. The ensemble may disagree.
 struct ClientLockChanged {
     TextRef client;
     command::Recipe recipe;  ///< Lock or Election
-    Zxid token;  ///< czxid of the znode by which the client holds the lock; 0: the client does not hold it any more
+    Zxid token;              ///< The czxid of the client's lock znode, or 0 if it no longer holds the lock.
 };
 QS_FIELDS(ClientLockChanged, client, recipe, token);
-/// The client takes this for true from here on. Registry: the names of the services, joined by blanks. Config: the
-/// value. Names: the path of a znode that it has got as a name.
+/// The client's cached view changed. For Registry, `cachedValue` is a space-separated list of services. For Config, it
+/// is the configuration value. For Names, it is the path of the allocated znode.
 struct ClientLearned {
     TextRef client;
     command::Recipe recipe;
     TextRef cachedValue;
 };
 QS_FIELDS(ClientLearned, client, recipe, cachedValue);
-/// The client writes to the file that the lock protects.
+/// The client attempted to write to the shared resource that the lock protects.
 struct ResourceWritten {
     TextRef client;
-    Zxid token;    ///< token of the client
-    Zxid highest;  ///< highest token that the file had seen before; 0: none
-    bool refused;  ///< the fence kept the write out
+    Zxid token;    ///< The client's fencing token.
+    Zxid highest;  ///< The highest token that the resource had seen before, or 0.
+    bool refused;  ///< Fencing rejected the write.
 };
 QS_FIELDS(ResourceWritten, client, token, highest, refused);
-/// The process of the client was frozen, goes on, or was killed.
+/// The client process was frozen, thawed or killed.
 struct ClientChanged {
     TextRef client;
     ClientProcessState state;
 };
 QS_FIELDS(ClientChanged, client, state);
-/// From here on bytes between the client and the nodes `cutFrom` (NodeSet bits) wait, and those between it and the
-/// others take `delay` longer, in each direction. `client`: name of a client of this program or of an outside one.
+/// A client's network faults changed. Traffic to the nodes in `cutFrom` (NodeSet bits) is blocked, and other traffic is
+/// delayed by `delay` in each direction. `client` names a built-in or external client.
 struct ClientLinkChanged {
     TextRef client;
     std::uint64_t cutFrom;

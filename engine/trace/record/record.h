@@ -1,8 +1,10 @@
-// The trace record: one small, trivially copyable value for each thing that happens in an ensemble, with its cause. The
-// window and the checks derive the state of the ensemble from its records. Texts and transactions are indices into
-// tables (tables.h). The state machines of the replicas emit events; their driver (sim/ or host/) adds seq, time, node
-// and cause. The id of a message is the seq of its MessageSent record. The trace of a single server process differs in
-// some points, see control/channel.h.
+// A trace record is a small, trivially copyable value that describes one event in an ensemble and its cause. The GUI
+// and the checkers derive the ensemble's state from these records. Texts and transactions are stored as table indices
+// (tables.h).
+//
+// Replica state machines emit events, and their driver (the simulator or a server process) adds the seq, time, node and
+// cause. A message is identified by the seq of its MessageSent record. See control/channel.h for how the trace of a
+// single server process differs.
 #pragma once
 
 #include <array>
@@ -27,42 +29,43 @@
 
 namespace qs::trace {
 
-/// The way that a message travels. What can happen to a single message is decided by its channel.
+/// The transport of a message, which determines the faults that can affect it.
 enum class Channel : std::uint8_t {
-    Quorum,    ///< a connection: first in, first out; messages are lost only with the whole connection
-    Election,  ///< votes, in order; some may be lost or come twice
-    Datagram,  ///< single messages, which may be lost, come twice and overtake each other
+    Quorum,    ///< A FIFO connection. Messages are lost only if the connection breaks.
+    Election,  ///< Votes are ordered, but may be lost or duplicated.
+    Datagram,  ///< Messages may be lost, duplicated or reordered.
 };
 enum class Role : std::uint8_t { Down, Looking, Following, Leading, Observing };
 enum class Phase : std::uint8_t { None, Election, Discovery, Synchronization, Broadcast };
 using qs::MessageKind;
 using qs::TimerKind;
 enum class DurableKind : std::uint8_t { Txn, Truncation, Snapshot, AcceptedEpoch, CurrentEpoch };
-/// A fault of a disk, or Ok: none. Full: no space (ENOSPC). Failing: a sync fails (EIO). Lying: syncs do nothing. Slow:
-/// a sync takes a multiple of its time. Held: a sync ends on command. NoFiles: no file can be created (EMFILE). Short:
-/// write(2) takes a part of the bytes.
+/// A disk fault, or Ok for none.
+/// Full: writes fail with ENOSPC. Failing: syncs fail with EIO. Lying: syncs have no effect.
+/// Slow: syncs take longer by a factor. Held: syncs block until a command releases them.
+/// NoFiles: creating a file fails with EMFILE. Short: write(2) performs partial writes.
 enum class DiskState : std::uint8_t { Ok, Full, Failing, Lying, Slow, Held, NoFiles, Short };
 enum class SyncMode : std::uint8_t { Diff, Trunc, Snap };
 enum class CommandSource : std::uint8_t { User, Scenario, ExternalClient, Campaign };
 enum class DropReason : std::uint8_t { ConnectionBroken, ReceiverDown, Superseded, Lost };
 using command::LatencyDistribution;
 enum class LinkState : std::uint8_t { Up, Cut };
-/// Reason why a replica refused a message.
+/// Why a replica rejected a message.
 enum class RejectReason : std::uint8_t {
-    Stale,         ///< the connection is closed, or the receiver has left the role that the message is for
-    OutOfOrder,    ///< the protocol does not allow the packet at this point
-    Inconsistent,  ///< the message does not fit the receiver's own history, configuration or ensemble
-    LowEpoch,      ///< LEADERINFO: the epoch is below the receiver's acceptedEpoch, or an observer's currentEpoch
-    NonVoter,      ///< Notification: the sender is not a voter, or its vote names no voter
-    NotLooking,    ///< Notification: neither sender nor receiver is LOOKING
+    Stale,         ///< The connection is closed, or the receiver is no longer in the intended role.
+    OutOfOrder,    ///< The protocol does not allow this packet in the current state.
+    Inconsistent,  ///< The message conflicts with the receiver's history, configuration or ensemble.
+    LowEpoch,      ///< LEADERINFO: the epoch is lower than acceptedEpoch, or an observer's currentEpoch.
+    NonVoter,      ///< Notification: the sender or the candidate is not a voter.
+    NotLooking,    ///< Notification: neither the sender nor the receiver is LOOKING.
 };
-/// Outcome of a request that a client of this program gave up. All but Unknown: the client had never sent it, so it was
-/// not and will not be carried out. The enumerator says why the node gave no service then.
+/// Why a built-in client abandoned a request. Except for Unknown, the request was never sent and will not take effect,
+/// and the value indicates why the node was unavailable.
 enum class AbandonReason : std::uint8_t {
-    Unknown,   ///< the connection was lost after the request was sent: it may or may not be carried out
-    NoServer,  ///< the node is dead or frozen
-    NoQuorum,  ///< the node reaches no quorum
-    NoLeader,  ///< the node reaches a quorum, and has no leader yet
+    Unknown,   ///< The connection was lost after the request was sent, so the outcome is unknown.
+    NoServer,  ///< The node is down or frozen.
+    NoQuorum,  ///< The node cannot reach a quorum.
+    NoLeader,  ///< The node can reach a quorum but has no leader yet.
 };
 
 // --- Events written by the driver ----------------------------------------------------------------------------------
@@ -78,14 +81,14 @@ struct NodeStarted {
 QS_FIELDS(NodeStarted, incarnation);
 struct NodeKilled {
     std::uint32_t incarnation;
-    bool powerFailure = false;  ///< power failure of the whole computer: peers and clients see no connection closed
+    bool powerFailure = false;  ///< The machine lost power, so peers and clients do not see their connections close.
 };
 QS_FIELDS(NodeKilled, incarnation, powerFailure);
 struct NodeFrozen {};
 QS_FIELDS(NodeFrozen);
 struct NodeThawed {};
 QS_FIELDS(NodeThawed);
-/// The direction `from` -> `to` of a link was cut or healed. A cut direction holds its bytes until it is healed.
+/// The link `from` -> `to` was cut or healed. A cut link buffers its data until it is healed.
 struct LinkChanged {
     NodeId from;
     NodeId to;
@@ -93,74 +96,73 @@ struct LinkChanged {
 };
 QS_FIELDS(LinkChanged, from, to, state);
 
-/// Content of a Notification.
+/// The content of an election notification.
 struct SentVote {
     Zxid zxid;            ///< last logged zxid of the candidate
     Epoch epoch;          ///< peerEpoch of the vote
     std::uint32_t round;  ///< election round
     Role senderRole;
-    NodeId voteFor;  ///< leader voted for; no node: the sender is an observer and only asks for votes
+    NodeId voteFor;  ///< The candidate, or None if the sender is an observer that is only querying votes.
 };
 QS_FIELDS(SentVote, zxid, epoch, round, senderRole, voteFor);
-/// Content of a packet on a ZAB quorum connection.
+/// The content of a packet on a ZAB quorum connection.
 struct SentPacket {
     Zxid zxid;
-    /// Epoch of the packet; 0 for DIFF, TRUNC, SNAP, SNAPDATA, PING and packets without a zxid. ACKEPOCH: currentEpoch
-    /// in the packet; 0: none.
+    /// The packet's epoch. It is 0 for DIFF, TRUNC, SNAP, SNAPDATA, PING and packets without a zxid. For ACKEPOCH, it
+    /// is the sender's currentEpoch, or 0 if absent.
     Epoch epoch;
     std::uint32_t touches;  ///< PING: number of sessions touched
     TxnRef txn;             ///< PROPOSAL, INFORM: transaction in the packet
 };
 QS_FIELDS(SentPacket, zxid, epoch, touches, txn);
-/// Content of a message of Paxos.
+/// The content of a Paxos message.
 struct SentBallot {
-    Ballot ballot;  ///< no ballot: ASK, or ACCEPTED from an acceptor that has accepted nothing
-    /// PROMISE: ballot of the accepted proposal that it reports; no ballot: it reports none. REJECT: the promised
-    /// ballot.
+    Ballot ballot;  ///< Unset for ASK, and for ACCEPTED from an acceptor that has accepted nothing.
+    /// PROMISE: the ballot of the previously accepted proposal, if any. REJECT: the promised ballot.
     Ballot other;
-    TextRef value;        ///< value of the proposal in the message, for PROMISE of the reported one; 0: none
-    bool isFaulty;        ///< PROMISE: the acceptor cannot read what it has accepted, so the promise does not count
-    bool requestsBallot;  ///< ASK: the learner asks a proposer for a ballot, not an acceptor for its vote
+    TextRef value;        ///< The proposed value, or for PROMISE the previously accepted value. 0 if there is none.
+    bool isFaulty;        ///< PROMISE: the acceptor's accepted value is unreadable, so the promise does not count.
+    bool requestsBallot;  ///< ASK: the learner asks a proposer to start a ballot instead of querying an acceptor.
 };
 QS_FIELDS(SentBallot, ballot, other, value, isFaulty, requestsBallot);
 struct MessageSent {
     NodeId to;
     Channel channel;
     MessageKind kind;
-    bool opensSession;  ///< the message asks to open a session, or carries, acknowledges or commits its transaction
-    std::uint32_t connection;  ///< number of the quorum connection; 0 for a Notification
-    /// Time of arrival, unless a later MessageHeld or MessageReleased changes it. It is never() if a cut or a hold
-    /// stops the message, or if a vote waits for a connection.
+    bool opensSession;  ///< The message requests a new session, or proposes, acknowledges or commits its creation.
+    std::uint32_t connection;  ///< The quorum connection number, or 0 for a Notification.
+    /// The arrival time, unless a later MessageHeld or MessageReleased changes it. It is never() if a cut or hold
+    /// blocks the message, or if a vote is waiting for a connection.
     VirtualTime expectedAt;
-    /// Invariant: the alternative that setContentFor() chooses for `kind`.
+    /// Always holds the alternative that setContentFor() selects for `kind`.
     std::variant<SentVote, SentPacket, SentBallot, SentVersion> content;
 
     const SentVote* vote() const { return std::get_if<SentVote>(&content); }
     const SentPacket* packet() const { return std::get_if<SentPacket>(&content); }
     const SentBallot* ballot() const { return std::get_if<SentBallot>(&content); }
     const SentVersion* version() const { return std::get_if<SentVersion>(&content); }
-    /// Zxid of the vote, of the packet or of the version; 0: it names none.
+    /// Returns the zxid of the vote, packet or version, or 0 if there is none.
     Zxid zxid() const {
         return vote() ? vote()->zxid : packet() ? packet()->zxid : version() ? version()->zxid : Zxid{};
     }
-    /// Transaction in the message; 0: none.
+    /// Returns the transaction in the message, or 0 if there is none.
     TxnRef txn() const { return packet() ? packet()->txn : version() ? version()->txn : TxnRef{}; }
 };
 QS_FIELDS(MessageSent, to, channel, kind, opensSession, connection, expectedAt, content);
-/// Gives the message empty content of the type that messages of its kind have, unless it has content of that type.
+/// Resets the content to an empty value of the type that matches the message's kind, unless it already has that type.
 void setContentFor(MessageSent& message);
-/// A cut or a hold stopped a message in flight. The message waits for a MessageReleased or a MessageDropped.
+/// A cut or hold blocked an in-flight message. It stays blocked until a MessageReleased or MessageDropped.
 struct MessageHeld {
     std::uint64_t sent;
 };
 QS_FIELDS(MessageHeld, sent);
-/// A held or waiting message travels on, or a message in flight gets another time of arrival.
+/// A blocked message resumed, or the arrival time of an in-flight message changed.
 struct MessageReleased {
     std::uint64_t sent;
     VirtualTime expectedAt;
 };
 QS_FIELDS(MessageReleased, sent, expectedAt);
-/// The node received the message whose MessageSent record is `sent`; that record is also the cause.
+/// The node received a message. `sent` is the seq of its MessageSent record, which is also the cause.
 struct MessageReceived {
     std::uint64_t sent;
     NodeId from;
@@ -198,14 +200,14 @@ struct TimerFired {
 };
 QS_FIELDS(TimerFired, timer);
 
-/// The node appends a transaction to its log; the transaction is not durable yet.
+/// The node appended a transaction to its log. The transaction is not durable yet.
 struct TxnLogged {
     TxnRef txn;
     Zxid zxid;
 };
 QS_FIELDS(TxnLogged, txn, zxid);
-/// Something became durable. Txn: `txn` and everything before it. Truncation: the log, cut back to `txn`. Snapshot: the
-/// state after `txn`. AcceptedEpoch, CurrentEpoch: `epoch`. In each case the durable history ends with `txn`.
+/// Data became durable. Txn: `txn` and all earlier transactions. Truncation: the log, truncated to `txn`. Snapshot: the
+/// state after `txn`. AcceptedEpoch and CurrentEpoch: `epoch`. In all cases, `txn` is the last durable transaction.
 struct Persisted {
     DurableKind what;
     Epoch epoch;
@@ -231,13 +233,13 @@ struct VoteChanged {
     std::uint32_t round;
 };
 QS_FIELDS(VoteChanged, voteFor, zxid, peerEpoch, round);
-/// Leader: a quorum of FOLLOWERINFO arrived; `epoch` is the new epoch.
+/// The leader received FOLLOWERINFO from a quorum and proposed `epoch`.
 struct EpochProposed {
     Epoch epoch;
 };
 QS_FIELDS(EpochProposed, epoch);
-/// Leader: a quorum acknowledged NEWLEADER. `txn`: end of the epoch's initial history. `acks`: NodeSet bits of the
-/// nodes that acknowledged.
+/// A quorum acknowledged the leader's NEWLEADER. `txn` is the last transaction of the epoch's initial history, and
+/// `acks` holds the acknowledging nodes as NodeSet bits.
 struct EpochEstablished {
     Epoch epoch;
     TxnRef txn;
@@ -256,14 +258,14 @@ struct Proposed {
     Zxid zxid;
 };
 QS_FIELDS(Proposed, txn, zxid);
-/// Leader: `by` acknowledged the proposal. If `by` is the leader itself, the transaction has become durable in the
-/// leader's own log.
+/// The leader received an ack from node `by`. The leader acknowledges its own proposal once the transaction is durable
+/// in its log.
 struct ProposalAcked {
     NodeId by;
     Zxid zxid;
 };
 QS_FIELDS(ProposalAcked, by, zxid);
-/// The leader decided to commit `txn`. `acks`: NodeSet bits of the nodes that acknowledged it.
+/// The leader committed `txn`. `acks` holds the acknowledging nodes as NodeSet bits.
 struct Committed {
     TxnRef txn;
     Zxid zxid;
@@ -277,13 +279,13 @@ struct Applied {
     std::uint64_t digest = 0;  ///< digest of the tree after `txn`
 };
 QS_FIELDS(Applied, txn, zxid, digest);
-/// A restart, TRUNC or SNAP replaced the replica's tree by the state after `txn` (0: the empty tree).
+/// A restart, TRUNC or SNAP reset the replica's tree to the state after `txn`, or to the empty tree if `txn` is 0.
 struct TreeReset {
     TxnRef txn;
     Zxid zxid;
 };
 QS_FIELDS(TreeReset, txn, zxid);
-/// The replica begins to serve clients; its tree is the state after `txn`.
+/// The replica started serving clients, with its tree in the state after `txn`.
 struct ServingStarted {
     Epoch epoch;
     TxnRef txn;
@@ -320,10 +322,10 @@ struct ClientReturn {
     std::int32_t opcode;
     tree::ErrorCode error;
     Zxid zxid;
-    std::uint64_t content = 0;  ///< tree::ContentHash of an answer without error; 0: an error
+    std::uint64_t content = 0;  ///< The tree::ContentHash of a successful response, or 0 for an error.
 };
 QS_FIELDS(ClientReturn, connection, session, xid, opcode, error, zxid, content);
-/// A client request with an opcode that the server does not implement; answered with error -6 (UNIMPLEMENTED).
+/// A client sent an opcode that the server does not implement. The server returns error -6 (UNIMPLEMENTED).
 struct UnsupportedOpcode {
     ConnectionId connection;
     SessionId session;
@@ -352,16 +354,16 @@ struct WatchRemoved {
     TextRef path;
 };
 QS_FIELDS(WatchRemoved, connection, session, type, path);
-/// The node serves the session on `connection` from here on. `resumed`: the session existed before.
+/// The node started serving the session on `connection`. `resumed` is true for an existing session.
 struct SessionOpened {
     ConnectionId connection;
     SessionId session;
     std::int32_t timeoutMs;
     bool resumed;
-    Zxid lastZxidSeen = {};  ///< last zxid that the client has seen, as it says when it connects
+    Zxid lastZxidSeen = {};  ///< As reported in the client's connect request.
 };
 QS_FIELDS(SessionOpened, connection, session, timeoutMs, resumed, lastZxidSeen);
-/// Leader: the session was silent for longer than its timeout; a closeSession transaction follows.
+/// The leader detected that the session timed out. A closeSession transaction follows.
 struct SessionExpired {
     SessionId session;
 };
@@ -369,55 +371,55 @@ QS_FIELDS(SessionExpired, session);
 
 // --- Other driver and replica events -------------------------------------------------------------------------------
 
-/// A client run by this program received a reply. Clients of other programs leave no such record.
+/// A built-in client received a response. External clients do not produce this record.
 struct ResponseReceived {
     SessionId session;
     tree::ErrorCode error;
-    Zxid zxid;  ///< zxid in the reply header; a reply with zxid 0 leaves no record
+    Zxid zxid;  ///< From the reply header. Replies with zxid 0 are not recorded.
 };
 QS_FIELDS(ResponseReceived, session, error, zxid);
-/// A client run by this program has ended a request to the node without a reply: it lost the connection, or its
-/// patience (client::ClientConfig) was over.
+/// A built-in client abandoned a request because it lost the connection or its send timeout (client::ClientConfig)
+/// expired.
 struct RequestAbandoned {
-    TextRef client;         ///< name of the client
-    std::uint64_t request;  ///< number of the request: 1, 2 ... in the order of the client's commands
+    TextRef client;         ///< The client's name.
+    std::uint64_t request;  ///< The 1-based request number, in the order of the client's commands.
     AbandonReason outcome;
 };
 QS_FIELDS(RequestAbandoned, client, request, outcome);
-/// A starting process has read its disk.
+/// A process finished reading its disk at startup.
 struct DiskRead {
-    Zxid snapshot;       ///< zxid of the snapshot that was loaded; 0: none
-    Zxid last;           ///< last zxid of the history
-    std::uint32_t logs;  ///< number of log files read
-    bool torn;           ///< the last log record was incomplete and is dropped
-    bool unfinished;     ///< a crash had interrupted a truncation or a snapshot installation; the start completed it
+    Zxid snapshot;       ///< The zxid of the loaded snapshot, or 0 if there is none.
+    Zxid last;           ///< The last zxid in the history.
+    std::uint32_t logs;  ///< The number of log files read.
+    bool torn;           ///< The last log record was incomplete and was discarded.
+    bool unfinished;     ///< Startup completed a truncation or snapshot installation that a crash had interrupted.
 };
 QS_FIELDS(DiskRead, snapshot, last, logs, torn, unfinished);
-/// The process ends because a file operation failed, or because a fault ended it between two file operations. A server
-/// process also writes this record if it cannot open its quorum port.
+/// The process is exiting because a file operation failed, or because an injected fault crashed it between two file
+/// operations. A server process also writes this record if it cannot open its quorum port.
 struct DiskFailed {
     TextRef reason;
-    bool unreadable = false;  ///< a start failed because it could not read the disk
+    bool unreadable = false;  ///< Startup failed because the disk could not be read.
 };
 QS_FIELDS(DiskFailed, reason, unreadable);
-/// A command gave the disk one more fault, or ended all: Ok. `factor`: for Slow, how many times as long a sync takes.
+/// A command added a disk fault, or cleared all faults if `state` is Ok. `factor` is the slowdown for Slow.
 struct DiskChanged {
     DiskState state;
     std::uint32_t factor;
 };
 QS_FIELDS(DiskChanged, state, factor);
-/// The disk lost data that had been durable: a fault outside the model (verification.md 3).
+/// The disk lost durable data. This is outside the fault model (verification.md 3).
 struct DiskLost {
     TextRef reason;
 };
 QS_FIELDS(DiskLost, reason);
-/// The replica begins to save a snapshot of its state at `zxid`.
+/// The replica started saving a snapshot of its state at `zxid`.
 struct SnapshotStarted {
     Zxid zxid;
 };
 QS_FIELDS(SnapshotStarted, zxid);
-/// A hold on messages from `from` to `to` begins (`on`) or ends. It covers the messages of `kind`, or of every kind but
-/// END if `anyKind`; only those with `zxid`, unless that is 0; only those about `path`, unless that is empty.
+/// A hold on messages from `from` to `to` was added (`on`) or removed. It matches messages of `kind`, or of every kind
+/// except END if `anyKind` is set. A nonzero `zxid` or nonempty `path` narrows the match.
 struct HoldChanged {
     NodeId from;
     NodeId to;
@@ -428,7 +430,7 @@ struct HoldChanged {
     TextRef path;
 };
 QS_FIELDS(HoldChanged, from, to, on, anyKind, kind, zxid, path);
-/// Each message from `from` to `to` takes `by` longer; with a `spread`, `by` is the mean. 0 ends the delay.
+/// Messages from `from` to `to` are delayed by `by`, which is the mean if the delay is random. 0 clears the delay.
 struct LinkDelayed {
     NodeId from;
     NodeId to;
@@ -443,35 +445,35 @@ struct LinkClogged {
     VirtualTime until;
 };
 QS_FIELDS(LinkClogged, from, to, until);
-/// The node spends `cost` on each event that it handles from here on; 0 is the normal speed.
+/// The node now takes `cost` to process each event. 0 means normal speed.
 struct NodeSlowed {
     VirtualTime cost;
 };
 QS_FIELDS(NodeSlowed, cost);
-/// The node's wall clock is `ahead` of the true time (negative: behind it), and its clocks run at `perMille`
-/// thousandths of the true speed.
+/// The node's wall clock is now `offset` ahead of true time (behind if negative), and its clocks run at `perMille` /
+/// 1000 of real speed.
 struct ClockChanged {
     VirtualTime offset;
     std::uint32_t perMille;
 };
 QS_FIELDS(ClockChanged, offset, perMille);
-/// The replica refused the message whose MessageReceived record is the cause.
+/// The replica rejected a message. The cause is that message's MessageReceived record.
 struct PacketRejected {
     NodeId from;
     MessageKind kind;
     RejectReason reason;
 };
 QS_FIELDS(PacketRejected, from, kind, reason);
-/// The client of the connection proved one more identity. `identity`: its tree::identityHash. A server with skipACL
-/// counts every client as the superuser, from the start of the connection.
+/// The client authenticated with an additional identity, given as its tree::identityHash. With skipACL, every client is
+/// treated as the superuser as soon as it connects.
 struct Authenticated {
     ConnectionId connection;
     SessionId session;
     std::uint64_t identity;
 };
 QS_FIELDS(Authenticated, connection, session, identity);
-/// A setWatches request names a watch that the client held before it reconnected. A WatchSet or a WatchFired for `path`
-/// follows, or neither if an event is due and the client lacks READ permission.
+/// A setWatches request restored a watch after a reconnect. It is followed by a WatchSet or WatchFired for `path`,
+/// unless the watch should fire but the client lacks READ permission.
 struct WatchRestored {
     ConnectionId connection;
     SessionId session;
@@ -480,32 +482,32 @@ struct WatchRestored {
     TextRef path;
 };
 QS_FIELDS(WatchRestored, connection, session, kind, zxid, path);
-/// A replica without a leader begins (`on`) or ends read-only mode. It answers reads from its history up to `zxid`,
-/// committed or not; the guarantees for reads do not hold for these answers.
+/// A replica without a leader entered (`on`) or left read-only mode. It serves reads from its history up to `zxid`,
+/// including uncommitted transactions, so the usual read guarantees do not apply.
 struct ReadOnlyChanged {
     bool on;
     Zxid zxid;
 };
 QS_FIELDS(ReadOnlyChanged, on, zxid);
-/// A command damaged the files of a stopped node. `readable`: the next start will accept them.
+/// A command corrupted the files of a stopped node. `readable` is true if the node can still start from them.
 struct DiskDamaged {
     TextRef what;
     bool readable;
 };
 QS_FIELDS(DiskDamaged, what, readable);
-/// With `on`, an expired timer of the node waits until a command fires it; otherwise timers fire by themselves again.
+/// While `on` is true, the node's expired timers are deferred until a command fires them.
 struct TimersHeld {
     bool on;
 };
 QS_FIELDS(TimersHeld, on);
-/// The network carries the message `sent` a second time; `copy` is the MessageSent record of the second copy.
+/// The network duplicated message `sent`. `copy` is the seq of the duplicate's MessageSent record.
 struct MessageDuplicated {
     std::uint64_t sent;
     std::uint64_t copy;
     Channel channel = Channel::Quorum;
 };
 QS_FIELDS(MessageDuplicated, sent, copy, channel);
-/// A remark in words, for an event without a type of its own.
+/// A free-form message for an event that has no dedicated type.
 struct Notice {
     TextRef text;
 };
@@ -513,18 +515,18 @@ QS_FIELDS(Notice, text);
 
 // --- Paxos events --------------------------------------------------------------------------------------------------
 
-/// Proposer: a client has handed it a value.
+/// A proposer received a value from a client.
 struct ValueSubmitted {
     TextRef value;
 };
 QS_FIELDS(ValueSubmitted, value);
-/// Proposer: begins a ballot, and will ask the acceptors for promises.
+/// A proposer started a ballot and is about to send PREPARE.
 struct BallotStarted {
     Ballot ballot;
 };
 QS_FIELDS(BallotStarted, ballot);
-/// Proposer: a quorum has promised, and `value` goes out in the ballot. `reporter`: the acceptor whose promise
-/// prescribes the value, because it has accepted it in the ballot `from`; no node: the proposer was free to choose.
+/// A proposer received promises from a quorum and proposed `value`. `reporter` is the acceptor that forced this value
+/// by reporting that it had accepted it in ballot `from`, or None if the proposer was free to choose.
 struct ValueProposed {
     Ballot ballot;
     TextRef value;
@@ -532,39 +534,39 @@ struct ValueProposed {
     NodeId reporter;
 };
 QS_FIELDS(ValueProposed, ballot, value, from, reporter);
-/// Proposer: gives up a ballot, because the acceptor `by` has promised a higher one.
+/// A proposer abandoned a ballot because acceptor `by` promised a higher one.
 struct BallotAbandoned {
     Ballot ballot;
     Ballot promised;
     NodeId by;
 };
 QS_FIELDS(BallotAbandoned, ballot, promised, by);
-/// Acceptor: its promise to accept nothing below `ballot` holds from here on, and is on disk.
+/// An acceptor persisted its promise not to accept ballots lower than `ballot`.
 struct BallotPromised {
     Ballot ballot;
 };
 QS_FIELDS(BallotPromised, ballot);
-/// Acceptor: the accepted proposal is on disk.
+/// An acceptor persisted an accepted proposal.
 struct ValueAccepted {
     Ballot ballot;
     TextRef value;
 };
 QS_FIELDS(ValueAccepted, ballot, value);
-/// A quorum has the proposal on disk, whether or not anybody knows. Written once for each value, at the acceptor that
-/// completes the quorum. `acceptors`: NodeSet bits of those that have accepted in this ballot.
+/// A quorum has persisted the proposal, although no node may know this yet. Recorded once per value, at the acceptor
+/// that completes the quorum. `acceptors` holds the nodes that accepted this ballot as NodeSet bits.
 struct ValueChosen {
     Ballot ballot;
     TextRef value;
     std::uint64_t acceptors;
 };
 QS_FIELDS(ValueChosen, ballot, value, acceptors);
-/// The node knows from here on that the value is chosen, until its process ends.
+/// The node learned that the value is chosen. This knowledge is lost when the process exits.
 struct ValueLearned {
     Ballot ballot;
     TextRef value;
 };
 QS_FIELDS(ValueLearned, ballot, value);
-/// Acceptor: what a starting process has found on its disk. No ballot: it has promised or accepted nothing.
+/// The state that an acceptor read from disk at startup. An unset ballot means that nothing was promised or accepted.
 struct VotesRead {
     Ballot promised;
     Ballot accepted;
@@ -581,21 +583,21 @@ struct Family {
     static constexpr bool Has = (std::is_same_v<E, Events> || ...);
 };
 
-/// Commands, processes, computers, links, messages and timers.
+/// Commands, processes, machines, links, messages and timers.
 using DriverEvents =
     Family<CommandIssued, NodeStarted, NodeKilled, NodeFrozen, NodeThawed, NodeSlowed, ClockChanged, LinkChanged,
            HoldChanged, LinkDelayed, LinkClogged, MessageSent, MessageHeld, MessageReleased, MessageReceived,
            MessageDropped, MessageDuplicated, ConnectionOpened, ConnectionClosed, TimerSet, TimerFired, TimersHeld,
            DiskRead, DiskFailed, DiskLost, DiskChanged, DiskDamaged, Notice>;
-/// The replicated log, its way to the disk, and the tree that follows from it. Any protocol that replicates a log of
-/// transactions emits these.
+/// The replicated log, its persistence and the resulting tree. Any protocol that replicates a transaction log emits
+/// these events.
 using LogEvents = Family<TxnLogged, Persisted, SnapshotStarted, Proposed, Committed, Applied, TreeReset, ServingStarted,
                          ServingStopped>;
 /// Clients, sessions and watches.
 using ClientEvents =
     Family<ClientConnected, ClientDisconnected, ClientCall, ClientReturn, UnsupportedOpcode, Authenticated, WatchSet,
            WatchFired, WatchRemoved, WatchRestored, SessionOpened, SessionExpired, ResponseReceived, RequestAbandoned>;
-/// Elections, discovery and synchronization of ZAB.
+/// ZAB leader election, discovery and synchronization.
 using ZabEvents = Family<RoleChanged, VoteChanged, EpochProposed, EpochEstablished, SyncChosen, ProposalAcked,
                          PacketRejected, ReadOnlyChanged>;
 using PaxosEvents = Family<ValueSubmitted, BallotStarted, ValueProposed, BallotAbandoned, BallotPromised, ValueAccepted,
@@ -603,33 +605,33 @@ using PaxosEvents = Family<ValueSubmitted, BallotStarted, ValueProposed, BallotA
 using RecipeEvents =
     Family<SessionNamed, RecipeChanged, ClientLockChanged, ClientLearned, ResourceWritten, ClientChanged>;
 using StoreEvents = Family<VersionStored, TombstonePurged, VersionsRead, HandoffChanged, RequestDeclined>;
-/// Faults between clients and nodes. They stand last, so that files with earlier events can still be read.
+/// Client network faults. These come last so that older trace files remain readable.
 using ClientFaultEvents = Family<ClientLinkChanged>;
 
 template <class... A, class... B>
 Family<A..., B...> operator+(Family<A...>, Family<B...>);
 template <class... E>
 std::variant<E...> anyOf(Family<E...>);
-/// Any event. A further protocol adds its family to the sum.
+/// Any event. To add a protocol, append its family.
 using Event = decltype(anyOf(DriverEvents() + LogEvents() + ClientEvents() + ZabEvents() + PaxosEvents() +
                              RecipeEvents() + StoreEvents() + ClientFaultEvents()));
 
-/// An event of the family F. In an overload set for std::visit, a function that takes `const Of<F> auto&` answers every
-/// event of the family that has no function of its own; an event of a family without an answer does not compile.
+/// Matches any event in family F. In a visitor, an overload that takes `const InFamily<F> auto&` handles every event of
+/// that family without a more specific overload. An unhandled event is a compile error.
 template <class E, class F>
 concept InFamily = F::template Has<E>;
 
 struct Record {
-    std::uint64_t seq = 0;    ///< number of the record: 1, 2, 3 ... without a hole
-    VirtualTime at;           ///< time of the event; never decreases with seq
-    std::uint64_t cause = 0;  ///< seq of the record that led to this one; 0: none
-    NodeId node;  ///< node of the event; none for commands, faults of links and clients, ResponseReceived, RecipeEvents
+    std::uint64_t seq = 0;    ///< The sequence number. Starts at 1 and has no gaps.
+    VirtualTime at;           ///< The event time. Never decreases as seq increases.
+    std::uint64_t cause = 0;  ///< The seq of the record that caused this one, or 0 if there is none.
+    NodeId node;              ///< None for commands, link and client faults, ResponseReceived and RecipeEvents.
     Event event;
 };
 static_assert(std::is_trivially_copyable_v<Record>);
 static_assert(sizeof(Record) <= 96);
 
-/// The event of type E, or null.
+/// Returns the record's event if it has type E, or null otherwise.
 template <class E>
 const E* as(const Record& r) {
     return std::get_if<E>(&r.event);
@@ -638,7 +640,7 @@ const E* as(const Record& r) {
 std::string_view toString(Channel v);
 std::string_view toString(Role v);  ///< "LOOKING", "FOLLOWING", "LEADING", "OBSERVING", "DOWN"
 std::string_view toString(Phase v);
-using qs::toString;  // toString() of ids, MessageKind and TimerKind
+using qs::toString;  // for IDs, MessageKind and TimerKind
 std::string_view toString(DurableKind v);
 std::string_view toString(DiskState v);  ///< "ok", "full", "failing", "lying", "slow", "held", "nofiles", "short"
 std::string_view toString(SyncMode v);
@@ -646,23 +648,23 @@ std::string_view toString(CommandSource v);
 std::string_view toString(DropReason v);
 std::string_view toString(LinkState v);
 std::string_view toString(RejectReason v);
-Phrase phraseOf(RejectReason v);  ///< the reason in words; Phrase{}: the value is none of the enum
+Phrase phraseOf(RejectReason v);  ///< Returns Phrase{} for an invalid value.
 std::string_view toString(AbandonReason v);
 std::string_view toString(ClientProcessState v);  ///< "running", "frozen", "dead"
-/// State of one replica as the command `status` prints it: "2 following epoch 1 zxid 1:5 serving frozen"; "2 down".
+/// Formats a replica's state for the `status` command: "2 following epoch 1 zxid 1:5 serving frozen" or "2 down".
 std::string formatNodeStatus(NodeId node, Role role, Epoch epoch, Zxid lastZxid, bool serving, bool frozen);
-/// Name of the event's type, such as "MessageSent".
+/// Returns the name of the event's type, such as "MessageSent".
 std::string_view eventName(const Event& event);
 
-/// Whether the fault model allows that single messages of the channel are lost or come twice (verification.md 3).
+/// Whether the fault model allows messages on this channel to be lost or duplicated (verification.md 3).
 constexpr bool isLossy(Channel channel) {
     return channel != Channel::Quorum;
 }
 
-/// True for PING and DIGEST. Views hide heartbeats or only count them, and the automatic slow motion ignores them.
+/// True for PING and DIGEST. Views hide or only count heartbeats, and automatic slow motion ignores them.
 bool isHeartbeat(MessageKind kind);
 
-/// Name of a client opcode ("getData", "opcode 77").
+/// Returns the name of a client opcode, such as "getData", or "opcode 77" if it is unknown.
 std::string opcodeName(std::int32_t opcode);
 
 }  // namespace qs::trace

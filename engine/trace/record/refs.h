@@ -6,13 +6,13 @@
 
 namespace qs::trace {
 
-/// Index of a text in Tables; 0 is the empty text.
+/// The index of a text in Tables. Index 0 is the empty text.
 struct TextRef {
     std::uint32_t index = 0;
     auto operator<=>(const TextRef&) const = default;
 };
-/// Index of a transaction in Tables; 0 is the empty history. Tables holds each transaction with its predecessor, so one
-/// TxnRef stands for the whole history that ends with its transaction.
+/// The index of a transaction in Tables. Index 0 is the empty history. Each entry links to its predecessor, so a TxnRef
+/// identifies the entire history that ends with that transaction.
 struct TxnRef {
     std::uint32_t index = 0;
     auto operator<=>(const TxnRef&) const = default;

@@ -1,7 +1,7 @@
-// The events of the AP store, and the content of its messages: a part of record.h.
+// Events and message contents of the AP store. Included by record.h.
 //
-// A version of a znode is a transaction: a create, a setData or a delete. Its zxid names the server that took it from a
-// client, in place of an epoch, and a counter. It has no place in a history (Tables::previous).
+// Each version of a znode is a create, setData or delete transaction. Its zxid consists of the ID of the server that
+// accepted the write, instead of an epoch, and a counter. Versions do not form a history (Tables::previous).
 #pragma once
 
 #include "engine/base/ids.h"
@@ -10,39 +10,38 @@
 
 namespace qs::trace {
 
-/// Content of a message of the AP store.
+/// The content of an AP store message.
 struct SentVersion {
-    Zxid zxid;     ///< version of the znode that the message is about; 0: none
+    Zxid zxid;     ///< The znode version that the message refers to, or 0.
     TxnRef txn;    ///< WRITE: the version itself
     TextRef path;  ///< KEPT, READ, LIST: path of the znode
 };
 QS_FIELDS(SentVersion, zxid, txn, path);
-/// The server has the version on disk, and shows it from here on.
+/// The server persisted the version and now returns it to readers.
 struct VersionStored {
     TxnRef txn;
-    Zxid replaced;  ///< version of the znode that the server had before; 0: none
+    Zxid replaced;  ///< The server's previous version of the znode, or 0.
 };
 QS_FIELDS(VersionStored, txn, replaced);
-/// The server has forgotten that a znode was deleted, because every server has the deletion, or because its time of
-/// grace is over.
+/// The server purged a tombstone because all servers have received it or its grace period has expired.
 struct TombstonePurged {
     TxnRef txn;
 };
 QS_FIELDS(TombstonePurged, txn);
-/// Summary of what a starting process has found on its disk.
+/// A summary of the data that a server read from disk at startup.
 struct VersionsRead {
-    std::uint32_t count;   ///< number of znodes and deletions
-    std::uint64_t digest;  ///< sum of tree::contentHash() over their versions
+    std::uint32_t count;   ///< The number of znodes and tombstones.
+    std::uint64_t digest;  ///< The sum of tree::contentHash() over their versions.
 };
 QS_FIELDS(VersionsRead, count, digest);
-/// The server begins (`away`) to keep writes for another one that does not answer, or hands them over.
+/// Hinted handoff: the server started storing writes for an `unreachable` peer, or is replaying them.
 struct HandoffChanged {
     NodeId peer;
     bool unreachable;
-    std::uint32_t pending;  ///< number of znodes whose last write the other server has not confirmed
+    std::uint32_t pending;  ///< The number of znodes whose last write the peer has not acknowledged.
 };
 QS_FIELDS(HandoffChanged, peer, unreachable, pending);
-/// The server refuses a request that an AP store cannot serve. An answer with the error -6 (UNIMPLEMENTED) follows.
+/// The server rejected a request that the AP store does not support. It responds with error -6 (UNIMPLEMENTED).
 struct RequestDeclined {
     ConnectionId connection;
     SessionId session;

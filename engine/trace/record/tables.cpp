@@ -80,8 +80,8 @@ TxnRef Interner::intern(const tree::TxnPtr& txn, TxnRef previous, const TreePtr&
     return {index};
 }
 
-/// Index of the entry that holds this very object; 0: there is none. Most transactions come again as the same object,
-/// and then need no hash.
+/// Returns the index of the entry that holds this exact object, or 0 if there is none. Most transactions are interned
+/// repeatedly as the same object, so this avoids hashing them.
 std::uint32_t Interner::indexOfObject(const tree::TxnPtr& txn) const {
     std::uint32_t out = 0;
     m_txnIndex.forEachFrom(TxnKey{txn->zxid, 0}, [&](const TxnKey& key, std::uint32_t each) {
@@ -113,7 +113,7 @@ void Interner::evict() {
         ++m_unreferencedUpTo;
 }
 
-/// Forgets the oldest transactions up to m_unreferencedUpTo, or up to the first one that somebody else holds again.
+/// Evicts the oldest transactions up to m_unreferencedUpTo, stopping at the first one that is referenced again.
 void Interner::evictTxns() {
     const std::uint32_t before = m_evicted.size();
     std::ptrdiff_t count = 0;

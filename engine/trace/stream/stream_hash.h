@@ -1,5 +1,5 @@
-// The hash of a whole trace. Equal runs have equal hashes on every computer and in every build, if their batches were
-// taken at the same points.
+// Hashes an entire trace. Identical runs have the same hash on every machine and in every build, provided that their
+// batch boundaries are the same.
 #pragma once
 
 #include <string>
@@ -16,7 +16,7 @@ public:
 
     /// Adds the next batch. Requires: the caller adds every batch of the run, in order.
     void add(const Batch& batch);
-    /// Hash of the bytes of the stream so far (FNV-1a, 64 bits).
+    /// Returns the 64-bit FNV-1a hash of the stream so far.
     std::uint64_t value() const { return m_value; }
 
 private:

@@ -18,17 +18,17 @@ namespace qs::trace {
 
 namespace {
 
-constexpr VirtualTime MaxDuration = VirtualTime::ofMs(24LL * 3600 * 1000);  ///< longest duration that a header may name
+constexpr VirtualTime MaxDuration = VirtualTime::ofMs(24LL * 3600 * 1000);  ///< limit for durations in the header
 constexpr std::uint32_t MaxTicks = 1'000'000;
-constexpr int MaxPhraseDepth = 4;  ///< how many phrases may stand inside each other
+constexpr int MaxPhraseDepth = 4;  ///< limit for nested phrases
 
 #ifdef FUZZING_BUILD_MODE_UNSAFE_FOR_PRODUCTION
-constexpr bool VerifyChecksums = false;  // a fuzzer cannot guess a checksum, and would never get past it
+constexpr bool VerifyChecksums = false;  // A fuzzer would never get past a checksum.
 #else
 constexpr bool VerifyChecksums = true;
 #endif
 
-/// Reads little-endian values from a view. It keeps the first problem; every read after that one returns 0.
+/// Reads little-endian values from a byte view. It records the first error, after which all reads return 0.
 class Cursor {
 public:
     Cursor(std::string_view bytes, std::size_t at) : m_bytes(bytes), m_at(at) {}
@@ -44,14 +44,14 @@ public:
         return ok() ? take(length) : std::string_view();
     }
 
-    /// Reads the seal (stream_writer.h) of the bytes from `begin` to the current position, and compares it.
+    /// Reads a checksum and verifies it against the bytes from `begin` to the current position.
     void verifyChecksum(std::size_t begin) {
         const std::uint32_t expected = sectionChecksum(m_bytes.substr(begin, m_at - begin));
         const auto found = integer<std::uint32_t>();
         if (VerifyChecksums && found != expected) fail("checksum mismatch", begin);
     }
 
-    /// Reports a problem with the value that was read last.
+    /// Reports an error at the most recently read value.
     void fail(std::string problem) { fail(std::move(problem), m_valueAt); }
     void fail(std::string problem, std::size_t at) {
         if (ok()) m_error = Error{fmt::format("byte {}", at), std::move(problem)};
@@ -136,7 +136,7 @@ private:
     std::uint32_t m_txns;
 };
 
-/// Sets `event` to its alternative number `index`. Returns false if there is none.
+/// Sets `event` to the alternative with the given index. Returns false if the index is out of range.
 template <std::size_t I = 0>
 bool emplaceByIndex(std::size_t index, Event& event) {
     if constexpr (I == std::variant_size_v<Event>) {
@@ -148,15 +148,14 @@ bool emplaceByIndex(std::size_t index, Event& event) {
     }
 }
 
-/// True for the records that need no node: those of commands, faults of links and clients, recipes, and
-/// ResponseReceived.
+/// Whether the record may have no node: commands, link and client faults, recipe events and ResponseReceived.
 bool mayOmitNode(const Record& r) {
     return as<CommandIssued>(r) || as<LinkChanged>(r) || as<HoldChanged>(r) || as<LinkDelayed>(r) ||
            as<LinkClogged>(r) || as<ResponseReceived>(r) || as<ClientLinkChanged>(r) ||
            std::visit([]<class E>(const E&) { return RecipeEvents::Has<E>; }, r.event);
 }
 
-/// True if an event that needs a transaction names none.
+/// Whether the event requires a transaction but has none.
 bool lacksTxn(const Event& event) {
     return std::visit(overload{
                           [](const TxnLogged& e) { return !e.txn; },
@@ -181,7 +180,7 @@ bool lacksTxn(const Event& event) {
                       event);
 }
 
-/// Reads the text that begins with the byte `kind`. `depth`: number of phrases around it.
+/// Reads a text whose tag byte is `kind`. `depth` is the number of enclosing phrases.
 Text readText(Cursor& c, std::uint8_t kind, int depth = 0) {
     if (kind == 'T') return c.text();
     if (kind != 'P') c.fail("expected literal text (T) or a phrase (P)");
@@ -220,7 +219,7 @@ TreePtr readState(Cursor& c, Zxid zxid) {
     return nullptr;
 }
 
-/// `before`: the previous record of the stream, whose seq and time the new record must continue.
+/// `before` is the previous record, against which the new record's seq and time are validated.
 Record readRecord(Cursor& c, FieldReader fieldReader, const Record& before) {
     Record r;
     r.seq = c.integer<std::uint64_t>();
@@ -242,7 +241,7 @@ Record readRecord(Cursor& c, FieldReader fieldReader, const Record& before) {
 
 void readMembership(Cursor& c, Membership& members) {
     const auto set = [&] {
-        constexpr std::uint64_t NoNode = 1;  // bit of node 0, which cannot be traced (NodeId)
+        constexpr std::uint64_t NoNode = 1;  // the bit for node 0, which cannot be traced (see NodeId)
         const auto bits = c.integer<std::uint64_t>();
         if ((bits & NoNode) != 0) c.fail("node 0 cannot be a member");
         return NodeSet{bits};
@@ -367,7 +366,7 @@ Result<Batch> StreamReader::next(std::size_t limit) {
             c.fail("expected a text (T or P), a transaction (X), a state (S) or a record (R)");
         }
         if (!c.ok()) {
-            // The records before the damage are returned first. The next call finds the damage again and reports it.
+            // Return the valid records first. The next call reaches the corruption again and reports it.
             if (batch.records.empty()) return c.error();
             break;
         }

@@ -1,7 +1,8 @@
-// Reads a trace stream (format: stream_writer.h) in batches. A stream is untrusted input: the reader compares every
-// length with the remaining bytes before it allocates, and checks every node, every table index and every enumerator
-// but error codes. It also checks the invariants of a run: seq grows by 1, a cause comes before its effect, time never
-// decreases. It does not check numbers in the fields of an event, such as the seq in MessageReceived::sent.
+// Reads a trace stream in batches. See stream_writer.h for the format.
+//
+// The stream is untrusted input. The reader checks every length before allocating, and validates node IDs, table
+// indices and all enumerators except error codes. It also verifies that seq increases by 1, that causes precede their
+// effects and that time never decreases. It does not validate other numeric fields, such as MessageReceived::sent.
 #pragma once
 
 #include <string_view>
@@ -15,17 +16,17 @@ namespace qs::trace {
 
 class StreamReader {
 public:
-    /// Requires: `bytes` outlive the reader. Errors: not a trace stream, another version, or a damaged header.
+    /// Fails if `bytes` is not a trace stream, has an unsupported version or has a corrupt header. Requires: `bytes`
+    /// outlives the reader.
     static Result<StreamReader> open(std::string_view bytes);
 
     const EnsembleSettings& settings() const { return m_settings; }
-    /// The next records, at most `limit`, with the table entries that precede them. A batch without records marks the
-    /// end of the stream.
-    /// Errors: "byte N: WHAT". N is the offset of the invalid value, or of its section if only the checksum is wrong.
-    /// All records before the damage are returned first.
+    /// Returns up to `limit` records and the table entries that precede them. A batch without records marks the end of
+    /// the stream. All records before any corruption are returned first. Errors have the form "byte N: message", where
+    /// N is the offset of the invalid value or, for a checksum mismatch, of its section.
     Result<Batch> next(std::size_t limit);
-    /// Continues the stream with `bytes`, which begin with a section. Requires: next() has read all earlier bytes.
-    /// Offsets in the errors of next() then count from the start of `bytes`.
+    /// Continues the stream with `bytes`, which must start at a section boundary. Error offsets are then relative to
+    /// `bytes`. Requires: next() has consumed all earlier bytes.
     void continueWith(std::string_view bytes);
 
 private:

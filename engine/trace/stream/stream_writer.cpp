@@ -74,7 +74,7 @@ void writeRecord(const Record& record, LittleEndian& le) {
     visitFields(event, [&le](const char*, const auto& field) { le.field(field); });
 }
 
-/// Appends the bytes that `write` produces, then their seal.
+/// Appends the bytes that `write` produces, followed by their checksum.
 template <class Write>
 void writeSection(std::string& out, Write write) {
     const std::size_t begin = out.size();

@@ -39,7 +39,7 @@ inline constexpr std::string_view StreamMagic = "QSTRACE7";
 
 class StreamWriter {
 public:
-    /// Appends the header to `out`, and later each batch. Requires: `out` outlives the writer.
+    /// Appends the header to `out`, which also receives all later batches. Requires: `out` outlives the writer.
     StreamWriter(std::string& out, const EnsembleSettings& settings);
     /// Appends the texts and transactions of the batch, then its records.
     void write(const Batch& batch);
@@ -48,7 +48,7 @@ private:
     std::string& m_out;
 };
 
-/// The checksum that follows a header or section with these bytes.
+/// Returns the checksum of a header or section.
 std::uint32_t sectionChecksum(std::string_view bytes);
 
 }  // namespace qs::trace

@@ -106,7 +106,7 @@ public:
     Description operator()(const HoldChanged& e) const {
         Description what = e.anyKind ? tr("messages") : concat(e.kind);
         if (e.zxid != Zxid{}) what = concat(what, " ", e.zxid);
-        //: %1 is a kind of message, and %2 is a path.
+        //: %1 is a message type, and %2 is a znode path.
         if (!text(e.path).empty()) what = tr("%1 for %2", what, text(e.path));
         if (e.on) return tr("holding %1 on link %2->%3", what, name(e.from), name(e.to));
         return tr("no longer holding %1 on link %2->%3", what, name(e.from), name(e.to));
@@ -481,7 +481,7 @@ private:
             out += (out.empty() ? "" : separator) + name(node);
         return out;
     }
-    /// Returns the zxid, followed by the transaction unless the tables have dropped it.
+    /// Returns the zxid, followed by the transaction unless it has been evicted.
     Description txn(TxnRef ref) const {
         if (!ref) return tr("the empty history");
         const tree::TxnPtr& content = m_tables.txn(ref);

@@ -25,11 +25,12 @@ public:
     virtual bool explainsKeywords() const { return false; }
 };
 
-/// Describes the event of a record: "PROPOSAL 1:5 create /x (3 bytes) -> 2", "leads epoch 2".
+/// Describes a record's event, such as "PROPOSAL 1:5 create /x (3 bytes) -> 2" or "is leading epoch 2".
 Description describe(const Record& record, const Tables& tables, const Presentation& presentation = {});
-/// Describes a record with its time and node: "12.345 s  node 3  leads epoch 2". Prints "-" if there is no node.
+/// Describes a record with its time and node, such as "12.345 s  node 3  is leading epoch 2". The node is "-" if there
+/// is none.
 Description describeLine(const Record& record, const Tables& tables, const Presentation& presentation = {});
-/// Describes a transaction: "create /a (3 bytes, ephemeral)", "refused: NoNode".
+/// Describes a transaction, such as "create /a (3 bytes, ephemeral)" or "error: NoNode".
 Description describeTxn(const tree::TxnBody& body);
 
 }  // namespace qs::trace

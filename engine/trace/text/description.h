@@ -1,4 +1,4 @@
-// Translatable text whose English patterns are written in the code that fills them in:
+// Translatable text whose English pattern appears at the call site:
 //
 //     return tr("is leading epoch %1", e.epoch);
 //
@@ -18,7 +18,7 @@
 
 namespace qs::trace {
 
-/// A pattern with its arguments or, without a pattern, `text` followed by all arguments.
+/// Either a pattern with its arguments or, if there is no pattern, `text` followed by all arguments.
 struct Description {
     Text text;
     const char* pattern = nullptr;     ///< a string literal in which %1 to %9 refer to `arguments`

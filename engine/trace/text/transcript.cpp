@@ -33,8 +33,8 @@ bool isNotable(const Record& record) {
             [](const DiskRead& e) { return e.last != Zxid{} || e.torn || e.unfinished; },
             [](const PacketRejected& e) { return e.kind != MessageKind::Notification; },
             [](const VotesRead& e) { return e.promised || e.isFaulty; },
-            // A holder writes again and again. Its first write shows its token, and a write with an old token is a
-            // fault.
+            // A lock holder writes repeatedly. Show only its first write, which reveals its token, and writes with a
+            // stale token.
             [](const ResourceWritten& e) { return e.token != e.highest; },
             [](const VersionsRead& e) { return e.count > 0; },
         },

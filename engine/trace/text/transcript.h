@@ -1,4 +1,4 @@
-// Selects and formats the records of transcripts, which scenarios and the command line print in English.
+// Selects and formats records for the English transcripts that scenarios and the command line print.
 #pragma once
 
 #include <string>
@@ -7,9 +7,10 @@
 
 namespace qs::trace {
 
-/// Returns describeLine() in English, such as "12.345 s  node 3  leads epoch 2".
+/// Returns describeLine() in English, such as "12.345 s  node 3  is leading epoch 2".
 std::string transcriptLine(const Record& record, const Tables& tables);
-/// True for the records that transcripts and event lists show by default: not timers, heartbeats or single messages.
+/// Whether transcripts and event lists show the record by default. Timers, heartbeats and individual messages are
+/// hidden.
 bool isNotable(const Record& record);
 
 }  // namespace qs::trace

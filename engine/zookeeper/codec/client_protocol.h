@@ -1,7 +1,7 @@
 // The client protocol: frames, the session handshake, requests and replies, as bytes and as values.
 // Source: ZooKeeper 3.8.6 zookeeper.jute, ZooDefs, ZooKeeperServer; zookeeper-protocol.md 2.
 //
-// Payloads of frames (frame.h); the last column of the second table follows a reply header whose err is 0.
+// Frame payloads (frame.h). In the second table, the reply record follows a header whose err is 0.
 //
 //   connect request  i32 0 | i64 lastZxidSeen | i32 timeOut | i64 sessionId | buffer passwd | [bool readOnly]
 //   connect reply    i32 0 | i32 timeOut | i64 sessionId | buffer passwd | [bool readOnly]
@@ -73,7 +73,7 @@ enum class Opcode : std::int32_t {
     Sync = 9,
     Ping = 11,
     GetChildren2 = 12,
-    Check = 13,  ///< part of a multi; refused as a request of its own (zookeeper-protocol.md 9.13)
+    Check = 13,  ///< Valid only inside a multi (zookeeper-protocol.md 9.13).
     Multi = 14,
     Create2 = 15,
     Reconfig = 16,
@@ -93,9 +93,9 @@ enum class Opcode : std::int32_t {
     WhoAmI = 107,
     CloseSession = -11,
 };
-/// Whether ZooKeeper 3.8 has this opcode, served here or not.
+/// Whether ZooKeeper 3.8 defines this opcode, even if this server does not implement it.
 bool isKnownOpcode(std::int32_t opcode);
-/// Whether a request with this opcode becomes a transaction of the leader, even if the request is refused.
+/// Whether the leader turns requests with this opcode into transactions, even if they fail.
 bool isWriteOpcode(std::int32_t opcode);
 
 inline constexpr std::int32_t XidNotification = -1;
@@ -108,28 +108,29 @@ inline constexpr std::int32_t XidSetWatches = -8;
 struct ConnectRequest {
     Zxid lastZxidSeen;
     std::int32_t timeoutMs = 0;
-    SessionId session;  ///< session to resume; 0: a new session
+    SessionId session;  ///< The session to resume, or 0 for a new session.
     std::string password;
     bool readOnly = false;
-    bool hasReadOnlyByte = true;  ///< false from a client before 3.4, whose reply has no such byte either
+    bool hasReadOnlyByte = true;  ///< False for clients older than 3.4. Their response also omits the byte.
 };
 struct ConnectResponse {
-    std::int32_t timeoutMs = 0;  ///< negotiated session timeout; 0, with session 0, if the session cannot be resumed
+    /// The negotiated timeout. Both it and `session` are 0 if the session cannot be resumed.
+    std::int32_t timeoutMs = 0;
     SessionId session;
     std::string password;
     bool hasReadOnlyByte = true;
     bool readOnly = false;  ///< the server has no leader and serves only reads
 };
-/// Errors: the record is cut short or its password's length does not fit. Bytes after the last field are ignored.
+/// Fails if the record is truncated or the password length is invalid. Ignores trailing bytes.
 Result<ConnectRequest> decodeConnectRequest(std::string_view payload);
 Result<ConnectResponse> decodeConnectResponse(std::string_view payload);
-/// Encode whole frames. An empty password is sent as 16 zero bytes.
+/// These return complete frames. An empty password is sent as 16 zero bytes.
 std::string encodeConnectRequest(const ConnectRequest& request);
 std::string encodeConnectResponse(const ConnectResponse& response);
-/// Password of a session: 16 bytes, a pure function of the id, the same on every server (zookeeper-protocol.md 2.1).
-/// Session 0 cannot be resumed, whatever the password: in a ConnectRequest it asks for a new session.
-/// Anybody can compute it, unless there is a `secret`. With one it is the start of HMAC-SHA256(secret, id), which
-/// ZooKeeper's servers refuse.
+/// Returns the 16-byte password of a session. It depends only on the session ID and `secret`, so all servers compute
+/// the same value (zookeeper-protocol.md 2.1). Without a secret, anyone can compute it. With a secret, it is a prefix
+/// of HMAC-SHA256(secret, id), which Apache ZooKeeper servers reject. Session 0 requests a new session and can never be
+/// resumed.
 std::string sessionPassword(SessionId session, std::string_view secret = {});
 
 // --- Requests ------------------------------------------------------------------------------------------------------
@@ -148,7 +149,7 @@ struct GetAclRequest {
 struct GetChildrenRequest {
     std::string path;
     bool watch = false;
-    bool withStat = false;  ///< getChildren2: the reply contains the Stat, too
+    bool withStat = false;  ///< getChildren2: the reply also contains the Stat.
 };
 struct SyncRequest {
     std::string path;
@@ -161,29 +162,29 @@ struct SetWatchesRequest {
     std::vector<std::string> child;
     std::vector<std::string> persistent{};
     std::vector<std::string> persistentRecursive{};
-    bool isSetWatches2 = false;  ///< setWatches2: the request contains the last two lists, too
+    bool isSetWatches2 = false;  ///< The request also contains the two persistent lists.
 };
 struct AddWatchRequest {
     std::string path;
-    std::int32_t mode = 0;  ///< kind of watch: 0 persistent, 1 persistent recursive
+    std::int32_t mode = 0;  ///< 0 for a persistent watch, 1 for a persistent recursive watch.
 };
 struct CheckWatchesRequest {
     std::string path;
-    std::int32_t type = 0;  ///< kind of watches, a value of tree::WatcherType
+    std::int32_t type = 0;  ///< A tree::WatcherType value.
 };
 struct RemoveWatchesRequest {
     std::string path;
-    std::int32_t type = 0;  ///< kind of watches, a value of tree::WatcherType
+    std::int32_t type = 0;  ///< A tree::WatcherType value.
 };
 struct GetEphemeralsRequest {
-    std::string path;  ///< prefix of the paths, compared as a plain string
+    std::string path;  ///< A path prefix, compared as a plain string.
 };
 struct GetAllChildrenNumberRequest {
     std::string path;
 };
 struct WhoAmIRequest {};
 struct MultiReadRequest {
-    using Part = std::variant<GetChildrenRequest, GetDataRequest>;  ///< their watch flags are ignored
+    using Part = std::variant<GetChildrenRequest, GetDataRequest>;  ///< Watch flags are ignored.
     std::vector<Part> parts;
 };
 struct AuthRequest {
@@ -191,12 +192,12 @@ struct AuthRequest {
     std::string scheme;
     tree::Data auth;
 };
-/// A step of SASL, which clients with a login configuration try on their own account. The null token in the answer
-/// tells them that this server has no SASL.
+/// A SASL step, which clients with a login configuration send automatically. The server responds with a null token to
+/// indicate that it does not support SASL.
 struct SaslRequest {};
-/// A request with an opcode that is not served here.
+/// A request with an opcode that this server does not implement.
 struct UnsupportedRequest {};
-/// A request whose body cannot be decoded; it is answered with MarshallingError.
+/// A request whose body cannot be decoded. The server responds with MarshallingError.
 struct MalformedRequest {
     std::string error;
 };
@@ -212,19 +213,19 @@ struct ClientFrame {
     std::int32_t opcode = 0;
     Request request;
 };
-/// Errors: the payload is too short for xid and opcode.
+/// Fails if the payload is too short to contain an xid and an opcode.
 Result<ClientFrame> decodeRequest(std::string_view payload);
-/// Encodes a whole frame. Requires: not an UnsupportedRequest or MalformedRequest.
+/// Encodes a complete frame. Requires: the request is not an UnsupportedRequest or a MalformedRequest.
 std::string encodeRequest(std::int32_t xid, const Request& request);
-/// Opcode that encodeRequest() writes; 0 for a request that it cannot encode.
+/// Returns the opcode that encodeRequest() writes, or 0 if the request cannot be encoded.
 std::int32_t opcodeOf(const Request& request);
 std::int32_t opcodeOf(const tree::MultiRequest::Part& part);
-/// Opcode in front of the part's result: create2 for every create that is answered with a Stat.
+/// Returns the opcode that precedes the operation's result. It is create2 for every create that returns a Stat.
 std::int32_t resultOpcodeOf(const tree::MultiRequest::Part& part);
-/// Whether the request changes what the server keeps for this client: its watches or its identities.
+/// Whether the request changes the client's server-side state, namely its watches or identities.
 bool changesClientState(const Request& request);
-/// Path of the znode that a request concerns; empty for requests that may concern none or several, such as a multi. For
-/// getEphemerals, the prefix.
+/// Returns the request's znode path, or the prefix for getEphemerals. Returns an empty string for requests without a
+/// single path, such as a multi.
 std::string_view pathOf(const Request& request);
 
 // --- Replies -------------------------------------------------------------------------------------------------------
@@ -234,7 +235,7 @@ struct ReplyHeader {
     Zxid zxid;
     tree::ErrorCode error = tree::ErrorCode::Ok;
 };
-/// The record after a reply header without error. The opcode decides which fields are used.
+/// The record that follows a successful reply header. The opcode determines which fields are used.
 struct ReplyBody {
     std::string path;
     tree::Data data;
@@ -249,24 +250,24 @@ struct ReplyBody {
 struct ReplyBody::Part {
     std::int32_t opcode = 0;
     tree::ErrorCode error = tree::ErrorCode::Ok;
-    /// The result is sent as an error. `error` is Ok in a part before the one that failed the multi.
+    /// Whether the result is encoded as an error. For operations before the one that failed, `error` is Ok.
     bool failed = false;
     ReplyBody body;
 };
-/// Encodes a whole frame: the header alone when it carries an error or the opcode has no record.
+/// Encodes a complete frame. It contains only the header if there is an error or the opcode has no reply record.
 std::string encodeReply(const ReplyHeader& header, std::int32_t opcode, const ReplyBody& body);
 Result<ReplyHeader> decodeReplyHeader(std::string_view payload);
-/// tree::ContentHash of what a reply without error says about the tree. Leaves out the results of getEphemerals and
-/// multiRead.
+/// Returns the tree::ContentHash of the tree data in a successful reply. The results of getEphemerals and multiRead are
+/// excluded.
 std::uint64_t contentHash(std::int32_t opcode, const ReplyBody& body);
-/// Requires: the header decodes and carries no error.
+/// Requires: the header is valid and has no error.
 Result<ReplyBody> decodeReplyBody(std::string_view payload, std::int32_t opcode);
 
 struct WatcherEvent {
     tree::WatchEventType type{};
     std::string path;
 };
-/// Encodes a whole frame, with the header {-1, -1, 0} and state SyncConnected.
+/// Encodes a complete frame with the header {-1, -1, 0} and the state SyncConnected.
 std::string encodeWatcherEvent(const WatcherEvent& event);
 /// Requires: decodeReplyHeader(payload) has xid -1.
 Result<WatcherEvent> decodeWatcherEvent(std::string_view payload);

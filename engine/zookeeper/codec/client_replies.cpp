@@ -113,7 +113,7 @@ std::string encodeReply(const ReplyHeader& header, std::int32_t opcode, const Re
     constexpr std::size_t FrameAndStat = 4 + 16 + 4 + 68;
     Writer w;
     w.reserve(FrameAndStat + body.path.size() + body.data.size());
-    writeFrameHead(w, 0, header);  // frame() would move the bytes of a long answer
+    writeFrameHead(w, 0, header);  // frame() would have to move a large response
     if (header.error == tree::ErrorCode::Ok) writeReplyBody(w, opcode, body);
     Writer length;
     length.i32(static_cast<std::int32_t>(w.bytes().size() - LengthSize));

@@ -42,12 +42,12 @@ Request readBody(Reader& r, Opcode opcode) {
             return GetChildrenRequest{
                 .path = r.string(), .watch = r.boolean(), .withStat = opcode == Opcode::GetChildren2};
         case Opcode::Sync:
-            return SyncRequest{r.stringOrNull()};  // a sync is not refused for its path, even if null
+            return SyncRequest{r.stringOrNull()};  // sync accepts any path, even null
         case Opcode::Ping:
             return PingRequest{};
         case Opcode::CloseSession:
             return tree::CloseSessionRequest{};
-        case Opcode::Auth:  // A null scheme becomes "", which names no scheme.
+        case Opcode::Auth:  // A null scheme becomes "", which matches no scheme.
             return AuthRequest{.type = r.i32(), .scheme = r.stringOrNull(), .auth = r.buffer()};
         case Opcode::SetWatches:
         case Opcode::SetWatches2: {

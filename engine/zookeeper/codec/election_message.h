@@ -21,28 +21,27 @@ inline constexpr std::size_t MaxNotificationBytes = 524288;
 
 struct ElectionHandshake {
     std::int64_t sid = 0;
-    std::string addresses;  ///< election addresses of the sender; empty from a server before 3.5
+    std::string addresses;  ///< The sender's election addresses. Empty for servers older than 3.5.
 };
 std::string encodeElectionHandshake(const ElectionHandshake& handshake);
-/// Reads the greeting at the front of `bytes`; nullopt while it is incomplete. `used`: length of the greeting in bytes,
-/// 0 while it is incomplete.
-/// Errors: unknown version, impossible length.
+/// Reads the handshake at the start of `bytes` and sets `used` to its length. If it is incomplete, returns nullopt and
+/// sets `used` to 0. Fails on an unknown version or an invalid length.
 Result<std::optional<ElectionHandshake>> readElectionHandshake(std::string_view bytes, std::size_t& used);
 
 enum class ServerState : std::int32_t { Looking = 0, Following = 1, Leading = 2, Observing = 3 };
 
 struct ElectionNotification {
     ServerState state = ServerState::Looking;
-    std::int64_t leader = 0;  ///< sid voted for; -2^63 from an observer that looks for a leader
+    std::int64_t leader = 0;  ///< The candidate's sid, or -2^63 from a LOOKING observer.
     std::int64_t zxid = 0;
     std::int64_t round = 0;
     std::int64_t peerEpoch = 0;
     std::string config;            ///< configuration text (zookeeper-protocol.md 4.4)
-    std::uint64_t ensembleId = 0;  ///< 0: none is told
+    std::uint64_t ensembleId = 0;  ///< 0 if absent.
 };
-/// Encodes a whole frame.
+/// Encodes a complete frame.
 std::string encodeNotification(const ElectionNotification& notification);
-/// Decodes the payload of one frame. Errors: the payload is cut short, or the state is unknown.
+/// Decodes the payload of one frame. Fails if it is truncated or the state is unknown.
 Result<ElectionNotification> decodeNotification(std::string_view payload);
 
 }  // namespace qs::codec

@@ -1,4 +1,4 @@
-// FileWindow: reads a file from front to back, with one piece of it in memory at a time.
+// Reads a file sequentially through a sliding in-memory window.
 #pragma once
 
 #include <cstddef>
@@ -13,18 +13,18 @@
 
 namespace qs::codec {
 
-/// Function that copies the next bytes of a file to the front of `into` and returns their number, which is 0 only at
-/// the end of the file. Requires: `into` is not empty.
+/// Copies the next bytes of a file into `into` and returns their count, which is 0 only at the end of the file.
+/// Requires: `into` is not empty.
 using ByteSource = std::function<Result<std::size_t>(std::span<char> into)>;
 
-/// Reads the bytes of `file`, which must outlive the function returned.
+/// Returns a source that reads from `file`, which must outlive it.
 ByteSource memorySource(std::string_view file);
 
 class FileWindow {
 public:
     explicit FileWindow(ByteSource source);
 
-    /// The piece in memory: bytes of the file from offset() on. Valid until readMore().
+    /// Returns the buffered bytes, which start at offset(). The view is valid until the next readMore().
     std::string_view bytes() const { return std::string_view(m_buffer).substr(m_begin, m_end - m_begin); }
     std::size_t offset() const { return m_offset; }
     /// Removes the first `count` bytes from bytes().
@@ -36,15 +36,15 @@ public:
     bool readMore();
     /// Reads until bytes() has at least `count` bytes. Returns false if the file ends earlier or a read fails.
     bool fill(std::size_t count);
-    /// Reads the rest of the file into bytes(), up to a read error.
+    /// Reads the rest of the file into bytes(), stopping at a read error.
     void readAll() { fill(SIZE_MAX); }
-    /// Read error, as ByteSource returned it; nullopt: none.
+    /// Returns the error reported by the source, if any.
     const std::optional<Error>& error() const { return m_error; }
 
 private:
     ByteSource m_source;
     std::string m_buffer;
-    std::size_t m_begin = 0;   ///< begin of bytes() in m_buffer
+    std::size_t m_begin = 0;   ///< start of bytes() in m_buffer
     std::size_t m_end = 0;     ///< end of bytes() in m_buffer
     std::size_t m_offset = 0;  ///< offset of bytes() in the file
     bool m_ended = false;

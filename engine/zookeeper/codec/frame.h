@@ -1,4 +1,4 @@
-// Frames of the client protocol, and the four-letter words that may take the place of the first one.
+// Client protocol frames, and the four-letter words that a client may send instead of the first frame.
 // Source: ZooKeeper 3.8.6 NIOServerCnxn.readLength, command/FourLetterCommands; zookeeper-protocol.md 2, 8.
 //
 //   frame   i32 length (0..1048575), payload of that length
@@ -13,38 +13,38 @@
 
 namespace qs::codec {
 
-/// Longest payload that a server accepts, in bytes: the default of jute.maxbuffer.
+/// The maximum payload size that a server accepts, in bytes. This is the default value of jute.maxbuffer.
 inline constexpr std::size_t MaxFrame = 1048575;
 /// The largest reply that the length field allows, in bytes. A reply may be longer than any request.
 inline constexpr std::size_t MaxReply = INT32_MAX;
-/// Size of the length in front of each payload, in bytes.
+/// The size of the length prefix, in bytes.
 inline constexpr std::size_t LengthSize = 4;
 
-/// Whether `first4`, the first four bytes of a fresh connection, are one of ZooKeeper's four-letter words.
+/// Whether the first four bytes of a new connection are a ZooKeeper four-letter word.
 bool isFourLetterWord(std::string_view first4);
 
-/// Splits a byte stream into payloads. A length that is negative or too large breaks the stream for good.
+/// Splits a byte stream into payloads. A negative or oversized length puts the reader into a permanent error state.
 class FrameReader {
 public:
     FrameReader() = default;
-    /// `maxFrame`: longest payload accepted, in bytes.
+    /// `maxFrame` is the maximum payload size in bytes.
     explicit FrameReader(std::size_t maxFrame) : m_maxFrame(maxFrame) {}
 
     void feed(std::string_view bytes);
-    /// The next whole payload; nullopt when more bytes are needed or the stream is broken.
+    /// Returns the next complete payload, or nullopt if more bytes are needed or the stream is broken.
     std::optional<std::string> next();
     bool broken() const { return m_broken; }
-    /// Bytes received that next() has not returned yet. In a broken stream they begin with the invalid length.
+    /// Returns the bytes that next() has not yet consumed. In a broken stream, they start with the invalid length.
     const std::string& buffered() const;
     /// The length of buffered(), in constant time.
     std::size_t bufferedSize() const { return m_buffer.size() - m_consumed; }
 
 private:
     std::size_t m_maxFrame = MaxFrame;
-    // Erasing the front of a string costs its whole length. Returned frames are therefore erased only when buffered()
-    // is called or no whole frame is left; otherwise many small frames in one read would take quadratic time.
+    // Erasing from the front of a string takes linear time. To avoid quadratic behavior with many small frames,
+    // consumed frames are erased only when buffered() is called or no complete frame remains.
     mutable std::string m_buffer;
-    mutable std::size_t m_consumed = 0;  ///< bytes of m_buffer already returned. Invariant: at most m_buffer.size()
+    mutable std::size_t m_consumed = 0;  ///< Bytes of m_buffer already returned. At most m_buffer.size().
     bool m_broken = false;
 };
 

@@ -8,10 +8,10 @@ namespace qs::codec {
 
 Result<std::string> gunzip(std::string_view file) {
     constexpr std::size_t MinFileSize = 18;            // header and trailer of a member
-    constexpr std::size_t MaxCompressionRatio = 1032;  // the greatest ratio of the compression
+    constexpr std::size_t MaxCompressionRatio = 1032;  // the limit of DEFLATE
     const Error damaged{{}, "corrupt or truncated gzip file"};
     if (file.size() < MinFileSize) return damaged;
-    std::size_t size = 0;  // the last four bytes, the lowest first
+    std::size_t size = 0;  // stored little-endian in the last four bytes
     for (int i = 1; i <= 4; ++i)
         size = size << 8U | static_cast<unsigned char>(file[file.size() - static_cast<std::size_t>(i)]);
     if (size / MaxCompressionRatio > file.size()) return damaged;

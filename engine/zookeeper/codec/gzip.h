@@ -1,4 +1,4 @@
-// Reads files in the format gzip (RFC 1952), in which ZooKeeper can write its snapshots.
+// Decompresses gzip files (RFC 1952), which ZooKeeper can use for snapshots.
 #pragma once
 
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace qs::codec {
 
-/// The content of a gzip file with one member of less than 4 GiB, as Java's GZIPOutputStream writes it. Errors: the
-/// file is damaged.
+/// Decompresses a single-member gzip file of less than 4 GiB, as written by Java's GZIPOutputStream. Fails if the file
+/// is corrupt.
 Result<std::string> gunzip(std::string_view file);
 
 }  // namespace qs::codec

@@ -10,13 +10,13 @@ namespace qs::codec {
 
 namespace {
 
-/// A word that begins in memory with the lowest `bytes` bytes of `value`, the most significant one first.
+/// Returns a word whose first `bytes` bytes in memory are the low bytes of `value` in big-endian order.
 std::uint64_t inNetworkOrder(std::uint64_t value, std::size_t bytes) {
     value <<= 64 - 8 * bytes;
     return std::endian::native == std::endian::little ? __builtin_bswap64(value) : value;
 }
 
-/// The numbers one behind the other, each big-endian and as long as its type.
+/// Concatenates the numbers in big-endian order, each at the width of its type.
 template <class... Numbers>
 auto packed(Numbers... numbers) {
     std::array<char, (sizeof(Numbers) + ...)> out;

@@ -18,7 +18,7 @@
 
 namespace qs::codec {
 
-/// Encodes values at the end of a byte string.
+/// Appends encoded values to a byte string.
 class Writer {
 public:
     void boolean(bool v) { m_out += static_cast<char>(v ? 1 : 0); }
@@ -33,16 +33,16 @@ public:
     void identities(const tree::Identities& v);
     /// Adds bytes that are already encoded.
     void raw(std::string_view v) { m_out += v; }
-    /// Replaces the bytes from `offset` on by those of `other`. Requires: there are as many.
+    /// Overwrites the bytes at `offset` with those of `other`. Requires: they fit within the existing bytes.
     void overwrite(std::size_t offset, const Writer& other) { other.m_out.copy(&m_out[offset], other.m_out.size()); }
     const std::string& bytes() const { return m_out; }
-    /// Reserves memory for that many bytes in all.
+    /// Reserves capacity for `bytes` bytes in total.
     void reserve(std::size_t bytes) { m_out.reserve(bytes); }
-    /// Removes the bytes but keeps their memory.
+    /// Discards the content but keeps the capacity.
     void clear() { m_out.clear(); }
     /// Returns the bytes and leaves the writer empty.
     std::string take() { return std::exchange(m_out, {}); }
-    /// Does the same as take(), but puts the i32 length in front of the bytes.
+    /// Like take(), but prepends the length as an i32.
     std::string frame();
 
 private:
@@ -64,28 +64,28 @@ public:
     std::int32_t i32();
     std::int64_t i64();
     Zxid zxid() { return Zxid{static_cast<std::uint64_t>(i64())}; }
-    /// Reads a string. Errors: it is null.
+    /// Reads a string. Fails if it is null.
     std::string string();
-    /// Reads a null string as an empty one, for fields that clients may send either way, such as the id of an `auth`
-    /// ACL.
+    /// Reads a string and treats null as empty. Use this for fields that clients may send as either, such as the ID of
+    /// an `auth` ACL.
     std::string stringOrNull();
     tree::Data buffer();
-    /// Reads a vector of strings. Errors: it is null, as in ZooKeeper.
+    /// Reads a vector of strings. As in ZooKeeper, fails if the vector is null.
     std::vector<std::string> strings();
-    /// Reads an ACL. A null vector reads as an empty one; in a request, validation refuses both.
+    /// Reads an ACL and treats a null vector as empty. Request validation rejects both.
     std::vector<tree::Acl> acl();
     tree::Stat stat();
     tree::Identities identities();
     void skip(std::size_t bytes) { take(bytes); }
-    /// All remaining bytes.
+    /// Reads all remaining bytes.
     std::string rest() { return std::string(take(remaining())); }
-    /// Reports an invalid value that was read. Only the first error is kept.
+    /// Reports that a decoded value is invalid. Only the first error is kept.
     void setError(const char* problem) { fail(problem); }
 
     bool ok() const { return m_problem == nullptr; }
-    /// The first error, as "byte 12: WHAT: why". Requires: !ok().
+    /// Returns the first error, formatted as "byte 12: <what>: <reason>". Requires: !ok().
     Error error(const char* what) const;
-    /// Offset at which the next read begins; after an error, the offset after the last bytes that could be read.
+    /// Returns the offset of the next read or, after an error, the end of the last successful read.
     std::size_t offset() const { return m_at; }
     std::size_t remaining() const { return m_bytes.size() - m_at; }
 
@@ -94,7 +94,8 @@ private:
     std::uint64_t bigEndian();
     std::string_view take(std::size_t count);
     std::size_t length(const char* what, bool& null);
-    /// Reads the number of elements of a vector, each of at least `minimum` bytes. `null`: the vector was null.
+    /// Reads the element count of a vector whose elements take at least `minimum` bytes each. Sets `null` for a null
+    /// vector.
     std::size_t count(std::size_t minimum, bool& null);
     void fail(const char* problem);
 

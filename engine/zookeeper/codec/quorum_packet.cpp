@@ -10,8 +10,8 @@ namespace qs::codec {
 namespace {
 
 constexpr std::string_view Signature = "BenWasHere";
-/// Limit in bytes for everything but the data in a packet or in one item of a snapshot, such as a path, an ACL or the
-/// identities of a client.
+/// The size allowance, in bytes, for the non-data fields of a packet or snapshot item, such as a path, an ACL or client
+/// identities.
 constexpr std::size_t Slack = 1U << 20U;
 
 bool isValidType(std::int32_t type) {
@@ -22,7 +22,7 @@ bool isValidType(std::int32_t type) {
 }  // namespace
 
 std::string encodePacket(const RawPacket& packet) {
-    constexpr std::size_t TypicalOverhead = 64;  // usual size of a packet without its data, but with one identity
+    constexpr std::size_t TypicalOverhead = 64;  // a packet with one identity and no data
     Writer w;
     w.reserve(TypicalOverhead + packet.data.size());
     w.i32(static_cast<std::int32_t>(packet.type));

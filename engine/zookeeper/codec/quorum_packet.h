@@ -1,4 +1,4 @@
-// The stream between a leader and a learner: bare records without a length in front, and after a SNAP packet the tree.
+// The leader-learner stream consists of packets without a length prefix. A SNAP packet is followed by a snapshot.
 // Source: ZooKeeper 3.8 zookeeper.jute QuorumPacket, LearnerHandler, Learner; zookeeper-protocol.md 3.
 //
 //   packet    i32 type, i64 zxid, buffer data, vector { ustring scheme, ustring id } authinfo
@@ -41,19 +41,19 @@ enum class PacketType : std::int32_t {
 struct RawPacket {
     PacketType type{};
     Zxid zxid;
-    tree::Data data = {};            ///< null when the packet has none
-    tree::Identities authInfo = {};  ///< authinfo; an empty list is sent as null
+    tree::Data data = {};            ///< Null if the packet has no data.
+    tree::Identities authInfo = {};  ///< An empty list is encoded as null.
 };
 
 std::string encodePacket(const RawPacket& packet);
-/// The stream that follows a SNAP packet.
+/// Encodes the stream that follows a SNAP packet.
 std::string encodeSnapshotStream(const tree::Tree& tree);
 
-/// The same stream in pieces, each made when it is wanted.
+/// Produces the same stream lazily, in chunks.
 class SnapshotStream {
 public:
     explicit SnapshotStream(const tree::Tree& tree) : m_tree(tree) {}
-    /// The next piece, which may be empty; nullopt after the last one.
+    /// Returns the next chunk, which may be empty, or nullopt after the last one.
     std::optional<std::string> next();
 
 private:
@@ -61,22 +61,24 @@ private:
     bool m_done = false;
 };
 
-/// Splits a byte stream into packets and trees, up to the first error.
+/// Splits a byte stream into packets and snapshots. Stops at the first error.
 class PacketReader {
 public:
-    /// `longest`: greatest length of a packet's data, in bytes. A znode of a tree may take up to 1 MiB more than that.
-    /// `extendedTypes`: see tree::kindOf().
+    /// `maxDataBytes` limits the data of a packet. A znode in a snapshot may exceed it by up to 1 MiB. See
+    /// tree::kindOf() for `extendedTypes`.
     explicit PacketReader(std::size_t maxDataBytes, bool extendedTypes = true)
         : m_maxDataBytes(maxDataBytes), m_extendedTypes(extendedTypes) {}
 
     void feed(std::string_view bytes);
-    /// Replaces `longest` for the packets that come next.
+    /// Changes the size limit for subsequent packets.
     void setMaxDataBytes(std::size_t maxDataBytes) { m_maxDataBytes = maxDataBytes; }
-    /// The next whole packet; nullopt when more bytes are needed, a tree comes first, or the stream is broken.
+    /// Returns the next complete packet, or nullopt if more bytes are needed, a snapshot is expected, or an error has
+    /// occurred.
     std::optional<RawPacket> next();
-    /// Announces that a tree comes next in the stream; `zxid` is its last transaction.
+    /// Declares that a snapshot follows in the stream. `zxid` is its last transaction.
     void expectSnapshot(Zxid zxid);
-    /// Returns the announced tree once, when all of it has arrived; nullopt before that, and in a broken stream.
+    /// Returns the expected snapshot once it has arrived completely. Returns nullopt before that, on later calls, and
+    /// after an error.
     std::optional<tree::Tree> nextSnapshot();
     /// The first error, with its offset in the stream.
     const std::optional<Error>& error() const { return m_error; }
@@ -88,7 +90,7 @@ private:
     bool m_extendedTypes;
     std::string m_buffer;
     std::size_t m_consumed = 0;  ///< bytes of m_buffer already decoded
-    std::uint64_t m_offset = 0;  ///< offset in the stream at which m_buffer begins
+    std::uint64_t m_offset = 0;  ///< stream offset of the start of m_buffer
     std::optional<TreeReader> m_snapshot;
     std::optional<Error> m_error;
 };

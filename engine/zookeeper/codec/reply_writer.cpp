@@ -5,7 +5,7 @@
 namespace qs::codec {
 
 ReplyWriter::ReplyWriter() : m_chunks(1) {
-    constexpr std::size_t TypicalBytes = 256;  // bytes
+    constexpr std::size_t TypicalBytes = 256;
     m_chunks.front().reserve(TypicalBytes);
     writeFrameHead(m_chunks.front(), 0, {});
 }

@@ -1,5 +1,5 @@
-// Encodes the reply to a read a little at a time, and in pieces, so that a long one is never copied as a whole. The
-// byte table is in client_protocol.h.
+// Encodes a read response incrementally and in chunks, so that a large response is never copied as a whole. See
+// client_protocol.h for the wire format.
 #pragma once
 
 #include <list>
@@ -10,37 +10,36 @@
 
 namespace qs::codec {
 
-/// The caller writes the fields of the record in the order of the byte table.
+/// The caller must write the fields in wire order.
 class ReplyWriter {
 public:
     ReplyWriter();
 
-    /// A vector of strings: beginNames(), name() for each one, and endNames().
+    /// To write a string vector, call beginNames(), then name() for each element, then endNames().
     void beginNames();
     void name(std::string_view name);
     void endNames();
     void stat(const tree::Stat& stat) { m_chunks.back().stat(stat); }
     void number(std::int32_t number) { m_chunks.back().i32(number); }
-    /// A whole result of a multiRead.
+    /// Writes one complete multiRead result.
     void result(const ReplyBody::Part& part);
-    /// The result of a getChildren in a multiRead, up to its beginNames().
+    /// Starts a getChildren result in a multiRead. Call beginNames() next.
     void beginChildrenResult();
     void endResults();
 
-    /// Begins a new piece.
     void startChunk() { m_chunks.emplace_back(); }
-    /// The pieces of the whole frame, in their order; none is empty. A header with an error is the only piece.
+    /// Returns the frame as a sequence of nonempty chunks. If the header has an error, it is the only chunk.
     std::list<std::string> frame(const ReplyHeader& header) &&;
 
 private:
-    /// The place of the count of the present vector, and its value so far.
+    /// The position and current value of the open vector's element count.
     struct Count {
         std::size_t chunk = 0;
         std::size_t offset = 0;
         std::int32_t names = 0;
     };
 
-    std::vector<Writer> m_chunks;  ///< Invariant: the first one begins with room for the length and the header
+    std::vector<Writer> m_chunks;  ///< The first chunk starts with space reserved for the length and the header.
     Count m_count;
 };
 

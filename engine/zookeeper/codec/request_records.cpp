@@ -1,4 +1,4 @@
-// Records of multi and multiRead: a list of requests or results, each after a header, and an end mark.
+// A multi or multiRead record is a list of requests or results, each preceded by a header, followed by an end marker.
 #include "engine/zookeeper/codec/request_records.h"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
-// Records of requests and replies that travel both alone and within a multi, and the record of the multi itself.
-// Internal to the codec; the byte table is in client_protocol.h.
+// Request and reply records that can appear both standalone and inside a multi, and the multi record itself. Internal
+// to the codec. See client_protocol.h for the wire format.
 #pragma once
 
 #include "engine/zookeeper/codec/client_protocol.h"
@@ -16,7 +16,7 @@ void write(Writer& w, const tree::DeleteRequest& r);
 void write(Writer& w, const tree::SetDataRequest& r);
 Opcode opcodeOf(const tree::CreateRequest& r);
 
-/// The record before each part of a multi. With its default values it is the end mark.
+/// Precedes each operation of a multi. The default values form the end marker.
 struct MultiHeader {
     std::int32_t opcode = -1;
     bool done = true;
@@ -29,9 +29,9 @@ MultiReadRequest readMultiRead(Reader& r);
 void write(Writer& w, const tree::MultiRequest& r);
 void write(Writer& w, const MultiReadRequest& r);
 
-/// Writes the length of a reply's frame, and its header.
+/// Writes the length prefix and header of a reply.
 void writeFrameHead(Writer& w, std::size_t length, const ReplyHeader& header);
-/// Writes the record of a reply, alone or as a result in a multi. `opcode` decides its layout.
+/// Writes a reply record, either standalone or as a multi result. `opcode` determines the layout.
 void writeReplyBody(Writer& w, std::int32_t opcode, const ReplyBody& body);
 ReplyBody readReplyBody(Reader& r, std::int32_t opcode);
 void writeResult(Writer& w, const ReplyBody::Part& part);

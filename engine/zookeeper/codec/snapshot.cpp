@@ -58,7 +58,7 @@ void readStat(Reader& r, tree::Znode& n) {
     n.pzxid = r.zxid();
 }
 
-/// Collects the bytes of a file and passes them to the sink in pieces.
+/// Buffers the bytes of a file and passes them to the sink in chunks.
 class ChunkWriter {
 public:
     explicit ChunkWriter(const std::function<bool(std::string_view)>& sink) : m_sink(sink) {}
@@ -71,7 +71,7 @@ public:
         m_writer.i64(m_checksum.value());
         m_writer.string(EndMark);
     }
-    /// Passes the collected bytes on. Returns false once the sink has refused a piece.
+    /// Passes the buffered bytes to the sink. Returns false once the sink has rejected a chunk.
     bool flush() {
         m_checksum.add(m_writer.bytes());
         m_ok = m_ok && (m_writer.bytes().empty() || m_sink(m_writer.bytes()));
@@ -86,7 +86,7 @@ private:
     bool m_ok = true;
 };
 
-/// Reads one snapshot file from front to back, up to the first error.
+/// Reads one snapshot file sequentially and stops at the first error.
 class SnapshotReader {
 public:
     SnapshotReader(ByteSource next, Zxid zxid, bool extendedTypes)
@@ -100,8 +100,8 @@ public:
                 if (!m_tree.error().empty()) fail(m_tree.error(), r.offset());
             });
         verifyChecksum();
-        // The digest is not compared. It is advisory in ZooKeeper too: a snapshot taken under load may hold newer
-        // znodes than its digest.
+        // The digest is not verified. It is advisory in ZooKeeper too, because a snapshot taken under load may contain
+        // znodes that are newer than its digest.
         if (has(DigestTrailerBytes + ChecksumBytes)) skipTrailer(DigestTrailerBytes);
         if (has(1)) skipTrailer(ZxidTrailerBytes);
         if (has(1)) fail("trailing data after the end of the snapshot", 0);
@@ -131,7 +131,7 @@ private:
             if (!m_file.readMore()) fail(r.error("snapshot").text.english, r.offset());
         }
     }
-    /// Whether at least that many bytes of the file are left, and nothing was wrong before them.
+    /// Whether no error has occurred and at least `bytes` bytes remain.
     bool has(std::size_t bytes) { return good() && m_file.fill(bytes); }
     void skipTrailer(std::size_t bytes) {
         readWith([bytes](Reader& r) { r.skip(bytes); });
@@ -198,7 +198,7 @@ void TreeReader::readCount(Reader& r, Section next) {
     advance();
 }
 
-/// Counts one item, and goes to the next part of the snapshot after the last item of the present part.
+/// Counts one item, and moves to the next section after the last item of the current one.
 void TreeReader::advance() {
     if (--m_remaining > 0) return;
     m_section = m_section == Section::Sessions ? Section::AclCount : Section::Znodes;
@@ -234,7 +234,7 @@ void TreeReader::readZnode(Reader& r) {
     if (!r.ok()) return;
     const auto acl = m_acls.find(aclKey);
     if (path.empty()) path = "/";
-    // Characters are not checked: ZooKeeper 3.4 took some in names that later releases forbid.
+    // Characters are not validated, because ZooKeeper 3.4 allowed some that later releases forbid.
     if (tree::validatePathStructure(path)) m_error = "invalid path: " + path;
     if (!m_error.empty()) return;
     node.acl = acl == m_acls.end() ? tree::unknownAcl() : acl->second;
@@ -252,7 +252,7 @@ void TreeReader::finish() {
     m_tree = std::move(tree).value();
 }
 
-/// Adds the bytes that it has encoded to `encoded`.
+/// Returns the key for `acl`, and adds the number of bytes encoded to `encoded`.
 std::int64_t TreeWriter::keyOf(const tree::AclList& acl, std::size_t& encoded) {
     if (acl == tree::openAcl() || *acl == *tree::openAcl()) return OpenAclKey;
     Writer w;
@@ -281,7 +281,7 @@ bool TreeWriter::next(Writer& w) {
         w.acl(*acl);
     }
     std::size_t seen = 0;
-    std::size_t encoded = 0;  // bytes of the ACLs that this step has looked up
+    std::size_t encoded = 0;  // size of the ACLs encoded in this step
     bool reachedEnd = true;
     m_tree.forEachFrom(m_nextPath, [&](std::string_view path, const tree::Znode& node) {
         reachedEnd = seen < MaxZnodesPerStep && w.bytes().size() + encoded < full;

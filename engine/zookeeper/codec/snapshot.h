@@ -28,27 +28,26 @@ namespace qs::codec {
 class Reader;
 class Writer;
 
-/// Encodes a snapshot file and passes it to `sink` piece by piece, in order. When `sink` returns false it is not called
-/// again, and writeSnapshot() returns false.
+/// Encodes a snapshot file and passes it to `sink` in chunks. Stops and returns false if `sink` returns false.
 bool writeSnapshot(const tree::Tree& tree, const std::function<bool(std::string_view)>& sink);
 std::string encodeSnapshot(const tree::Tree& tree);
-/// Reads a snapshot file. `zxid`: zxid in the file's name, which becomes Tree::lastZxid(). The file's content may lack
-/// it. `extendedTypes`: see tree::kindOf().
-/// Errors: damage, with its byte offset, and errors of `next`.
+/// Reads a snapshot file. `zxid` comes from the file name, because the content may not include it, and becomes
+/// Tree::lastZxid(). See tree::kindOf() for `extendedTypes`. Fails on a read error, or on corruption, in which case the
+/// error includes the byte offset.
 Result<tree::Tree> readSnapshot(ByteSource next, Zxid zxid, bool extendedTypes = true);
 Result<tree::Tree> decodeSnapshot(std::string_view file, Zxid zxid, bool extendedTypes = true);
 
-/// Writes sessions, ACLs and znodes up to the end mark "/": the part that a snapshot file and the stream to a learner
-/// share. Works in steps, so that other work can run between them.
+/// Writes sessions, ACLs and znodes up to the end marker "/". This part is common to snapshot files and the stream sent
+/// to a learner. It works incrementally, so that other work can run between steps.
 class TreeWriter {
 public:
-    static constexpr std::size_t MaxZnodesPerStep = 4096;  ///< most znodes that one step looks at
+    static constexpr std::size_t MaxZnodesPerStep = 4096;
     static constexpr std::size_t ChunkBytes =
-        std::size_t{256} * 1024;  ///< bytes after which a step takes no further znode or ACL
+        std::size_t{256} * 1024;  ///< A step ends once it has produced this many bytes.
 
     explicit TreeWriter(const tree::Tree& tree) : m_tree(tree) {}
-    /// Adds the next piece to `w`. The piece is empty while the ACLs are being collected, which come before the znodes.
-    /// Returns false after the last piece.
+    /// Appends the next chunk to `w`. Chunks are empty during the first pass, which collects the ACLs. Returns false
+    /// after the last chunk.
     bool next(Writer& w);
 
 private:
@@ -56,27 +55,27 @@ private:
     void writeSessions(Writer& w) const;
 
     tree::Tree m_tree;
-    std::string m_nextPath = "/";  ///< path of the znode with which the next step begins
-    bool m_hasAcls = false;        ///< the ACLs of all znodes are collected
-    // Keys of the encoded ACLs, which count from 1 in the order of the first znode with each.
+    std::string m_nextPath = "/";  ///< where the next step resumes
+    bool m_hasAcls = false;        ///< whether the ACL pass is complete
+    // Maps each encoded ACL to its key. Keys are assigned from 1 in order of first use.
     std::map<std::string, std::int64_t> m_keys;
-    std::vector<tree::AclList> m_acls;  ///< ACLs in the order of their keys
-    std::size_t m_aclsWritten = 0;      ///< number of those in m_acls that are written
+    std::vector<tree::AclList> m_acls;  ///< in key order
+    std::size_t m_aclsWritten = 0;      ///< number of entries of m_acls written so far
 };
 
-/// Reads what TreeWriter wrote, item by item as the bytes arrive.
+/// Incrementally reads the output of TreeWriter as the bytes arrive.
 class TreeReader {
 public:
     TreeReader(Zxid zxid, bool extendedTypes);
 
-    /// Reads one item: a count, a session, an ACL, a znode or the end mark. Returns false if `r` has too few bytes for
-    /// it; the next call then expects the same item from its beginning. Also returns false if the item is invalid;
-    /// error() then describes it. Requires: !done().
+    /// Reads one item: a count, session, ACL, znode or end marker. Returns false if `r` has too few bytes, in which
+    /// case the next call must start at the same item. Also returns false if the item is invalid; see error().
+    /// Requires: !done().
     bool readItem(Reader& r);
     bool done() const { return m_section == Section::Done; }
-    /// Describes the first invalid item; empty: none.
+    /// Returns the error for the first invalid item, or an empty string.
     const std::string& error() const { return m_error; }
-    /// Requires: done(), and error() is empty.
+    /// Requires: done() is true and error() is empty.
     const tree::Tree& tree() const { return *m_tree; }
 
 private:
@@ -96,7 +95,7 @@ private:
     std::string m_error;
     std::map<std::int64_t, tree::AclList> m_acls;
     tree::Tree::Builder m_builder;
-    std::optional<tree::Tree> m_tree;  ///< the whole tree; nullopt until done()
+    std::optional<tree::Tree> m_tree;  ///< Unset until done().
 };
 
 }  // namespace qs::codec

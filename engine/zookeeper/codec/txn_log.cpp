@@ -24,14 +24,14 @@ bool allZero(std::string_view bytes) {
     return std::ranges::all_of(bytes, [](char c) { return c == 0; });
 }
 
-/// Result of reading a record at one offset.
+/// The result of parsing a record at one offset.
 struct ParsedRecord {
     std::uint64_t checksum = 0;
     std::int64_t length = 0;
-    std::string_view entry;       ///< empty unless the whole record lies in the file
-    std::size_t end = 0;          ///< length of the whole record in bytes; 0: it is cut off, or its length is invalid
-    bool incomplete = false;      ///< the record may become whole with more bytes of the file
-    const char* error = nullptr;  ///< description of the damage; null: the record is valid
+    std::string_view entry;       ///< Empty unless the entire record is in the file.
+    std::size_t end = 0;          ///< The record's total length, or 0 if it is truncated or its length is invalid.
+    bool incomplete = false;      ///< Reading more of the file may complete the record.
+    const char* error = nullptr;  ///< Describes the corruption, or null if the record is valid.
 };
 
 ParsedRecord parseRecord(std::string_view rest) {
@@ -64,7 +64,7 @@ ParsedRecord parseRecord(std::string_view rest) {
     return s;
 }
 
-/// Reads a create of ZooKeeper 3.3, which lacks the last field. Errors: the entry is none.
+/// Decodes a ZooKeeper 3.3 create, which lacks the last field. Fails for any other entry.
 Result<tree::Txn> decodeOldCreate(std::string_view entry) {
     Writer missing;
     missing.i32(tree::CreateTxn::IncrementCversion);
@@ -75,7 +75,7 @@ Result<tree::Txn> decodeOldCreate(std::string_view entry) {
     return txn;
 }
 
-/// Reads an entry of the log. `behind`: as logRecord() got it.
+/// Decodes a log entry and sets `batchOffset` to the value that was passed to logRecord().
 Result<tree::Txn> decodeEntry(std::string_view entry, std::size_t& batchOffset) {
     std::string_view rest;
     auto txn = decodeTxn(entry, &rest);
@@ -91,14 +91,14 @@ Result<tree::Txn> decodeEntry(std::string_view entry, std::size_t& batchOffset) 
 
 enum class Write : std::uint8_t {
     Any,
-    Later,  ///< a write that began only once the damaged one was synced
+    Later,  ///< a write that started after the corrupt one was synced
 };
 
-/// Whether a whole record stands in `file`, which begins `distance` bytes behind the beginning of a damaged record.
-/// Tries every offset, because the length in the damaged record may be corrupt.
+/// Whether `file`, which starts `distance` bytes after the start of a corrupt record, contains a complete record. Tries
+/// every offset, because the corrupt record's length cannot be trusted.
 bool containsRecord(std::string_view file, std::size_t distance, Write fromWrite) {
     for (std::size_t at = 0; at + RecordHeadBytes + MinimumEntryBytes < file.size(); ++at) {
-        // The checksum field has 64 bits, and Adler-32 fills the lower 32, so a record begins with four zero bytes.
+        // Adler-32 fills only the low half of the 64-bit checksum field, so every record starts with four zero bytes.
         if (file.substr(at, 4) != std::string_view("\0\0\0\0", 4)) continue;
         const ParsedRecord s = parseRecord(file.substr(at));
         if (s.error || s.entry.size() < MinimumEntryBytes) continue;
@@ -111,15 +111,15 @@ bool containsRecord(std::string_view file, std::size_t distance, Write fromWrite
     return false;
 }
 
-/// End of the sector that holds the byte at `offset`.
+/// Returns the end of the sector that contains `offset`.
 std::size_t sectorEnd(std::size_t offset) {
     return (offset / SectorBytes + 1) * SectorBytes;
 }
 
-/// Whether a part of the damaged record with which `file` begins was never written, so that it reads as zeros up to the
-/// end of a sector. `offset`: that of the record in its log.
+/// Whether part of the corrupt record at the start of `file` was never written, and so reads as zeros up to a sector
+/// boundary. `offset` is the record's position in the log.
 bool hasUnwrittenSector(std::string_view file, const ParsedRecord& s, std::size_t offset) {
-    constexpr std::size_t LeadingZeros = 4;  // its first bytes are zeros in any case
+    constexpr std::size_t LeadingZeros = 4;  // every record starts with these
     const std::size_t length = std::min(std::max(s.end, RecordHeadBytes), file.size());
     for (std::size_t begin = 0; begin < length;) {
         const std::size_t end = std::min(sectorEnd(offset + begin) - offset, file.size());
@@ -129,7 +129,7 @@ bool hasUnwrittenSector(std::string_view file, const ParsedRecord& s, std::size_
     return false;
 }
 
-/// Whether the damage with which `file` begins can be a write that was cut short: nothing was synced after it.
+/// Whether the corruption at the start of `file` can be a torn write, meaning that nothing was synced after it.
 bool isTornTail(std::string_view file, const ParsedRecord& s, std::size_t offset) {
     if (hasUnwrittenSector(file, s, offset)) return !containsRecord(file.substr(1), 1, Write::Later);
     if (s.end != 0) return allZero(file.substr(s.end));
@@ -137,10 +137,10 @@ bool isTornTail(std::string_view file, const ParsedRecord& s, std::size_t offset
     return !containsRecord(file.substr(1), 1, Write::Any);
 }
 
-constexpr std::size_t MagicBytes = 8;  ///< length of the part of the header that is the same in every log
+constexpr std::size_t MagicBytes = 8;  ///< the constant prefix of the header
 
-/// Whether the write of the header was cut short: `file` holds only its first bytes and then zeros, or lacks its first
-/// sector.
+/// Whether the header write was torn: `file` contains only a prefix of the header followed by zeros, or its first
+/// sector was never written.
 bool isTornHeader(std::string_view file, std::string_view header) {
     if (file.size() > SectorBytes && allZero(file.substr(0, SectorBytes)))
         return !containsRecord(file.substr(SectorBytes), SectorBytes - LogHeaderBytes, Write::Later);
@@ -209,13 +209,13 @@ std::optional<LogRecord> LogReader::next() {
     return LogRecord{std::make_shared<const tree::Txn>(std::move(txn).value()), m_valid};
 }
 
-/// Whether no record is left: the rest of the file is empty or begins with a record head of zeros. Only zeros may
-/// follow such a head, as padding, unless the write of that record was cut short. Any other byte is damage.
+/// Whether no records remain, because the rest of the file is empty or starts with an all-zero record header. Only zero
+/// padding may follow such a header, unless the write was torn. Any other byte indicates corruption.
 bool LogReader::atEnd() {
     m_file.fill(RecordHeadBytes);
     if (!allZero(m_file.bytes().substr(0, RecordHeadBytes))) return false;
     while (allZero(m_file.bytes())) {
-        // The last zeros stay, because they may be the first bytes of a record.
+        // Keep the last zeros, because they may be the start of a record.
         if (m_file.bytes().size() > RecordHeadBytes) m_file.drop(m_file.bytes().size() - RecordHeadBytes);
         if (!m_file.readMore()) return true;
     }
@@ -228,7 +228,7 @@ bool LogReader::atEnd() {
     return true;
 }
 
-/// Ends the reading at the damage behind the last whole record.
+/// Stops reading at the corruption that follows the last complete record.
 void LogReader::end(bool torn, const std::string& what) {
     (torn ? m_torn : m_error) = errorAtByte(m_valid, what);
 }

@@ -22,36 +22,37 @@
 namespace qs::codec {
 
 inline constexpr std::size_t LogHeaderBytes = 16;
-inline constexpr std::size_t SectorBytes = 512;  ///< a disk writes each sector completely or not at all
+inline constexpr std::size_t SectorBytes = 512;  ///< Disks write each sector atomically.
 
-/// `before`: zxid of the transaction before the first of the file, zero if there is none; nullopt: unknown.
+/// `previousZxid` is the zxid that precedes the file's first transaction: zero if there is none, or nullopt if unknown.
 std::string logHeader(std::optional<Zxid> previousZxid = {});
-/// `behind`: number of bytes that the same write has before this record.
+/// `batchOffset` is the number of bytes that precede this record in the same write.
 std::string logRecord(const tree::Txn& txn, std::size_t batchOffset = 0);
 
 struct LogRecord {
     tree::TxnPtr txn;
-    std::size_t end = 0;  ///< offset after the record in its file
+    std::size_t end = 0;  ///< The file offset just past the record.
 };
 struct LogContent {
     std::vector<LogRecord> records;
-    /// The file ends in an incomplete write: the bytes after the last record are neither a record nor padding.
+    /// Whether the file ends in a torn write, meaning that the trailing bytes are neither a record nor padding.
     bool torn = false;
-    std::size_t validBytes = 0;  ///< offset after the last whole record, else after the header; 0: no whole header
+    /// The offset past the last complete record or the header, or 0 if the header is incomplete.
+    std::size_t validBytes = 0;
 };
 /// Reads one file record by record.
 class LogReader {
 public:
-    /// `mayBeTorn`: the file may end in a write that was cut short. If not, that is an error.
+    /// If `mayBeTorn` is false, a torn write at the end of the file is an error.
     LogReader(ByteSource file, bool mayBeTorn);
-    /// The next record; nullopt at the end of the file and after an error.
+    /// Returns the next record, or nullopt at the end of the file or after an error.
     std::optional<LogRecord> next();
-    /// A read error, or damage that is not a torn end, with the offset of the damaged record; nullopt: none so far.
+    /// Returns the read error or the corruption found so far, with its offset. A torn tail is not an error.
     const std::optional<Error>& error() const { return m_file.error() ? m_file.error() : m_error; }
-    /// The transaction before the first of the file, as logHeader() got it.
+    /// Returns the zxid that precedes the file's first transaction, as passed to logHeader().
     std::optional<Zxid> previousZxid() const { return m_previousZxid; }
-    /// The values that LogContent describes; `torn` with the damage at which the incomplete write shows. Valid once
-    /// next() has returned nullopt without an error.
+    /// See LogContent. torn() describes where the torn write was detected. Both are valid once next() has returned
+    /// nullopt without an error.
     const std::optional<Error>& torn() const { return m_torn; }
     std::size_t validBytes() const { return m_valid; }
 
@@ -67,7 +68,7 @@ private:
     std::optional<Error> m_error;
 };
 
-/// Reads a whole log file. Errors: as LogReader::error().
+/// Reads an entire log file. Fails as described for LogReader::error().
 Result<LogContent> readLog(ByteSource file, bool mayBeTorn);
 Result<LogContent> readLog(std::string_view file, bool mayBeTorn);
 

@@ -8,8 +8,8 @@ namespace qs::codec {
 
 namespace {
 
-// Each kind of transaction has TypeOf() and write() for encoding; a kind without them does not compile. The compiler
-// does not notice a kind that readBody() and readPart() cannot decode.
+// Every transaction type needs a TypeOf() and a write() overload, or encoding does not compile. The compiler cannot
+// detect a type that is missing from readBody() or readPart().
 
 constexpr overload TypeOf{
     [](const tree::CreateTxn& b) {
@@ -83,8 +83,8 @@ void write(Writer& w, const tree::CreateSessionTxn& b) {
 void write(Writer& w, const tree::CloseSessionTxn& b) {
     w.strings(b.paths);
 }
-/// ZooKeeper before 3.6, and later with closeSessionTxn.enabled=false, writes no record, but 3.6 puts a digest behind
-/// the header. Read as a record, that digest would be a list of two empty paths.
+/// ZooKeeper writes no record before 3.6, or if closeSessionTxn.enabled=false. Since 3.6, a digest follows the header,
+/// and it must not be misread as a list of two empty paths.
 tree::CloseSessionTxn readCloseSession(Reader& r) {
     Reader ahead = r;
     const bool onlyDigest = r.remaining() == DigestBytes && ahead.i32() == DigestVersion;
@@ -96,8 +96,7 @@ void write(Writer& w, const tree::ErrorTxn& b) {
     w.i32(static_cast<std::int32_t>(b.code));
 }
 
-/// Reads a record of a type that occurs both as a transaction of its own and in a multi. Returns false for any other
-/// type.
+/// Reads a record whose type can appear both standalone and in a multi. Returns false for any other type.
 template <class Body>
 bool readPart(Reader& r, TxnType type, Body& body) {
     switch (type) {
@@ -180,7 +179,7 @@ bool readBody(Reader& r, TxnType type, tree::TxnBody& body) {
     }
 }
 
-/// Length of path and data of a create or setData, in bytes, for which encodeTxn() reserves memory; 0 for other kinds.
+/// Returns the combined size of the path and data of a create or setData, or 0 for other types.
 std::size_t payloadSize(const tree::TxnBody& body) {
     if (const auto* create = std::get_if<tree::CreateTxn>(&body)) return create->path.size() + create->data.size();
     if (const auto* set = std::get_if<tree::SetDataTxn>(&body)) return set->path.size() + set->data.size();
@@ -190,7 +189,7 @@ std::size_t payloadSize(const tree::TxnBody& body) {
 }  // namespace
 
 std::string encodeTxn(const tree::Txn& txn) {
-    constexpr std::size_t TypicalOverhead = 96;  // bytes of a create with an ACL of one entry, without path and data
+    constexpr std::size_t TypicalOverhead = 96;  // a create with one ACL entry, excluding path and data
     Writer w;
     w.reserve(TypicalOverhead + payloadSize(txn.body));
     w.i64(txn.session.value);
@@ -227,7 +226,7 @@ Result<tree::Txn> decodeTxn(std::string_view entry, std::string_view* rest) {
         const std::size_t digestAt = r.offset();
         const std::int32_t version = r.i32();
         txn.treeDigest = static_cast<std::uint64_t>(r.i64());
-        // A digest of another version follows a rule that is not known here, so it counts as absent.
+        // Digests of other versions use an unknown algorithm, so treat them as absent.
         if (version != DigestVersion) txn.treeDigest = 0;
         if (r.ok() && r.remaining() >= tooMany)
             return errorAtByte(r.offset(), fmt::format("trailing data after the digest at byte {}", digestAt));

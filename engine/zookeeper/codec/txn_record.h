@@ -1,4 +1,4 @@
-// One transaction as bytes: the entry that PROPOSAL, INFORM and the transaction log share.
+// The encoding of a transaction, shared by PROPOSAL, INFORM and the transaction log.
 // Source: ZooKeeper 3.8 zookeeper.jute (TxnHeader and the records), SerializeUtils; zookeeper-protocol.md 5.1.
 //
 //   TxnHeader  i64 session, i32 cxid, i64 zxid, i64 time in ms, i32 type        32 bytes
@@ -17,10 +17,9 @@ namespace qs::codec {
 inline constexpr std::int32_t DigestVersion = 2;  ///< version of the tree digests in transactions and snapshots
 inline constexpr std::size_t DigestBytes = 12;    ///< length of a TxnDigest
 
-/// Types of transactions, each with the layout of its record.
+/// Transaction types and their record layouts.
 enum class TxnType : std::int32_t {
-    CloseSession = -11,   ///< vector ustring paths; no record at all from ZooKeeper before 3.6, and none with
-                          ///< closeSessionTxn.enabled=false
+    CloseSession = -11,   ///< vector ustring paths; omitted before ZooKeeper 3.6 or if closeSessionTxn.enabled=false
     CreateSession = -10,  ///< i32 timeout in ms
     Error = -1,           ///< i32 code; never followed by a digest
     Create = 1,     ///< ustring path, buffer data, vector ACL, bool ephemeral, i32 parentCversion (absent in logs of
@@ -30,16 +29,16 @@ enum class TxnType : std::int32_t {
     SetAcl = 7,     ///< ustring path, vector ACL, i32 new aversion
     Check = 13,     ///< ustring path, i32 version of the znode plus 1; only in a multi
     Multi = 14,     ///< vector of { i32 type, buffer record }
-    Create2 = 15,   ///< as Create; decoded but never written, since this build writes Create. In a multi since 3.8.2
-    Reconfig = 16,  ///< as SetData, of /zookeeper/config
+    Create2 = 15,   ///< as Create; read but never written; ZooKeeper uses it in a multi since 3.8.2
+    Reconfig = 16,  ///< as SetData on /zookeeper/config
     CreateContainer = 19,  ///< ustring path, buffer data, vector ACL, i32 parentCversion
     DeleteContainer = 20,  ///< as Delete
     CreateTtl = 21,        ///< as CreateContainer, then i64 ttl in ms
 };
 
 std::string encodeTxn(const tree::Txn& txn);
-/// Errors: the entry ends early, is of a type this build does not know, has an invalid record, or has bytes after its
-/// digest. Fewer than DigestBytes of them are no error if `rest` is given, which then becomes these bytes.
+/// Fails if the entry is truncated, has an unknown type or an invalid record, or has trailing bytes after its digest.
+/// If `rest` is given, fewer than DigestBytes trailing bytes are allowed and are returned in it.
 Result<tree::Txn> decodeTxn(std::string_view entry, std::string_view* rest = nullptr);
 
 }  // namespace qs::codec

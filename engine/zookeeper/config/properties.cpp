@@ -17,7 +17,7 @@ std::string_view withoutLeadingSpace(std::string_view text) {
     return text;
 }
 
-/// Removes the first line from `text` and returns it without its end.
+/// Removes the first line from `text` and returns it without the line terminator.
 std::string_view takeLine(std::string_view& text) {
     const auto end = text.find_first_of("\r\n");
     const std::string_view line = text.substr(0, end);
@@ -34,7 +34,7 @@ char unescaped(char c) {
     return index == std::string_view::npos ? c : "\t\n\r\f"[index];
 }
 
-/// Key and value of one logical line.
+/// Splits a logical line into its key and value.
 Property split(std::string_view line) {
     Property out;
     std::size_t at = 0;
@@ -56,7 +56,7 @@ Property split(std::string_view line) {
     return out;
 }
 
-/// Keeps the last property of each key.
+/// Keeps only the last occurrence of each key.
 std::vector<Property> removeOverridden(std::vector<Property> all) {
     std::map<std::string_view, std::size_t> latest;
     for (std::size_t i = 0; i < all.size(); ++i) {

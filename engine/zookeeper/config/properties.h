@@ -1,6 +1,7 @@
-// Reads Java properties files, with comments, continued lines and escapes. Where a key stands several times, the last
-// one counts. Source: java.util.Properties.load. Departs: escapes of Unicode characters are not decoded, and white
-// space after a value is removed.
+// Reads Java properties files, including comments, line continuations and escapes. If a key is repeated, the last value
+// wins.
+// Source: java.util.Properties.load. Unlike Java, it does not decode Unicode escapes, and it trims trailing whitespace
+// from values.
 #pragma once
 
 #include <string>
@@ -10,16 +11,16 @@
 namespace qs::config {
 
 struct Property {
-    int line = 0;  ///< number of the property's first line, from 1
+    int line = 0;  ///< The 1-based line on which the property starts.
     std::string key;
-    std::string value;           ///< without the white space around it
-    std::vector<int> overrides;  ///< earlier lines with the same key, which do not count
+    std::string value;           ///< With surrounding whitespace removed.
+    std::vector<int> overrides;  ///< Earlier lines with the same key, which this one overrides.
 };
 
-/// Whether the next line continues `line`, which is the case if it ends in an odd number of backslashes.
+/// Whether `line` ends in an odd number of backslashes, and so continues on the next line.
 bool isContinued(std::string_view line);
 
-/// The properties of a text, in its order, each key once. A line without a separator is a key with an empty value.
+/// Returns the properties in file order, one per key. A line without a separator is a key with an empty value.
 std::vector<Property> readProperties(std::string_view text);
 
 }  // namespace qs::config

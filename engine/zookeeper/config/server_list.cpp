@@ -36,8 +36,8 @@ std::string textOf(const HostPort& at) {
     return fmt::format("{}:{}", withBrackets(at.host), at.port);
 }
 
-/// Whether `text` consists of the characters of host names and addresses. Any other character could keep another
-/// server from reading the list.
+/// Whether `text` contains only characters that are valid in host names and addresses. Other characters could prevent a
+/// peer from parsing the list.
 bool isHost(std::string_view text) {
     constexpr std::string_view Punctuation = "-._:%";
     return !text.empty() && text.size() <= MaxHostLength && std::ranges::all_of(text, [&](char c) {

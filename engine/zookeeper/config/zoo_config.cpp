@@ -18,9 +18,10 @@ constexpr std::int64_t MinRetainedSnapshots = 3;
 constexpr std::int64_t MinSnapCount = 2;
 constexpr std::int64_t MaxInt = std::numeric_limits<std::int32_t>::max();
 constexpr std::int64_t MinBufferBytes = 1024;
-constexpr std::int64_t MaxBufferBytes = 1 << 30;  // a transaction may take twice that, and its length is an i32
+// A transaction can be twice this size, and its length must fit in an i32.
+constexpr std::int64_t MaxBufferBytes = 1 << 30;
 
-/// Keys that Apache knows and that have no effect here: the feature does not exist, is always on, or has fixed values.
+/// Apache ZooKeeper keys that are ignored because the feature is unsupported, always enabled or not configurable.
 constexpr std::string_view IgnoredKeys[] = {
     "admin.enableServer",
     "admin.serverPort",
@@ -40,8 +41,8 @@ constexpr std::string_view IgnoredKeys[] = {
     "metricsProvider.exportJvmInfo",
 };
 
-/// Switches that demand authentication or encryption, which this server does not have. It refuses to start with them,
-/// because it would run open where its operator believes it protected.
+/// Settings that require authentication or encryption, which this server does not support. It refuses to start if one
+/// is enabled, rather than run unprotected without the operator's knowledge.
 constexpr std::string_view SecurityKeys[] = {
     "sslQuorum",
     "quorum.auth.enableSasl",
@@ -51,7 +52,7 @@ constexpr std::string_view SecurityKeys[] = {
     "sessionRequireClientSASLAuth",
 };
 
-/// Java's names of the hashes, in lower case and without hyphens.
+/// Java's hash algorithm names, in lowercase and without hyphens.
 struct HashName {
     std::string_view name;
     PasswordHash hash;
@@ -63,12 +64,12 @@ constexpr HashName PasswordHashes[] = {
     {"sha512", PasswordHash::Sha512},
 };
 
-/// The words that a switch takes.
+/// How a Boolean setting is parsed.
 enum class BoolSyntax : std::uint8_t {
-    TrueOrFalse,  ///< true or false, in any case; others are refused
-    OnlyTrue,     ///< true, in any case, turns it on, and all else off
-    OnlyYes,      ///< yes turns it on, and all else off
-    OnlyNo,       ///< no turns it off, and all else on
+    TrueOrFalse,  ///< "true" or "false", case-insensitive; anything else is an error
+    OnlyTrue,     ///< enabled only by "true", case-insensitive
+    OnlyYes,      ///< enabled only by "yes"
+    OnlyNo,       ///< disabled only by "no"
 };
 struct BoolSetting {
     std::string_view key;
@@ -88,9 +89,9 @@ constexpr BoolSetting BoolSettings[] = {
     {"leaderServes", BoolSyntax::OnlyNo, &ZooConfig::leaderServes},
 };
 
-/// The four-letter words in a list that is separated by commas; nullopt: the list has a *, which stands for all.
+/// Parses a comma-separated list of four-letter words. Returns nullopt if it contains *, which means all.
 std::optional<FourLetterWordSet> parseWhitelist(std::string_view list) {
-    FourLetterWordSet out{"srvr"};  // Apache answers it always, because zkServer.sh asks it
+    FourLetterWordSet out{"srvr"};  // always enabled, as in Apache ZooKeeper, because zkServer.sh uses it
     while (!list.empty()) {
         const std::size_t end = std::min(list.find(','), list.size());
         const std::string_view word = trimmed(list.substr(0, end));
@@ -101,7 +102,7 @@ std::optional<FourLetterWordSet> parseWhitelist(std::string_view list) {
     return out;
 }
 
-/// A number as Java's Integer.decode() reads it: decimal, hexadecimal after 0x or #, or octal after 0.
+/// Parses a number like Java's Integer.decode(): decimal, hexadecimal with a 0x or # prefix, or octal with a leading 0.
 std::optional<std::int64_t> decodeJavaInteger(std::string_view text) {
     const bool negative = text.starts_with('-');
     if (negative || text.starts_with('+')) text.remove_prefix(1);
@@ -135,7 +136,7 @@ public:
     }
 
 private:
-    /// Makes `p` the place of errors and warnings.
+    /// Sets the location of subsequent errors and warnings to `p`.
     void setLocation(const Property& p) {
         m_line = p.line;
         m_lines[std::string(bareKey(p.key))] = p.line;
@@ -152,7 +153,7 @@ private:
     void failForFile(std::string text) {
         if (!m_error) m_error = Error{m_file, std::move(text)};
     }
-    /// Fails at the line of `key`, or at the file if it has no such line.
+    /// Reports an error at the line that sets `key`, or for the whole file if there is no such line.
     void failAt(const std::string& key, std::string text) {
         const auto line = m_lines.find(key);
         if (line == m_lines.end()) return failForFile(std::move(text));
@@ -167,8 +168,8 @@ private:
         failValue(p, fmt::format("a number from {} to {}", minimum, maximum));
         return minimum;
     }
-    /// The number that was read from `p`, or `usual` if there is none: Apache goes on with the default, too, where the
-    /// value of a system property is not a number.
+    /// Returns `parsed`, or warns and returns `defaultValue`. Apache ZooKeeper also falls back to the default if a
+    /// system property is not a number.
     std::int64_t numberOr(std::int64_t defaultValue, std::optional<std::int64_t> parsed, const Property& p) {
         if (!parsed) warn(fmt::format("{}: invalid value \"{}\"; using {}", p.key, p.value, defaultValue));
         return parsed.value_or(defaultValue);
@@ -201,7 +202,7 @@ private:
         if (!problem.empty()) fail(problem);
         return true;
     }
-    /// Reads the servers of the ensemble from the dynamicConfigFile.
+    /// Reads the ensemble's servers from the dynamicConfigFile.
     void loadDynamicConfig() {
         m_line = m_dynamicFile->line;
         if (!m_out.ensemble.servers.empty())
@@ -239,7 +240,7 @@ private:
         }
         return true;
     }
-    /// A session timeout in ms; nullopt for -1, which stands for the default in ticks.
+    /// Returns a session timeout in ms, or nullopt for -1, which selects the tick-based default.
     std::optional<std::int32_t> sessionTimeout(const Property& p) {
         const auto ms = static_cast<std::int32_t>(number(p, -1, MaxInt));
         return ms < 0 ? std::nullopt : std::optional(ms);
@@ -299,7 +300,7 @@ private:
         }
         return true;
     }
-    /// Fails for an unknown hash: with another one than that of the ACLs, no client could use its znodes.
+    /// An unknown algorithm is an error. Falling back to another one would lock clients out of their znodes.
     void parsePasswordHash(const Property& p) {
         std::string name = toLowerAscii(p.value);
         std::erase(name, '-');

@@ -1,6 +1,6 @@
-// The content of zoo.cfg as a value. Source: ZooKeeper 3.8 QuorumPeerConfig, java.util.Properties;
-// zookeeper-protocol.md 7.3. Departs: settings that Apache takes as -D system properties are keys here, with or without
-// "zookeeper." in front.
+// The parsed content of zoo.cfg.
+// Source: ZooKeeper 3.8 QuorumPeerConfig, java.util.Properties; zookeeper-protocol.md 7.3. Settings that Apache
+// ZooKeeper reads from -D system properties are ordinary keys here, with an optional "zookeeper." prefix.
 #pragma once
 
 #include <cstdint>
@@ -30,72 +30,72 @@ using FourLetterWordSet = std::set<std::string, std::less<>>;
 struct ZooConfig {
     std::string file;
     VirtualTime tick = VirtualTime::ofMs(3000);
-    int initLimit = 0;  ///< limit for discovery and synchronisation, in ticks; 0: not set, an error in an ensemble
-    int syncLimit = 0;  ///< longest silence of a leader or learner, in ticks; 0: not set, an error in an ensemble
-    /// Time for which an election with a quorum waits for the votes of the other servers, even of those that refuse
-    /// connections, as Apache's does. nullopt: 200 ms, and no time for those. The key finalizeWait is this server's
-    /// own.
+    /// The timeout for discovery and synchronization, in ticks. 0 means unset, which is an error in an ensemble.
+    int initLimit = 0;
+    int syncLimit = 0;  ///< The heartbeat timeout, in ticks. 0 means unset, which is an error in an ensemble.
+    /// How long an election waits for more votes after reaching a quorum. If set, it also waits for servers that refuse
+    /// connections, as Apache ZooKeeper does. If unset, it waits 200 ms, but not for those servers. This key is a
+    /// Quorumscope extension.
     std::optional<VirtualTime> finalizeWait;
     std::string dataDir;
-    std::string dataLogDir;  ///< directory of the transaction logs; empty: dataDir
-    /// The address for clients: clientPortAddress and clientPort, or that in the line of a server without an ensemble;
-    /// nullopt: not set.
+    std::string dataLogDir;  ///< The transaction log directory. If empty, dataDir is used.
+    /// The client listen address, from clientPortAddress and clientPort or from a standalone server's server line.
     std::optional<HostPort> client;
-    /// The servers; none: a standalone server. The version of the list comes from the name of dynamicConfigFile:
-    /// "zoo.cfg.dynamic.100000000" -> 0x100000000.
+    /// Empty for a standalone server. The version comes from the name of the dynamicConfigFile, so
+    /// "zoo.cfg.dynamic.100000000" means 0x100000000.
     ServerList ensemble;
-    std::string dynamicFile;  ///< dynamicConfigFile; empty: the servers are in zoo.cfg itself
+    std::string dynamicFile;  ///< The dynamicConfigFile, or empty if zoo.cfg lists the servers.
 
-    int maxClientConnections = 60;                    ///< most connections from one client address; 0: no limit
-    std::optional<std::int32_t> minSessionTimeoutMs;  ///< nullopt: 2 ticks
-    std::optional<std::int32_t> maxSessionTimeoutMs;  ///< nullopt: 20 ticks
-    /// Four-letter words that are answered; nullopt: all (4lw.commands.whitelist).
+    int maxClientConnections = 60;                    ///< The limit per client address. 0 means unlimited.
+    std::optional<std::int32_t> minSessionTimeoutMs;  ///< Defaults to 2 ticks.
+    std::optional<std::int32_t> maxSessionTimeoutMs;  ///< Defaults to 20 ticks.
+    /// The enabled four-letter words (4lw.commands.whitelist), or nullopt to enable all.
     std::optional<FourLetterWordSet> fourLetterWords = FourLetterWordSet{"srvr"};
     std::size_t snapCount = 100'000;
-    /// Number of snapshots that are kept when a new one is written, with the logs that they need; 0: all. It is
-    /// autopurge.snapRetainCount, but at least 3, if autopurge.purgeInterval is not 0.
+    /// The number of snapshots to retain, along with the logs that they need, or 0 to retain all. If
+    /// autopurge.purgeInterval is nonzero, this is autopurge.snapRetainCount, with a minimum of 3.
     std::size_t snapshotsToKeep = 0;
-    /// Number of unanswered requests of all clients above which the server stops reading from clients; 0: no limit.
+    /// The server stops reading from clients when more requests than this are outstanding. 0 means unlimited.
     std::size_t globalOutstandingLimit = 1000;
     bool forceSync = true;
     std::uint64_t preAllocBytes =
-        std::uint64_t{64} * 1024 * 1024;  ///< disk space to reserve for a log; preAllocSize gives it in KiB
-    std::size_t maxBuffer = 1'048'575;    ///< largest request in bytes; jute.maxbuffer
-    bool leaderServes = true;             ///< a leader takes clients
-    bool trustEmptySnapshot = false;      ///< logs without a snapshot are read (snapshot.trust.empty)
+        std::uint64_t{64} * 1024 * 1024;  ///< Space to preallocate for a log (preAllocSize, in KiB).
+    std::size_t maxBuffer = 1'048'575;    ///< The maximum request size in bytes (jute.maxbuffer).
+    bool leaderServes = true;             ///< Whether the leader accepts client connections.
+    bool trustEmptySnapshot = false;      ///< Whether to load logs that have no snapshot (snapshot.trust.empty).
     bool readOnlyMode = false;
     bool extendedTypes = false;
     bool enforceQuota = false;
     bool skipAcl = false;
-    std::string superDigest;    ///< "super:" and the hash of "super:PASSWORD"; empty: there is no superuser
-    std::string sessionSecret;  ///< key for the passwords of sessions; empty: they are ZooKeeper's
+    std::string superDigest;    ///< "super:" followed by the hash of "super:PASSWORD". Empty disables the superuser.
+    std::string sessionSecret;  ///< The key for session passwords. If empty, they are derived as in ZooKeeper.
     PasswordHash passwordHash = PasswordHash::Sha1;  ///< DigestAuthenticationProvider.digestAlg
     bool standaloneEnabled = true;
     bool reconfigEnabled = false;
-    bool listenOnAllAddresses = false;  ///< quorum and election ports listen on all addresses (quorumListenOnAllIPs)
+    bool listenOnAllAddresses = false;  ///< Applies to the quorum and election ports (quorumListenOnAllIPs).
     VirtualTime containerCheckInterval = VirtualTime::ofMs(60'000);
     std::vector<Warning> warnings;
 
-    /// Whether the servers form an ensemble: there are several, or there is one and standaloneEnabled is false.
+    /// Whether several servers are listed, or one server is listed and standaloneEnabled is false.
     bool isEnsemble() const { return ensemble.servers.size() > 1 || (!ensemble.servers.empty() && !standaloneEnabled); }
 };
 
-/// Function that returns the text of a file to which the configuration refers. Errors say why it cannot be read.
+/// Reads a file that the configuration refers to.
 using ReadFile = std::function<Result<std::string>(const std::string& path)>;
 
-/// The key without the prefix "zookeeper.", which it has as a system property of Apache's server.
+/// Returns `key` without the "zookeeper." system property prefix.
 std::string_view bareKey(std::string_view key);
 
-/// Parses zoo.cfg. `file`: its name, for errors at "FILE:LINE". `read`: reads the dynamicConfigFile; without `read`,
-/// that setting is refused. Errors: an invalid value, a missing setting, servers that contradict each other, an
-/// unreadable dynamicConfigFile. An unknown key is only a warning.
+/// Parses zoo.cfg. `file` is used in error locations ("FILE:LINE"). `read` loads the dynamicConfigFile, which is
+/// rejected if `read` is empty. Fails on an invalid value, a missing setting, conflicting servers or an unreadable
+/// dynamicConfigFile. An unknown key produces only a warning.
 Result<ZooConfig> parseZooConfig(std::string_view text, const std::string& file, const ReadFile& read = {});
 
 struct MyId {
     NodeId id;
     std::optional<Warning> warning;
 };
-/// Parses the text of dataDir/myid, the id of this server. Its first line counts. Errors name the file.
+/// Parses the server ID from the first line of dataDir/myid. Errors name the file.
 Result<MyId> parseMyId(std::string_view text, const std::string& file);
 
 }  // namespace qs::config

@@ -50,7 +50,7 @@ Address maskOf(unsigned bits) {
 
 /// Parses "a.b.c.d" or "a.b.c.d/bits"; nullopt for any other text.
 std::optional<Network> parseNetwork(std::string_view text) {
-    constexpr std::size_t MaxLength = 32;  // a number may begin with zeros, and each access would read them all
+    constexpr std::size_t MaxLength = 32;  // bounds the cost of leading zeros, which every access would parse
     if (text.size() > MaxLength) return std::nullopt;
     const auto slash = text.find('/');
     const auto address = parseAddress(text.substr(0, slash));
@@ -75,15 +75,14 @@ bool isSuper(const Identities& identities) {
     return std::ranges::any_of(identities, [](const Identity& w) { return w.scheme == SuperScheme; });
 }
 
-/// Whether the entry grants the permission to the caller. `matchesCaller(entry)` judges entries of other schemes than
-/// `world`.
+/// Whether the entry grants `perm` to the caller. `matchesCaller(entry)` decides for all schemes except `world`.
 template <class F>
 bool grants(const Acl& entry, Perm perm, const F& matchesCaller) {
     if ((entry.perms & static_cast<std::int32_t>(perm)) == 0) return false;
     return entry.scheme == "world"sv ? entry.id == "anyone"sv : matchesCaller(entry);
 }
 
-constexpr std::size_t MinIndexedEntries = 64;  ///< fewest entries of a list with an index
+constexpr std::size_t MinIndexedEntries = 64;  ///< shorter ACLs have no index
 constexpr std::uint64_t PositionMask = 0xffffffff;
 
 std::uint64_t keyOf(std::string_view id) {
@@ -106,11 +105,11 @@ std::vector<std::uint64_t> indexOf(const std::vector<Acl>& list) {
     return out;
 }
 
-/// Removes the entries from the index that grant nothing besides earlier ones for the same identity or network. A list
-/// can name one identity thousands of times, with bits that are no permissions or with other texts for its network.
+/// Removes index entries that grant nothing beyond earlier entries for the same identity or network. An ACL can list
+/// one identity thousands of times by varying unused permission bits or the spelling of a network.
 void dropRedundant(std::vector<std::uint64_t>& index, const std::vector<Acl>& list) {
     using Named = std::tuple<std::string_view, std::string_view, Address, Address>;
-    std::map<Named, std::int32_t> granted;  // to those of the present key
+    std::map<Named, std::int32_t> granted;  // permissions granted so far under the current key
     std::uint64_t key = 0;
     std::size_t kept = 0;
     for (std::size_t at = 0; at < index.size(); ++at) {
@@ -131,7 +130,7 @@ void dropRedundant(std::vector<std::uint64_t>& index, const std::vector<Acl>& li
     index.resize(kept);
 }
 
-/// Whether a list with an index grants the permission. An address is looked up as each of the 33 networks around it.
+/// Whether an indexed ACL grants `perm`. An address is looked up once for each of the 33 possible prefix lengths.
 bool indexGrants(const AclEntries& list, Perm perm, const Identities& identities) {
     const auto grantsTo = [&](const Identity& w, std::uint64_t key) {
         const auto isMatch = [&w](const Acl& entry) { return matches(w, entry); };
@@ -150,7 +149,7 @@ bool indexGrants(const AclEntries& list, Perm perm, const Identities& identities
     });
 }
 
-/// Id and scheme of an entry or an identity.
+/// Returns the ID and scheme of an entry or identity.
 template <class Named>
 std::pair<std::string_view, std::string_view> nameOf(const Named& named) {
     return {named.id, named.scheme};
@@ -166,7 +165,7 @@ bool validId(const Acl& a) {
     return false;
 }
 
-/// Removes entries that the list has already. Compares only those whose hashes are equal.
+/// Removes duplicate entries, comparing only those with equal hashes.
 void removeDuplicates(std::vector<Acl>& list) {
     if (list.size() < 2) return;
     std::vector<std::uint64_t> index = indexOf(list);
@@ -244,7 +243,7 @@ bool PermissionCache::matchesCaller(const Acl& entry, const Identities& identiti
 }
 
 std::size_t authExpansionSize(const Identities& identities) {
-    constexpr std::size_t FixedBytes = 12;  // bytes of the permissions and two lengths
+    constexpr std::size_t FixedBytes = 12;  // the permissions and two length fields
     std::size_t out = 0;
     for (const Identity& w : identities)
         if (w.scheme == "digest") out += FixedBytes + w.scheme.size() + w.id.size();

@@ -10,8 +10,8 @@
 
 namespace qs::tree {
 
-/// Parses SCHEME:ID:PERMS entries, separated by commas; PERMS consists of the letters c, d, r, w, a. nullopt for any
-/// other form. Scheme and id are not checked; the server does that.
+/// Parses a comma-separated list of SCHEME:ID:PERMS entries, where PERMS consists of the letters c, d, r, w and a.
+/// Returns nullopt if the text is malformed. Validating the scheme and ID is left to the server.
 std::optional<std::vector<Acl>> parseAcl(std::string_view text);
 std::string formatAcl(const std::vector<Acl>& acl);
 

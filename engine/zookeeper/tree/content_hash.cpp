@@ -9,7 +9,7 @@ namespace qs::tree {
 
 namespace {
 
-/// Reads eight bytes at once, for speed: each traced getData hashes the data of its znode, which may be a megabyte.
+/// Reads eight bytes at a time for speed, because each traced getData hashes up to a megabyte of data.
 std::uint64_t bigEndian(const char* bytes) {
     std::uint64_t word = 0;
     std::memcpy(&word, bytes, sizeof word);

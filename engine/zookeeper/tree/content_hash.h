@@ -1,5 +1,5 @@
-// ContentHash: the content of a reply to a client as one number, small enough for a trace record. A check that knows
-// the right reply computes the same number from its own state. The order of children's names does not matter.
+// Hashes the content of a client response into one number that fits in a trace record. A checker computes the expected
+// hash from its own state. The order of child names does not affect the hash.
 #pragma once
 
 #include <cstdint>
@@ -20,9 +20,9 @@ public:
     void data(const Data& data);
     void stat(const Stat& stat);
     void acl(const std::vector<Acl>& acl);
-    /// Adds the names of children: the sum of their nameHash(), and how many there are.
+    /// Adds a list of children, given as the sum of their nameHash() values and their count.
     void names(std::uint64_t sum, std::size_t count);
-    /// Adds the result of one part of a multi: `path` is set for creates, `stat` for setData.
+    /// Adds the result of one multi operation. `path` is set for a create, and `stat` for a setData.
     void part(ErrorCode error, bool failed, std::string_view path, const Stat* stat);
     std::uint64_t value() const { return m_hash; }
 
@@ -31,10 +31,9 @@ private:
 };
 
 std::uint64_t nameHash(std::string_view name);
-/// Hash of one identity of a connection. Traces record this hash, because the identity itself may contain the hash of a
-/// password.
+/// Hashes a connection identity. Traces record this hash because the identity itself may contain a password hash.
 std::uint64_t identityHash(std::string_view scheme, std::string_view id);
-/// The identityHash() of the superuser, whom no ACL binds.
+/// Returns the identityHash() of the superuser.
 std::uint64_t superuserHash();
 
 }  // namespace qs::tree

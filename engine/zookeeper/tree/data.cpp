@@ -13,25 +13,24 @@ namespace qs::tree {
 
 namespace {
 
-/// Least size in bytes of data that carries its checksum. Each change of a znode or of its children needs the checksum
-/// of the znode's data.
+/// Data of at least this size caches its checksum, which is needed for every change to the znode or its children.
 constexpr std::size_t MinCachedBytes = std::size_t{16} * 1024;
 
-/// Product of two polynomials modulo that of CRC-32. The highest bit is the coefficient of x^0.
+/// Multiplies two polynomials modulo the CRC-32 polynomial. The highest bit is the coefficient of x^0.
 std::uint32_t product(std::uint32_t a, std::uint32_t b) {
     constexpr std::uint32_t Polynomial = 0xedb88320;
     std::uint32_t out = 0;
     for (int bit = 31; bit >= 0; --bit) {
-        out ^= b & (0U - ((a >> bit) & 1U));  // no branches: they could not be predicted
+        out ^= b & (0U - ((a >> bit) & 1U));  // branchless, because the branches would be unpredictable
         b = (b >> 1U) ^ (Polynomial & (0U - (b & 1U)));
     }
     return out;
 }
 
-/// Checksum of large data, behind its bytes.
+/// The cached checksum, stored after the bytes of large data.
 struct Checksum {
     std::uint32_t crc32;
-    std::uint32_t shift;  ///< factor for the CRC-32 of the bytes before this data: x^(8 * size)
+    std::uint32_t shift;  ///< x^(8 * size), the multiplier for the CRC-32 of the preceding bytes
 };
 
 Checksum checksumOf(std::string_view bytes) {
@@ -50,7 +49,7 @@ std::size_t checksumSize(std::size_t size) {
 
 }  // namespace
 
-/// Head of an allocation; the bytes follow it, and behind them the Checksum of large data.
+/// The header of an allocation. It is followed by the bytes and, for large data, by a Checksum.
 struct Data::Blob {
     RefCount refCount;
     std::uint32_t size;

@@ -1,4 +1,4 @@
-// Data of a znode: immutable bytes, shared between copies behind a handle of one pointer.
+// Immutable znode data, shared between copies through a pointer-sized handle.
 #pragma once
 
 #include <cstddef>
@@ -8,12 +8,12 @@
 
 namespace qs::tree {
 
-/// Data of a znode. Null data differs from empty data. Copies may be destroyed on any thread.
+/// Null data is distinct from empty data. Copies may be destroyed on any thread.
 class Data {
 public:
     Data() = default;  ///< null data
     Data(std::nullptr_t) {}
-    /// Copies the bytes. Requires: at most 4 GiB - 1.
+    /// Copies `bytes`, which must be smaller than 4 GiB.
     explicit Data(std::string_view bytes);
     Data(const Data& other);
     Data(Data&& other) noexcept : m_blob(std::exchange(other.m_blob, nullptr)) {}
@@ -24,11 +24,12 @@ public:
     ~Data();
 
     explicit operator bool() const { return m_blob != nullptr; }
-    /// The bytes; empty for null data.
+    /// Returns the bytes, or an empty view for null data.
     std::string_view operator*() const;
     std::size_t size() const { return (**this).size(); }
     std::int64_t length() const { return static_cast<std::int64_t>(size()); }
-    /// CRC-32 of bytes whose own CRC-32 is `before`, followed by this data. Large data is not read for it.
+    /// Extends the running CRC-32 `before` with this data. For large data, it uses a cached checksum instead of reading
+    /// the bytes.
     std::uint32_t extendCrc32(std::uint32_t before) const;
 
     friend bool operator==(const Data& a, const Data& b) {

@@ -22,7 +22,7 @@ inline std::size_t slashFrom(std::string_view path, std::size_t at) {
     return at;
 }
 
-/// Order of two paths whose first difference is at `at`.
+/// Compares two paths that first differ at offset `at`.
 template <bool IsLong>
 inline int orderFrom(std::string_view a, std::string_view b, std::size_t at) {
     const std::size_t slashA = slashFrom<IsLong>(a, at);
@@ -37,13 +37,13 @@ inline int orderFrom(std::string_view a, std::string_view b, std::size_t at) {
     return static_cast<unsigned char>(a[at]) < static_cast<unsigned char>(b[at]) ? -1 : 1;
 }
 
-/// Kept out of line: its calls would make every comparison of short paths save registers.
+/// Not inlined, because its calls would force every short-path comparison to save registers.
 [[gnu::noinline]] int orderOfLong(std::string_view a, std::string_view b, std::size_t at) {
     return orderFrom<true>(a, b, at);
 }
 
-/// Decodes one UTF-8 code point at `i` and moves past it. Returns 0xfffd, a forbidden character, for malformed UTF-8,
-/// as Java does, and for all code points above 0xffff: in Java each is a pair of surrogates, which are forbidden.
+/// Decodes the UTF-8 code point at `i` and advances `i`. Like Java, returns the forbidden character U+FFFD for
+/// malformed UTF-8. It does the same for code points above U+FFFF, which Java represents as forbidden surrogate pairs.
 std::uint32_t nextCodePoint(std::string_view s, std::size_t& i) {
     const auto byte = [&](std::size_t k) { return static_cast<unsigned char>(s[k]); };
     const std::uint32_t first = byte(i++);
@@ -55,7 +55,7 @@ std::uint32_t nextCodePoint(std::string_view s, std::size_t& i) {
         if ((byte(i) & 0xc0U) != 0x80) return 0xfffd;
         value = (value << 6) | (byte(i++) & 0x3fU);
     }
-    return value < (extra == 1 ? 0x80U : 0x800U) ? 0xfffd : value;  // a longer sequence than the character needs
+    return value < (extra == 1 ? 0x80U : 0x800U) ? 0xfffd : value;  // overlong encoding
 }
 
 bool forbidden(std::uint32_t c) {
@@ -65,8 +65,8 @@ bool forbidden(std::uint32_t c) {
 }  // namespace
 
 int PathLess::order(std::string_view a, std::string_view b) {
-    // Only the first difference and the slashes after it decide the order. Splitting each path into parent and name
-    // would be slower, and a tree spends most of its time here.
+    // Only the first difference and the slashes after it affect the order. This is the tree's hottest function, and
+    // splitting each path into parent and name would be slower.
     const std::size_t common = std::min(a.size(), b.size());
     std::size_t at = 0;
     for (; at + 8 <= common; at += 8) {
@@ -79,7 +79,7 @@ int PathLess::order(std::string_view a, std::string_view b) {
     while (at < common && a[at] == b[at])
         ++at;
     if (at == a.size() && at == b.size()) return 0;
-    constexpr std::size_t Short = 32;  // bytes behind the difference
+    constexpr std::size_t Short = 32;  // bytes after the first difference
     if (std::max(a.size(), b.size()) - at > Short) [[unlikely]]
         return orderOfLong(a, b, at);
     return orderFrom<false>(a, b, at);

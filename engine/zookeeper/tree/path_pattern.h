@@ -1,11 +1,11 @@
-// Patterns for paths, by which commands and scenarios choose transactions.
+// Path patterns that commands and scenarios use to select transactions.
 #pragma once
 
 #include <string_view>
 
 namespace qs::tree {
 
-/// Whether the path is the one that `pattern` names. A pattern that ends in "/*" names every path below the rest of it.
+/// Whether `path` matches `pattern`. A pattern that ends in "/*" matches all descendants of its prefix.
 inline bool matchesPattern(std::string_view path, std::string_view pattern) {
     if (path == pattern) return true;
     return pattern.ends_with("/*") && path.size() >= pattern.size() &&

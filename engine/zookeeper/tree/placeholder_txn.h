@@ -1,5 +1,5 @@
-// Stand-in for a transaction of which only the zxid is known. A snapshot names the last zxid it contains, but not the
-// content of that transaction.
+// Returns a placeholder for a transaction of which only the zxid is known. A snapshot records its last zxid, but not
+// the content of that transaction.
 #pragma once
 
 #include "engine/zookeeper/tree/txn.h"
@@ -13,7 +13,7 @@ inline TxnPtr placeholderTxn(Zxid zxid) {
     return std::make_shared<const Txn>(std::move(out));
 }
 
-/// Whether `txn` is a stand-in. A refused write is an ErrorTxn too, but always has an error code.
+/// Whether `txn` is a placeholder. A rejected write is also an ErrorTxn, but always has an error code.
 inline bool isPlaceholder(const Txn& txn) {
     const auto* error = std::get_if<ErrorTxn>(&txn.body);
     return error && error->code == ErrorCode::Ok;

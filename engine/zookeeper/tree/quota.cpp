@@ -14,7 +14,7 @@ std::string quotaNode(std::string_view path, std::string_view name) {
     return fmt::format("{}{}{}", QuotaRoot, path == "/" ? std::string_view() : path, name);
 }
 
-/// Parses a field such as "count=3" into the member of `out` that has the field's name.
+/// Parses a field such as "count=3" into the matching member of `out`.
 void readField(std::string_view field, QuotaValues& out) {
     const auto equals = field.find('=');
     if (equals == std::string_view::npos) return;
@@ -33,7 +33,8 @@ std::optional<std::string> quotaRootOf(std::string_view path, std::string_view n
     if (!path.starts_with(QuotaRoot) || !path.ends_with(name)) return std::nullopt;
     path.remove_prefix(QuotaRoot.size());
     path.remove_suffix(name.size());
-    if (!path.empty() && path.front() != '/') return std::nullopt;  // beside /zookeeper/quota, not below it
+    // A sibling of /zookeeper/quota, not a descendant.
+    if (!path.empty() && path.front() != '/') return std::nullopt;
     return path.empty() ? "/" : std::string(path);
 }
 
@@ -43,7 +44,8 @@ bool exceedsMaxQuotaDepth(std::string_view path) {
 }
 
 QuotaValues parseQuota(std::string_view text) {
-    constexpr std::size_t MaxLength = 1024;  // any client may write these znodes, and each write below them reads them
+    // Any client can write these znodes, and every write under the quota parses them.
+    constexpr std::size_t MaxLength = 1024;
     text = text.substr(0, MaxLength);
     QuotaValues out;
     for (std::size_t at = 0; at <= text.size();) {

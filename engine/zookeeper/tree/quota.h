@@ -1,4 +1,4 @@
-// Quotas: limits and usage of a subtree, kept in znodes of their own under /zookeeper/quota.
+// Quotas. The limits and usage of a subtree are stored in separate znodes under /zookeeper/quota.
 // Source: ZooKeeper 3.8.6 StatsTrack, DataTree.updateQuotaStat, ZooKeeperServer.checkQuota; zookeeper-protocol.md 9.14.
 //
 //   /zookeeper/quota/PATH/zookeeper_limits   count=N,bytes=M[=;byteHardLimit=B;countHardLimit=C]   -1: no limit
@@ -12,15 +12,15 @@
 
 namespace qs::tree {
 
-/// Numbers in a limits or a stats znode; -1: no limit, or the znode does not contain the number.
+/// The values in a limits or stats znode. -1 means unlimited or absent.
 struct QuotaValues {
-    std::int64_t count = -1;  ///< number of znodes, the root of the subtree included
-    std::int64_t bytes = -1;  ///< total length of the data
+    std::int64_t count = -1;  ///< The number of znodes, including the subtree root.
+    std::int64_t bytes = -1;  ///< The total data size.
     std::int64_t countHardLimit = -1;
     std::int64_t byteHardLimit = -1;
 };
-/// Greatest absolute value accepted. A greater or malformed number counts as absent, because any client may write these
-/// znodes.
+/// The maximum accepted magnitude. Any client can write these znodes, so larger or malformed values are treated as
+/// absent.
 inline constexpr std::int64_t MaxQuotaNumber = std::int64_t{1} << 60;
 QuotaValues parseQuota(std::string_view text);
 std::string formatQuota(std::int64_t count, std::int64_t bytes);
@@ -33,14 +33,14 @@ std::string statsPath(std::string_view path);
 /// Returns the root of the subtree that a limits or stats znode describes. `name` is LimitsName or StatsName. Returns
 /// nullopt if `path` is not such a znode.
 std::optional<std::string> quotaRootOf(std::string_view path, std::string_view name);
-/// Whether the path is that of a stats znode.
+/// Whether `path` is a quota stats znode.
 inline bool isQuotaStats(std::string_view path) {
     return path.starts_with(QuotaRoot) && path.ends_with(StatsName);
 }
 
-/// Limit for the levels of the path that a new quota is for. Every write below a quota looks for it on each level.
+/// The maximum depth of a new quota's path. Every write under a quota searches each level for it.
 inline constexpr std::size_t MaxQuotaDepth = 64;
-/// Whether the path is that of a limits znode for a path of more than MaxQuotaDepth levels.
+/// Whether `path` is the limits znode of a path deeper than MaxQuotaDepth.
 bool exceedsMaxQuotaDepth(std::string_view path);
 
 }  // namespace qs::tree

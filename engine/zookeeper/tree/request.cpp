@@ -14,13 +14,13 @@ bool isSpecial(std::string_view path) {
     return path == "/" || path == "/zookeeper" || path == "/zookeeper/quota" || path == ConfigPath;
 }
 
-/// Suffix of a sequential znode: the counter, padded with zeros to ten characters, as in ZooKeeper. After an overflow
-/// the counter is negative, and its sign counts as a character. The lowest counters then take eleven.
+/// Returns the suffix of a sequential znode: the counter, zero-padded to ten characters as in ZooKeeper. After an
+/// overflow, the counter is negative and its sign counts as a character, so the lowest values take eleven.
 std::string sequenceSuffix(std::int32_t counter) {
     return fmt::format("{:010}", counter);
 }
 
-/// Next value of a znode's counter, which wraps around as in Java.
+/// Increments a znode counter, wrapping around as in Java.
 std::int32_t incremented(std::int32_t counter) {
     return static_cast<std::int32_t>(static_cast<std::uint32_t>(counter) + 1U);
 }
@@ -30,7 +30,7 @@ struct Mode {
     bool sequential = false;
 };
 
-/// Create mode of the flags; nullopt for a value that is no CreateMode.
+/// Decodes the create flags. Returns nullopt if they are not a valid CreateMode.
 std::optional<Mode> modeOf(std::int32_t flags) {
     static constexpr std::pair<CreateMode, Mode> Modes[] = {
         {CreateMode::Persistent, {ZnodeKind::Persistent, false}},
@@ -48,7 +48,7 @@ std::optional<Mode> modeOf(std::int32_t flags) {
 
 using SharedState = MultiPreparation::SharedState;
 
-/// Validates single writes against a tree. For a part of a multi, the tree is a copy with the earlier parts applied.
+/// Validates individual writes against a tree. Within a multi, the tree is a copy with the earlier operations applied.
 class Preparer {
 public:
     Preparer(const Tree& tree, const Caller& caller, const ValidationOptions& rules, SharedState& shared)
@@ -218,9 +218,9 @@ TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& requ
 }
 
 std::size_t estimateExtraCost(const WriteRequest& request, const Identities& identities) {
-    constexpr std::size_t NewQuota = std::size_t{2} << 20U;  // the size of the subtree is not known
-    constexpr std::size_t PerAuthByte = 4;                   // each server makes objects of the short entries
-    constexpr std::size_t PerOperation = 256;                // of a multi, besides its few bytes
+    constexpr std::size_t NewQuota = std::size_t{2} << 20U;  // the subtree size is unknown
+    constexpr std::size_t PerAuthByte = 4;                   // every server allocates an object per entry
+    constexpr std::size_t PerOperation = 256;                // overhead per multi operation
     std::size_t parts = 0;
     std::size_t auths = 0;
     std::size_t quotas = 0;

@@ -1,7 +1,7 @@
 // Write requests, and the leader's validation that turns a request into a transaction.
-// Source: ZooKeeper 3.8.6 PrepRequestProcessor; order of checks in zookeeper-protocol.md 9.3. Departs: the flags alone
-// decide the kind of a new znode (in 3.8, a `create` with the container flag makes a plain znode); MaxPathBytes and
-// MaxNewQuotas are limits that 3.8 does not have.
+// Source: ZooKeeper 3.8.6 PrepRequestProcessor; see zookeeper-protocol.md 9.3 for the order of checks. Here, only the
+// flags determine the kind of a new znode, whereas in 3.8 a `create` with the container flag makes a regular znode.
+// MaxPathBytes and MaxNewQuotas are additional limits.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,7 @@
 
 namespace qs::tree {
 
-/// Flags of a create request, as clients send them.
+/// The flags of a create request, with their wire values.
 enum class CreateMode : std::int32_t {
     Persistent = 0,
     Ephemeral = 1,
@@ -24,20 +24,20 @@ enum class CreateMode : std::int32_t {
     PersistentSequentialTtl = 6,
 };
 
-/// Opcode of a create request. It decides the layout of request and reply, but not the kind of znode.
+/// The opcode of a create request. It determines the request and reply layout, but not the kind of znode.
 enum class CreateForm : std::uint8_t { Create, Create2, CreateContainer, CreateTtl };
 
 struct CreateRequest {
     std::string path;
     Data data;
-    std::vector<Acl> acl;    ///< an empty list is refused with InvalidAcl
-    std::int32_t flags = 0;  ///< a CreateMode; any other value is refused with BadArguments
+    std::vector<Acl> acl;    ///< An empty list is rejected with InvalidAcl.
+    std::int32_t flags = 0;  ///< A CreateMode. Other values are rejected with BadArguments.
     CreateForm form = CreateForm::Create;
-    std::int64_t ttlMs = -1;  ///< 1 to MaxTtlMs for a TTL znode, -1 for any other
+    std::int64_t ttlMs = -1;  ///< From 1 to MaxTtlMs for a TTL znode, and -1 otherwise.
 };
 struct DeleteRequest {
     std::string path;
-    std::int32_t version = -1;  ///< required version; -1: any
+    std::int32_t version = -1;  ///< The expected version, or -1 for any.
 };
 struct SetDataRequest {
     std::string path;
@@ -47,9 +47,9 @@ struct SetDataRequest {
 struct SetAclRequest {
     std::string path;
     std::vector<Acl> acl;
-    std::int32_t version = -1;  ///< required aversion; -1: any
+    std::int32_t version = -1;  ///< The expected ACL version, or -1 for any.
 };
-/// Version check, a part of a multi only.
+/// A version check. Valid only inside a multi.
 struct CheckRequest {
     std::string path;
     std::int32_t version = -1;
@@ -58,8 +58,8 @@ struct MultiRequest {
     using Part = std::variant<CreateRequest, DeleteRequest, SetDataRequest, CheckRequest>;
     std::vector<Part> parts;  ///< may be empty
 };
-/// The leader's own request to remove an empty container or an expired TTL znode. It is refused for a znode that has
-/// children or is of another kind; the ttl is not checked again.
+/// The leader's internal request to delete an empty container or an expired TTL znode. It is rejected if the znode has
+/// children or is of another kind. The TTL is not rechecked.
 struct DeleteContainerRequest {
     std::string path;
 };
@@ -67,17 +67,17 @@ struct CreateSessionRequest {
     std::int32_t timeoutMs = 0;
 };
 struct CloseSessionRequest {};
-/// Change of the ensemble's servers: `joining` and `leaving` name the servers that change, or `newMembers` names all
-/// servers. `joining` and `newMembers` contain server lines (zookeeper-protocol.md 4.4), `leaving` contains server ids.
-/// Commas separate the entries; in `newMembers`, newlines do so too.
+/// A membership change, either incremental (`joining` and `leaving`) or complete (`newMembers`). `joining` and
+/// `newMembers` contain server lines (zookeeper-protocol.md 4.4), and `leaving` contains server IDs. Entries are
+/// separated by commas, or in `newMembers` also by newlines.
 struct ReconfigRequest {
     Data joining;
     Data leaving;
-    Data newMembers;                ///< unless null, it replaces `joining` and `leaving`
-    std::int64_t fromVersion = -1;  ///< required version of the present configuration; -1: any
+    Data newMembers;                ///< If not null, overrides `joining` and `leaving`.
+    std::int64_t fromVersion = -1;  ///< The expected configuration version, or -1 for any.
 };
-/// A write that was refused before validation: its bytes cannot be read (MarshallingError), or it is a client's
-/// deleteContainer (BadArguments). It still becomes an error transaction, as in ZooKeeper (zookeeper-protocol.md 9.2).
+/// A write that was rejected before validation, because it is malformed (MarshallingError) or is a deleteContainer from
+/// a client (BadArguments). As in ZooKeeper, it still becomes an error transaction (zookeeper-protocol.md 9.2).
 struct RejectedRequest {
     ErrorCode code = ErrorCode::MarshallingError;
 };
@@ -85,56 +85,57 @@ using WriteRequest =
     std::variant<CreateRequest, DeleteRequest, SetDataRequest, SetAclRequest, MultiRequest, DeleteContainerRequest,
                  CreateSessionRequest, CloseSessionRequest, RejectedRequest, ReconfigRequest>;
 
-/// Limit for the path of a new znode, in bytes. Every lookup that passes a znode reads its path, and a write copies it.
+/// The maximum path length of a new znode. Lookups read the path of every znode that they pass, and writes copy it.
 inline constexpr std::size_t MaxPathBytes = std::size_t{16} << 10U;
-/// Limit for the stats znodes of quotas that one multi creates. Every server counts a whole subtree for each.
+/// The maximum number of quota stats znodes that one multi may create. Each makes every server scan a subtree.
 inline constexpr std::size_t MaxNewQuotas = 16;
 
-/// Sender of a request.
+/// The sender of a request.
 struct Caller {
-    SessionId session;  ///< no session: the leader itself
+    SessionId session;  ///< 0 for the leader's internal requests.
     Identities identities;
 };
-/// Settings of the server that affect validation.
+/// Server settings that affect validation.
 struct ValidationOptions {
-    bool extendedTypes = true;  ///< TTL znodes are allowed (ZooKeeper's extendedTypesEnabled, off by default there)
-    bool enforceQuota = false;  ///< hard quota limits refuse writes (enforceQuota)
-    bool skipAcl = false;       ///< no ACL refuses an access (skipACL)
+    bool extendedTypes = true;  ///< Allow TTL znodes (extendedTypesEnabled, which ZooKeeper disables by default).
+    bool enforceQuota = false;  ///< Reject writes that exceed a hard quota limit (enforceQuota).
+    bool skipAcl = false;       ///< Skip all ACL checks (skipACL).
 };
 
-/// Validates a write and resolves it to a transaction: sequence suffix, new versions, expanded ACL, ephemerals to
-/// delete. `tree` is the committed tree plus all outstanding transactions. A refused write becomes an ErrorTxn, a
-/// refused multi a MultiTxn with ErrorTxns. A write to a znode by a session that `tree` does not know is refused with
-/// SessionExpired. A ReconfigRequest is always refused with ReconfigDisabled: if reconfiguration is enabled,
-/// node::prepareReconfig() handles it instead.
+/// Validates a write and converts it to a transaction, resolving the sequence suffix, new versions, expanded ACL and
+/// ephemerals to delete. `tree` is the committed tree with all outstanding transactions applied.
+///
+/// A rejected write becomes an ErrorTxn, and a rejected multi becomes a MultiTxn that contains ErrorTxns. A znode write
+/// from an unknown session fails with SessionExpired. A ReconfigRequest always fails with ReconfigDisabled; when
+/// reconfiguration is enabled, node::prepareReconfig() handles it instead.
 TxnBody prepare(const Tree& tree, const Caller& caller, const WriteRequest& request,
                 const ValidationOptions& rules = {});
 
-/// Does the same as prepare() for a multi, in several calls.
+/// An incremental version of prepare() for a multi.
 class MultiPreparation {
 public:
-    /// State that the parts of a multi share.
+    /// State shared by all operations of a multi.
     struct SharedState {
         PermissionCache permissions;
         std::size_t authBudget = MaxAuthExpansionBytes;
-        std::size_t newQuotas = 0;  ///< number of stats znodes that the parts create
+        std::size_t newQuotas = 0;  ///< The number of quota stats znodes created so far.
     };
 
     explicit MultiPreparation(const Tree& tree) : m_scratch(tree.scratchCopy()) {}
-    /// Validates more parts, for about `changes` changes (see changeCost()). Returns the transaction after the last
-    /// one. Requires: all other arguments are the same in each call.
+    /// Validates more operations, spending about `budget` units of work (see changeCost()). Returns the transaction
+    /// after the last operation, and nullopt before that. Requires: the other arguments are the same in every call.
     std::optional<TxnBody> advance(const Caller& caller, const MultiRequest& request, const ValidationOptions& rules,
                                    std::size_t budget);
 
 private:
-    Tree m_scratch;  ///< the tree with the parts so far applied
+    Tree m_scratch;  ///< The tree with the validated operations applied.
     SharedState m_shared;
     MultiTxn m_txn;
     bool m_failed = false;
 };
 
-/// Estimates in bytes what a write costs the servers besides its own length: the parts of a multi, the entries that
-/// `auth` stands for, and the counting for a new quota. Any server can tell, because it needs no tree.
+/// Estimates a write's cost beyond its encoded size, in bytes. This covers multi operations, `auth` expansion and the
+/// subtree scan for a new quota. It needs no tree, so any server can compute it.
 std::size_t estimateExtraCost(const WriteRequest& request, const Identities& identities);
 
 }  // namespace qs::tree

@@ -21,12 +21,12 @@ Result<Tree> Tree::Builder::build(Zxid lastZxid) && {
         if (problem.empty()) problem = "duplicate znode: " + std::string(duplicate);
     });
     if (problem.empty() && !nodes.find("/")) problem = "the root znode is missing";
-    // One pass counts the children, because the children of one znode are neighbours in path order.
+    // Siblings are adjacent in path order, so one pass can count all children.
     std::string_view parent;
     std::int32_t children = 0;
     const auto count = [&] {
-        // findForWrite() clones nothing here, as the map has no copies yet, so forEachFrom() may go on. childCount is
-        // part of neither digest nor data size.
+        // The map has no copies yet, so findForWrite() clones nothing and forEachFrom() can safely continue. childCount
+        // affects neither the digest nor the data size.
         Znode* node = children > 0 ? nodes.findForWrite(parent) : nullptr;
         if (node) node->childCount = children;
         return node != nullptr || children == 0;

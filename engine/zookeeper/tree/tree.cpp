@@ -24,17 +24,17 @@ void putBigEndian(std::array<unsigned char, N>& out, std::size_t& at, std::uint6
     at += bytes;
 }
 
-/// Prefix of the paths of the children of `path`. In PathLess order, the first of these paths comes right after it.
+/// Returns the common prefix of the children of `path`. In PathLess order, the first child directly follows it.
 std::string childrenStart(std::string_view path) {
     return path == "/" ? "/" : std::string(path) + "/";
 }
 
-/// Difference a - b of counters that wrap around.
+/// Returns a - b for counters that wrap around.
 std::int32_t wrappedDifference(std::int32_t a, std::int32_t b) {
     return static_cast<std::int32_t>(static_cast<std::uint32_t>(a) - static_cast<std::uint32_t>(b));
 }
 
-/// The path of a part; empty for an error.
+/// Returns the path of a multi operation, or an empty string for an error.
 std::string_view pathOf(const TxnPart& part) {
     const auto path = [](const auto& each) -> std::string_view {
         if constexpr (requires { each.path; }) return each.path;
@@ -84,8 +84,8 @@ Stat statOf(const Znode& n) {
     s.ctimeMs = n.ctimeMs;
     s.mtimeMs = n.mtimeMs;
     s.version = n.version;
-    // Clients see the number of creations and deletions of children, but n.cversion counts only the creations. The
-    // result wraps around, as in Java.
+    // Clients see the number of child creations and deletions, but n.cversion counts only creations. The result wraps
+    // around, as in Java.
     s.cversion = static_cast<std::int32_t>(2 * static_cast<std::uint32_t>(n.cversion) -
                                            static_cast<std::uint32_t>(n.childCount));
     s.aversion = n.aversion;
@@ -190,7 +190,7 @@ Tree::ExpiredZnodes Tree::findExpired(std::int64_t nowMs, std::string_view from,
 std::string Tree::forEachDescendant(std::string_view path, const std::string& from,
                                     const std::function<bool(std::string_view, const Znode&)>& f) const {
     const std::string below = childrenStart(path);
-    const std::string deeper = below + "/";  // before all znodes whose parent is below `path`
+    const std::string deeper = below + "/";  // sorts before all descendants below the direct children
     std::string stop;
     const auto walk = [&](const std::string& begin, const auto& isInRange) {
         m_nodes.forEachFrom(from.empty() ? begin : std::max(begin, from, PathLess()),
@@ -211,13 +211,14 @@ std::int32_t Tree::descendantCount(std::string_view path) const {
 
 Tree::PartialCount Tree::countDescendants(std::string_view path, std::string from,
                                           const std::function<bool(std::string_view)>& shouldContinue) const {
-    constexpr int SkipThreshold = 16;  // children up to which it is faster to pass them than to find their parent
+    constexpr int SkipThreshold =
+        16;  // beyond this many children, looking up the parent's count is faster than iterating
     const Znode* top = find(path);
     if (!top) return {};
     if (path == "/") return {static_cast<std::int32_t>(size()) - 1, {}};
     const std::string below = childrenStart(path);
     PartialCount out{from.empty() ? top->childCount : 0, {}};
-    if (from.empty()) from = below + "/";  // before all znodes whose parent is below `path`
+    if (from.empty()) from = below + "/";  // sorts before all descendants below the direct children
     bool hasTime = true;
     while (!from.empty()) {
         std::string_view parent;
@@ -236,7 +237,7 @@ Tree::PartialCount Tree::countDescendants(std::string_view path, std::string fro
             ++out.znodes;
             if (passed < SkipThreshold) return true;
             out.znodes += find(own)->childCount - SkipThreshold;
-            from = std::string(own) + std::string("\0/", 2);  // behind the last of its children
+            from = std::string(own) + std::string("\0/", 2);  // just past its last child
             return false;
         });
     }
@@ -340,8 +341,8 @@ void Tree::create(const Txn& txn, const CreateTxn& body, Outcome& out) {
     const bool isNew = !find(body.path);
     AclList parentAcl = openAcl();
     change(parent, [&](Znode& n) {
-        // This comparison survives an overflow of cversion. ZooKeeper compares the plain values, and after 2147483647
-        // gives the same sequence number again and again.
+        // This comparison handles cversion overflow. ZooKeeper compares the raw values, so after 2147483647 it keeps
+        // assigning the same sequence number.
         const bool increments = body.parentCversion == CreateTxn::IncrementCversion;
         if (increments || wrappedDifference(body.parentCversion, n.cversion) > 0) {
             n.cversion = increments ? n.cversion + 1 : body.parentCversion;
@@ -440,7 +441,7 @@ bool Tree::multi(const Txn& txn, const MultiTxn& body, Progress& progress, Outco
         Outcome& one = out.parts.emplace_back();
         if (const auto* error = std::get_if<ErrorTxn>(&part)) one.code = error->code;
         if (progress.failed && !QS_MUTANT(MultiHalfApplied)) continue;
-        std::swap(one.changes, out.changes);  // the part appends to the changes of all
+        std::swap(one.changes, out.changes);  // each operation appends to the shared list
         std::visit(overload{
                        [&](const CreateTxn& b) { create(txn, b, one); },
                        [&](const DeleteTxn& b) { remove(txn, b.path, one); },
@@ -519,8 +520,8 @@ void Tree::updateQuotaIndex(std::string_view path) {
 
 /// Computes the usage for the stats znodes that a transaction has created. Returns true when all are done.
 bool Tree::countUsages(Progress& progress) {
-    constexpr std::size_t BytesPerUnit = 2048;  // bytes of paths that take as long as a change
-    constexpr std::size_t BytesPerZnode = 64;   // bytes that each znode counts besides its path
+    constexpr std::size_t BytesPerUnit = 2048;  // path bytes that cost one unit of work
+    constexpr std::size_t BytesPerZnode = 64;   // overhead in addition to the path
     std::size_t bytesLeft = std::min(progress.budgetLeft, SIZE_MAX / BytesPerUnit) * BytesPerUnit;
     auto& [stats, next, znodes, bytes] = progress.usage;
     for (; !stats.empty(); stats.erase(stats.begin())) {

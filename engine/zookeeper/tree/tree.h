@@ -1,5 +1,5 @@
-// The znode tree with its sessions: a pure state machine, apply(txn) -> outcome. No protocol, no encoding, no
-// watches. Copies share everything that did not change (PersistentMap), so a copy is a cheap checkpoint.
+// The znode tree and its sessions, as a pure state machine: apply(txn) -> outcome. It knows nothing about replication,
+// encoding or watches. Copies share all unchanged data (PersistentMap), so a copy is a cheap checkpoint.
 // Source: ZooKeeper 3.8.6 DataTree, DataNode, DigestCalculator; zookeeper-protocol.md 5.2, 5.3, 9.5, 9.12.
 #pragma once
 
@@ -25,24 +25,24 @@ struct Znode {
     Zxid pzxid;
     std::int64_t ctimeMs = 0;
     std::int64_t mtimeMs = 0;
-    /// Ephemeral owner in its persisted form: the session of an ephemeral, ContainerOwner for a container, TtlOwner |
-    /// ttl in ms for a TTL znode, 0 for a plain znode.
+    /// The persisted ephemeralOwner: the session ID for an ephemeral znode, ContainerOwner for a container, TtlOwner |
+    /// TTL in ms for a TTL znode, and 0 otherwise.
     SessionId owner;
     std::int32_t version = 0;
-    std::int32_t cversion = 0;  ///< number of children that transactions created, as ZooKeeper persists it
+    std::int32_t cversion = 0;  ///< The number of children ever created, as ZooKeeper persists it.
     std::int32_t aversion = 0;
     std::int32_t childCount = 0;
-    ZnodeKind kind = ZnodeKind::Persistent;  ///< Invariant: fits `owner`, see kindOf()
+    ZnodeKind kind = ZnodeKind::Persistent;  ///< Always consistent with `owner`; see kindOf().
 
     std::int64_t ttlMs() const;  ///< Requires: `kind` is Ttl
 };
 inline constexpr std::uint64_t ContainerOwner = 0x8000000000000000;
 inline constexpr std::uint64_t TtlOwner = 0xff00000000000000;
-/// Kind of a znode with this owner. An owner that begins with 0xff is that of a TTL znode if the ensemble has
-/// `extendedTypes`. Else it is a session of server 255, which an ensemble with TTL znodes cannot have.
+/// Returns the znode kind that `owner` encodes. An owner that starts with 0xff denotes a TTL znode if `extendedTypes`
+/// is enabled. Otherwise it is a session of server 255, an ID that is not allowed with extended types.
 ZnodeKind kindOf(SessionId owner, bool extendedTypes);
 
-/// Stat of a znode as clients see it: cversion counts creations and deletions of children, and ephemeralOwner is 0 for
+/// A znode's Stat as clients see it. cversion counts both child creations and deletions, and ephemeralOwner is 0 for
 /// containers and TTL znodes.
 struct Stat {
     Zxid czxid;
@@ -58,31 +58,32 @@ struct Stat {
     Zxid pzxid;
 };
 Stat statOf(const Znode& node);
-/// Share of a znode in the tree digest: CRC-32 over path, data and 60 bytes of stat (zookeeper-protocol.md 5.2); 0
-/// below /zookeeper.
+/// Returns a znode's contribution to the tree digest: the CRC-32 of its path, data and 60 bytes of stat
+/// (zookeeper-protocol.md 5.2). Returns 0 for znodes under /zookeeper.
 std::uint64_t digestOf(std::string_view path, const Znode& node);
 
 enum class ChangeKind : std::uint8_t { Created, Deleted, DataChanged };
 struct Change {
     ChangeKind kind;
     std::string path;
-    AclList acl;        ///< ACL of the znode; a watcher gets the event only if the ACL grants it READ
-    AclList parentAcl;  ///< ACL of the parent, for watches on its children; null for DataChanged
+    AclList acl;        ///< The znode's ACL. A watcher receives the event only if it has READ permission.
+    AclList parentAcl;  ///< The parent's ACL, for child watches. Null for DataChanged.
 };
 
-/// Result of applying a transaction.
+/// The result of applying a transaction.
 struct Outcome {
     ErrorCode code = ErrorCode::Ok;
-    std::string path;             ///< path that the transaction concerns; empty: none or several
-    Stat stat;                    ///< stat of `path` after a create, setData or setACL
-    std::vector<Change> changes;  ///< changes to znodes, in the order in which they fire watches
-    std::vector<Outcome> parts;   ///< one per part of a multi, applied or not, with empty `changes`
+    std::string path;             ///< The affected path, or empty if there is not exactly one.
+    Stat stat;                    ///< The Stat of `path` after a create, setData or setACL.
+    std::vector<Change> changes;  ///< In the order in which they trigger watches.
+    /// One per multi operation, even if it was not applied. Their `changes` are empty.
+    std::vector<Outcome> parts;
 };
 
-/// Orders paths by (parent, name), so that the children of one znode are neighbours. Transparent for string_view.
+/// Orders paths by (parent, name), so that siblings are adjacent. Supports transparent lookup with string_view.
 struct PathLess {
     using is_transparent = void;
-    /// Negative when a comes before b, 0 when they are equal.
+    /// Returns a negative value if a < b, 0 if they are equal, and a positive value otherwise.
     static int order(std::string_view a, std::string_view b);
     bool operator()(std::string_view a, std::string_view b) const { return order(a, b) < 0; }
 };
@@ -91,21 +92,21 @@ struct PathLess {
 std::string_view parentPath(std::string_view path);
 /// "/a/b" -> 2; "/" -> 0.
 std::size_t pathDepth(std::string_view path);
-/// The ancestor with this many levels, or the path itself if it has no more.
+/// Returns the ancestor at depth `levels`, or the path itself if it is not that deep.
 std::string_view ancestorAtDepth(std::string_view path, std::size_t levels);
 /// "/a/b" -> "b"; "/" -> "".
 std::string_view baseName(std::string_view path);
-/// nullptr when the path begins with a slash and consists of names that are neither empty nor . or .., else a text that
-/// says what is wrong with it.
+/// Returns nullptr if the path starts with a slash and has no empty, . or .. components. Otherwise returns an error
+/// message.
 const char* validatePathStructure(std::string_view path);
-/// nullptr when the path is well formed (zookeeper-protocol.md 9.10), else a text that says what is wrong with it.
+/// Returns nullptr if the path is valid (zookeeper-protocol.md 9.10), or an error message otherwise.
 const char* validatePath(std::string_view path);
 
-/// Work for changing the znode at this path, as a number of changes to znodes with short paths.
+/// Returns the cost of changing the znode at `path`. One unit is a change to a znode with a short path.
 inline std::size_t changeCost(std::string_view path) {
     return 1 + path.size() / 128;
 }
-/// The same for creating it. The stats znode of a quota makes the server count a subtree of any size.
+/// Returns the cost of creating the znode. A quota stats znode requires scanning a subtree of unknown size.
 inline std::size_t createCost(std::string_view path) {
     return isQuotaStats(path) ? std::size_t{1} << 20U : changeCost(path);
 }
@@ -116,10 +117,10 @@ struct SessionInfo {
 
 class Tree {
 public:
-    /// The tree of a brand-new ensemble: "/", /zookeeper, /zookeeper/quota, /zookeeper/config.
+    /// Creates the initial tree, with "/", /zookeeper, /zookeeper/quota and /zookeeper/config.
     Tree() : Tree(0) {}
-    /// `firstSequence`: number of the first sequential znode under "/", as if that many children had been created
-    /// before.
+    /// `firstSequence` is the number of the first sequential znode under "/", as if that many children had already been
+    /// created.
     explicit Tree(std::int32_t firstSequence);
     /// Builds a tree from the contents of a snapshot.
     class Builder;
@@ -128,83 +129,82 @@ public:
     void forEach(F&& f) const {
         m_nodes.forEach(f);
     }
-    /// Calls f(path, znode) in the order of forEach() from the first znode that is not before `path`, until f returns
-    /// false.
+    /// Like forEach(), but starts at the first znode not less than `path` and stops when f returns false.
     template <class F>
     void forEachFrom(std::string_view path, F&& f) const {
         m_nodes.forEachFrom(path, f);
     }
 
-    /// Calls f(path, then, now) for every znode that may differ from the one in `before`; see
-    /// PersistentMap::forEachDifference.
+    /// Calls f(path, oldZnode, newZnode) for every znode that may differ from `before`. See
+    /// PersistentMap::forEachDifference().
     template <class F>
     void forEachDifference(const Tree& before, F&& f) const {
         m_nodes.forEachDifference(before.m_nodes, f);
     }
 
     const Znode* find(std::string_view path) const { return m_nodes.find(path); }
-    /// Names of the children in path order; empty when the znode is missing or has none.
+    /// Returns the child names in path order, or an empty list if the znode does not exist.
     std::vector<std::string> children(std::string_view path) const;
-    /// Calls f(name, znode) per child in path order, from the name `from` on, until f returns false.
+    /// Calls f(name, znode) for each child in path order, starting at `from`, until f returns false.
     void forEachChild(std::string_view path, const std::function<bool(std::string_view, const Znode&)>& f,
                       std::string_view from = {}) const;
-    /// Number of znodes, "/" included.
+    /// Returns the number of znodes, including "/".
     std::size_t size() const { return m_nodes.size(); }
-    /// Bytes of all paths and data, as mntr's zk_approximate_data_size counts them.
+    /// Returns the total size of all paths and data, as reported by mntr's zk_approximate_data_size.
     std::int64_t approximateDataSize() const { return m_dataSize; }
 
     const PersistentMap<SessionId, SessionInfo>& sessions() const { return m_sessions; }
-    /// Paths of the session's ephemerals in path order; the first `most` of them.
+    /// Returns the paths of up to `limit` of the session's ephemeral znodes, in byte order.
     std::vector<std::string> ephemeralsOf(SessionId session, std::size_t limit = SIZE_MAX) const;
-    /// Calls f(path) for the session's ephemerals in the order of their bytes, from `from` on, until f returns false.
+    /// Calls f(path) for the session's ephemeral znodes in byte order, starting at `from`, until f returns false.
     void forEachEphemeral(SessionId session, const std::string& from,
                           const std::function<bool(const std::string&)>& f) const;
     std::size_t ephemeralCount() const { return m_ephemerals.size(); }
     struct ExpiredZnodes {
-        std::vector<std::string> paths;  ///< sorted by their bytes
-        std::string next;                ///< path at which the scan goes on; empty: it is complete
+        std::vector<std::string> paths;  ///< In byte order.
+        std::string next;                ///< Where to resume the scan, or empty if it is complete.
     };
-    /// The znodes that the leader removes in a scan at `nowMs` (ms since 1970): empty containers that once had a child,
-    /// and childless TTL znodes whose ttl has passed since their mtime. Looks at no more than `most` containers and TTL
-    /// znodes, from the path `from` on.
+    /// Returns the znodes that the leader should delete at Unix time `nowMs`: empty containers that once had a child,
+    /// and childless TTL znodes whose TTL has elapsed since their mtime. Examines at most `limit` candidates, starting
+    /// at `from`.
     ExpiredZnodes findExpired(std::int64_t nowMs, std::string_view from = {}, std::size_t limit = SIZE_MAX) const;
-    /// Number of znodes below `path`, at any depth; 0 when there is no znode at `path`.
+    /// Returns the number of descendants of `path`, or 0 if the znode does not exist.
     std::int32_t descendantCount(std::string_view path) const;
     struct PartialCount {
         std::int32_t znodes = 0;
-        std::string next;  ///< path at which the count goes on; empty: it is complete
+        std::string next;  ///< Where to resume counting, or empty if the count is complete.
     };
-    /// A share of descendantCount(). `from`: PartialCount::next of the share before; empty: this is the first one.
-    /// Calls shouldContinue(path) for each znode that it looks at, and ends within a few znodes once that returns
-    /// false.
+    /// An incremental version of descendantCount(). `from` is the previous result's `next`, or empty to start. Calls
+    /// shouldContinue(path) for each znode examined, and stops within a few znodes once that returns false.
     PartialCount countDescendants(std::string_view path, std::string from,
                                   const std::function<bool(std::string_view)>& shouldContinue) const;
 
-    /// The nearest path with a quota, from `path` upwards; empty when there is none.
+    /// Returns the nearest path at or above `path` that has a quota, or an empty string if there is none.
     std::string findQuotaRoot(std::string_view path) const;
     QuotaValues quotaLimits(std::string_view path) const;
     QuotaValues quotaUsage(std::string_view path) const;
-    /// A copy to try requests on. It keeps no digest and no data size, and a new quota in it does not learn what the
-    /// tree holds already, because all this takes time.
+    /// Returns a scratch copy for validating requests. For speed, the copy does not maintain the digest or data size,
+    /// and does not compute the initial usage of new quotas.
     Tree scratchCopy() const;
 
-    /// zxid of the last transaction applied; zero at the start.
+    /// Returns the zxid of the last applied transaction, initially zero.
     Zxid lastZxid() const { return m_lastZxid; }
-    /// ZooKeeper's tree digest, version 2: sum of CRC-32 over the znodes outside /zookeeper/*. 1371985504 for Tree().
+    /// Returns ZooKeeper's version 2 tree digest: the sum of the CRC-32s of all znodes not under /zookeeper. It is
+    /// 1371985504 for Tree().
     std::uint64_t digest() const { return m_digest; }
 
-    /// Writes the ensemble's configuration into /zookeeper/config, with `version` as its mzxid and `nowMs` as its
-    /// mtime. This is no transaction: each server writes a text of its own (zookeeper-protocol.md 9.17).
+    /// Stores the ensemble configuration in /zookeeper/config, with `version` as its mzxid and `nowMs` as its mtime.
+    /// This is not a transaction; each server writes its own copy (zookeeper-protocol.md 9.17).
     void setConfigZnode(std::string text, Zxid version, std::int64_t nowMs);
 
-    /// Applies a transaction as the leader has prepared it, whether committed or not. Idempotent, as a fuzzy snapshot
-    /// requires (zookeeper-protocol.md 9.12): creating a znode that exists or deleting one that is missing changes at
-    /// most cversion and pzxid of the parent, and the ACL of the znode.
+    /// Applies a prepared transaction, whether or not it is committed. This is idempotent, as fuzzy snapshots require
+    /// (zookeeper-protocol.md 9.12). Creating an existing znode or deleting a missing one changes at most the parent's
+    /// cversion and pzxid and the znode's ACL.
     Outcome apply(const Txn& txn);
-    /// Whether apply() has work for more than `changes` changes (see changeCost()), which it can do in several calls:
-    /// the parts of a multi, the ephemerals of a session, the usage of a new quota.
+    /// Whether applying `txn` involves more than `budget` units of divisible work (see changeCost()). Divisible work
+    /// consists of multi operations, a session's ephemerals and the usage scan for a new quota.
     bool exceedsBudget(const Txn& txn, std::size_t budget) const;
-    /// Does the same as apply() in several calls.
+    /// An incremental version of apply().
     class IncrementalApply;
 
 private:
@@ -212,38 +212,38 @@ private:
     struct Empty {};
     explicit Tree(Empty) {}
 
-    /// The state of a transaction between the calls that apply it.
+    /// The state of a partially applied transaction.
     struct Progress {
-        std::size_t budgetLeft = SIZE_MAX;  ///< of the present call; see changeCost()
-        std::size_t applied = 0;            ///< number of parts of a multi, or of listed ephemerals
-        bool failed = false;                ///< MultiTxn::failed(), which the first call finds out
-        bool isApplied = false;             ///< only `usage` is left
+        std::size_t budgetLeft = SIZE_MAX;  ///< for the current call; see changeCost()
+        std::size_t applied = 0;            ///< multi operations or listed ephemerals applied so far
+        bool failed = false;                ///< MultiTxn::failed(), cached by the first call
+        bool isApplied = false;             ///< only the usage scan remains
         struct Usage {
-            std::set<std::string_view> stats;  ///< new stats znodes without their usage; the transaction owns the paths
-            std::string next;                  ///< path at which the count for the first one goes on; empty: not begun
-            std::int64_t znodes = 0;           ///< below its quota's path, so far
-            std::int64_t bytes = 0;            ///< of their data
+            std::set<std::string_view> stats;  ///< new stats znodes still to scan; the transaction owns the paths
+            std::string next;                  ///< where the scan for the first one resumes; empty if not started
+            std::int64_t znodes = 0;           ///< descendants counted so far
+            std::int64_t bytes = 0;            ///< their total data size
         } usage;
 
         void spend(std::string_view path) { budgetLeft -= std::min(budgetLeft, changeCost(path)); }
     };
-    /// This function, multi(), closeSession() and countUsages() return whether they have come to the end.
+    /// This function, multi(), closeSession() and countUsages() return true when they have finished.
     bool apply(const Txn& txn, Progress& progress, Outcome& out);
-    /// Share of a znode in approximateDataSize().
+    /// Returns a znode's contribution to approximateDataSize().
     static std::int64_t sizeOf(std::string_view path, const Znode& node);
-    /// Adds a znode. Requires: there is none at `path`.
+    /// Adds a znode. Requires: `path` does not exist.
     void put(std::string_view path, Znode node);
     void index(std::string_view path, const Znode& node);
     void unindex(std::string_view path, const Znode& node);
     void updateQuotaUsage(std::string_view path, std::int64_t znodes, std::int64_t bytes);
     void updateQuotaIndex(std::string_view path);
     bool countUsages(Progress& progress);
-    /// Calls f(path, znode) for the znodes below `path`, at any depth, beginning with `from` unless that is empty.
-    /// Returns the path for which f has returned false; empty: none.
+    /// Calls f(path, znode) for the descendants of `path`, starting at `from` if it is not empty. Returns the path for
+    /// which f returned false, or an empty string if the traversal completed.
     std::string forEachDescendant(std::string_view path, const std::string& from,
                                   const std::function<bool(std::string_view, const Znode&)>& f) const;
-    /// Lets f(Znode&) change the znode at `path`, and updates digest and data size. Returns false when there is no
-    /// znode at `path`.
+    /// Calls f(Znode&) to modify the znode at `path`, and updates the digest and data size. Returns false if the znode
+    /// does not exist.
     template <class F>
     bool change(std::string_view path, F&& f) {
         Znode* node = m_nodes.findForWrite(path);
@@ -267,22 +267,22 @@ private:
     PersistentMap<std::pair<SessionId, std::string>, bool> m_ephemerals;  ///< every ephemeral, by owner
     PersistentMap<std::string, bool> m_expirable;                         ///< every container and TTL znode
     PersistentMap<std::string, bool> m_quotas;                            ///< paths that have a quota
-    std::size_t m_quotaLevels = 0;  ///< Invariant: no path in m_quotas has more levels
+    std::size_t m_quotaLevels = 0;  ///< an upper bound on the depth of the paths in m_quotas
     bool m_isScratch = false;       ///< see scratchCopy()
     Zxid m_lastZxid;
     std::uint64_t m_digest = 0;
     std::int64_t m_dataSize = 0;
 };
 
-/// Works on a tree of its own, so that nobody sees a part of the transaction.
+/// Works on a private copy of the tree, so that a partially applied transaction is never visible.
 class Tree::IncrementalApply {
 public:
     IncrementalApply(Tree before, TxnPtr txn) : m_tree(std::move(before)), m_txn(std::move(txn)) {}
-    /// Goes on for about `changes` changes, see changeCost(). Returns isDone().
+    /// Performs about `budget` units of work (see changeCost()). Returns isDone().
     bool advance(std::size_t budget);
     bool isDone() const { return m_isDone; }
     const TxnPtr& txn() const { return m_txn; }
-    /// Does the rest, replaces `tree` by the tree after the transaction, and returns the outcome.
+    /// Completes the remaining work, replaces `tree` with the result, and returns the outcome.
     Outcome finish(Tree& tree) &&;
 
 private:
@@ -295,10 +295,10 @@ private:
 
 class Tree::Builder {
 public:
-    /// Adds a znode and ignores its childCount. Znodes in the order of Tree::forEach are cheapest.
+    /// Adds a znode, ignoring its childCount. Adding znodes in Tree::forEach() order is fastest.
     void add(std::string_view path, Znode node);
     void addSession(SessionId id, SessionInfo info) { m_tree.m_sessions.insertOrAssign(id, info); }
-    /// Errors: a path was added twice; the root or the parent of a znode is missing.
+    /// Fails if a path was added twice, or if the root or a znode's parent is missing.
     Result<Tree> build(Zxid lastZxid) &&;
 
 private:

@@ -86,14 +86,14 @@ public:
     void body(const ErrorTxn& b) { number(static_cast<std::int64_t>(b.code)); }
 };
 
-/// Bytes of memory that the body of a transaction, or a part of a multi, holds outside its own fields.
+/// Returns the heap memory used by a transaction body or multi operation, in bytes.
 template <class Body>
 std::size_t heapSizeOfFields(const Body& body) {
     std::size_t out = 0;
     if constexpr (requires { body.path; }) out += body.path.size();
     if constexpr (requires { body.data; }) out += body.data.size();
     if constexpr (requires { body.acl; }) {
-        if (body.acl != openAcl())  // all transactions share that one
+        if (body.acl != openAcl())  // the open ACL is shared by all transactions
             for (const Acl& entry : *body.acl)
                 out += sizeof(entry) + entry.id.size();
     }

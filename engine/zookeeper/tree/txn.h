@@ -1,5 +1,5 @@
-// Transactions as the leader has prepared them; replicas apply them without validating them again.
-// Source: ZooKeeper 3.8 zookeeper.jute (TxnHeader, CreateTxn ...); zookeeper-protocol.md 5.
+// Transactions as prepared by the leader. Replicas apply them without revalidation.
+// Source: ZooKeeper 3.8 zookeeper.jute (TxnHeader, CreateTxn and others); zookeeper-protocol.md 5.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +20,7 @@ namespace qs::tree {
 enum class ErrorCode : std::int32_t {
     Ok = 0,
     SystemError = -1,
-    RuntimeInconsistency = -2,  ///< code of the parts of a multi after the failed part
+    RuntimeInconsistency = -2,  ///< for the operations of a multi after the failed one
     MarshallingError = -5,
     Unimplemented = -6,
     BadArguments = -8,
@@ -41,45 +41,45 @@ enum class ErrorCode : std::int32_t {
     ReconfigDisabled = -123,
     QuotaExceeded = -125,
 };
-/// "NoNode" and so on; "error -77" for a code this build does not name.
+/// Returns a name such as "NoNode", or "error -77" for an unknown code.
 std::string toString(ErrorCode code);
-/// Inverse of toString() for codes with a name; "ok" is ErrorCode::Ok.
+/// The inverse of toString() for named codes. "ok" maps to ErrorCode::Ok.
 std::optional<ErrorCode> parseErrorCode(std::string_view name);
 
 struct Acl {
-    std::int32_t perms = 0;  ///< bits of Perm, acl.h
+    std::int32_t perms = 0;  ///< A bit mask of Perm values (acl.h).
     std::string scheme;
     std::string id;
     bool operator==(const Acl&) const = default;
 };
 inline constexpr std::int32_t AllPerms = 31;
-/// The entries of an ACL. A long list has an index, so that a check need not look at all of them (acl.cpp).
+/// The entries of an ACL. Long ACLs are indexed, so that a permission check need not scan every entry (acl.cpp).
 struct AclEntries : std::vector<Acl> {
     explicit AclEntries(std::vector<Acl> entries);
-    /// For each entry that matters a hash of the identity or network that it names in the upper 32 bits, and its
-    /// position in the lower ones. Sorted. A short list has none.
+    /// One sorted element per non-redundant entry. The high 32 bits hold a hash of the entry's identity or network, and
+    /// the low 32 bits hold its position. Empty for a short ACL.
     std::vector<std::uint64_t> index;
 };
 using AclList = Shared<AclEntries>;     ///< shared between znodes; never null in a znode
 const AclList& openAcl();               ///< world:anyone, all permissions
-AclList makeAcl(std::vector<Acl> acl);  ///< list of these entries; for those of openAcl(), openAcl() itself
+AclList makeAcl(std::vector<Acl> acl);  ///< Returns the shared openAcl() if the entries match it.
 
 enum class ZnodeKind : std::uint8_t { Persistent, Ephemeral, Container, Ttl };
 
 struct CreateTxn {
-    std::string path;  ///< with the sequence suffix of a sequential znode
+    std::string path;  ///< Includes the sequence suffix of a sequential znode.
     Data data;
-    AclList acl;  ///< entries of the scheme `auth` are already replaced by the client's identities
+    AclList acl;  ///< `auth` entries are already expanded to the client's identities.
     ZnodeKind kind = ZnodeKind::Persistent;
-    /// Parent's persisted cversion after this create; IncrementCversion: one more than before.
+    /// The parent's persisted cversion after this create, or IncrementCversion to increment it.
     std::int32_t parentCversion = 0;
     static constexpr std::int32_t IncrementCversion = -1;
-    std::int64_t ttlMs = 0;  ///< ttl of a TTL znode, 1 to MaxTtlMs; 0 for other kinds
+    std::int64_t ttlMs = 0;  ///< From 1 to MaxTtlMs for a TTL znode, and 0 otherwise.
 };
 inline constexpr std::int64_t MaxTtlMs = (std::int64_t{1} << 40) - 1;
 struct DeleteTxn {
     std::string path;
-    bool container = false;  ///< true: the leader removes an empty container or an expired TTL znode
+    bool container = false;  ///< True if the leader is deleting an empty container or an expired TTL znode.
 };
 struct SetDataTxn {
     std::string path;
@@ -91,19 +91,19 @@ struct SetAclTxn {
     AclList acl;
     std::int32_t version = 0;  ///< the new aversion
 };
-/// Version check, a part of a multi only. The leader found it true, so applying it changes nothing.
+/// A version check inside a multi. The leader has already verified it, so applying it has no effect.
 struct CheckTxn {
     std::string path;
-    std::int32_t version = 0;  ///< the version found plus 1, as ZooKeeper writes it
+    std::int32_t version = 0;  ///< The matched version plus 1, as in ZooKeeper.
 };
 struct CreateSessionTxn {
     std::int32_t timeoutMs = 0;
 };
 struct CloseSessionTxn {
-    std::vector<std::string> paths;  ///< ephemerals to delete; Tree::apply() also deletes any others of the session
+    /// The ephemerals to delete. Tree::apply() also deletes any others that the session owns.
+    std::vector<std::string> paths;
 };
-/// Replaces the configuration of the ensemble. On the wire and on disk it has the layout of a SetDataTxn on ConfigPath,
-/// with a type of its own.
+/// Replaces the ensemble configuration. It is encoded like a SetDataTxn on ConfigPath, but with a distinct type.
 struct ReconfigTxn {
     Data text;  ///< configuration text (zookeeper-protocol.md 4.4); its version is this transaction's zxid
     SetDataTxn asSetData() const;
@@ -114,8 +114,8 @@ struct ErrorTxn {
     ErrorCode code = ErrorCode::Ok;
 };
 using TxnPart = std::variant<CreateTxn, DeleteTxn, SetDataTxn, CheckTxn, ErrorTxn>;
-/// Several operations under one zxid: all are applied or none. An ErrorTxn among the parts means that none is applied;
-/// then the parts before the failed one keep their kind, the failed one has its own code, and those after it have
+/// Several operations that are applied atomically under one zxid. If any part is an ErrorTxn, none is applied. In that
+/// case, the parts before the failed one keep their type, the failed part has its error code, and later parts have
 /// RuntimeInconsistency.
 struct MultiTxn {
     std::vector<TxnPart> parts;
@@ -127,30 +127,32 @@ TxnBody bodyOf(TxnPart part);  ///< Requires: not a CheckTxn
 
 struct Txn {
     SessionId session;
-    std::int32_t cxid = 0;  ///< xid of the client's request; 0 for createSession and if the leader itself began it
+    /// The client request's xid, or 0 for createSession and the leader's internal requests.
+    std::int32_t cxid = 0;
     Zxid zxid;
-    std::int64_t timeMs = 0;  ///< milliseconds since 1970 by the leader's clock
+    std::int64_t timeMs = 0;  ///< Unix time according to the leader's clock.
     TxnBody body;
-    std::uint64_t treeDigest = 0;  ///< digest of the leader's tree after this transaction; 0: none, as in an ErrorTxn
+    /// The leader's tree digest after this transaction, or 0 if absent, as in an ErrorTxn.
+    std::uint64_t treeDigest = 0;
 };
 using TxnPtr = std::shared_ptr<const Txn>;
 
-/// Hash over every field. It tells apart two transactions that got the same zxid in a faulty run.
+/// Hashes all fields. This distinguishes two transactions that were given the same zxid in a faulty run.
 std::uint64_t contentHash(const Txn& txn);
-/// Bytes of memory that the body holds outside its own fields.
+/// Returns the heap memory that the body uses, in bytes.
 std::size_t heapSize(const TxnBody& body);
 
-/// Name of the kind: "create", "delete", "setData", "setACL", "multi", "createSession", "closeSession", "error",
+/// Returns the type name: "create", "delete", "setData", "setACL", "multi", "createSession", "closeSession", "error" or
 /// "reconfig".
 std::string_view kindName(const TxnBody& body);
-/// Path of the znode that the transaction changes; empty for a multi, an error, and the start or end of a session.
+/// Returns the path that the transaction changes, or an empty string for multi, error and session transactions.
 std::string_view pathOf(const TxnBody& body);
-/// Data that a create or a setData gives the znode; null for any other transaction.
+/// Returns the data that a create or setData writes, or null for other transactions.
 Data dataOf(const TxnBody& body);
-/// Paths of all znodes that the transaction changes, also by the parts of a multi, and the ephemerals that end with
-/// their session. Empty if it changes none.
+/// Returns all paths that the transaction changes, including those of multi operations and of ephemerals deleted with
+/// their session.
 std::vector<std::string_view> pathsOf(const TxnBody& body);
-/// Whether the transaction changes a znode that the pattern names (path_pattern.h).
+/// Whether the transaction changes a znode that matches `pattern` (path_pattern.h).
 bool affectsPath(const TxnBody& body, std::string_view pattern);
 
 }  // namespace qs::tree

@@ -25,7 +25,8 @@ WatchTable::Watches::const_iterator WatchTable::find(const Watches& watches, Con
     return it != watches.end() ? it : watches.find({connection, Mode::Recursive});
 }
 
-/// The range of the recursive watches, of the others, or of both. `only`: see Audience. Requires: one is asked for.
+/// Returns the range of recursive watches, other watches, or both. See ConnectionFilter for `only`. Requires:
+/// `recursive` or `others` is true.
 std::pair<WatchTable::Watches::const_iterator, WatchTable::Watches::const_iterator> WatchTable::group(
     const Watches& watches, bool recursive, bool others, ConnectionId only) {
     if (only) {
@@ -65,7 +66,7 @@ void WatchTable::put(Table& table, ConnectionId connection, Mode mode, const std
 }
 
 void WatchTable::add(ConnectionId connection, WatchKind kind, const std::string& path) {
-    if (m_closed.contains(connection)) sweep(connection, SIZE_MAX);  // a new connection has the id of a closed one
+    if (m_closed.contains(connection)) sweep(connection, SIZE_MAX);  // the ID of a closed connection was reused
     sweep(2 * bytesFor(path));
     switch (kind) {
         case WatchKind::DataWatch:
@@ -157,8 +158,8 @@ bool WatchTable::hasRecursive(const ConnectionFilter& filter) const {
     return it != m_watchers.end() && it->second.recursive > 0;
 }
 
-/// Appends the event for the connections that watch the path, or an ancestor of it recursively. Those that have
-/// the same event already are left out. Removes the one-shot watches that fire, and the ended ones that it passes.
+/// Appends the event for connections that watch `path` directly or through a recursive watch on an ancestor, skipping
+/// those that already have this event. Removes the one-time watches that fire and any stale watches that it encounters.
 void WatchTable::trigger(Table& table, std::string_view path, WatchEventType type, const AclList& acl,
                          const ConnectionFilter& filter, std::vector<TriggeredEvent>& out) {
     if (table.empty()) return;

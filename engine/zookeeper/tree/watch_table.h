@@ -1,6 +1,6 @@
-// Watches of one server, in a data table and a child table as ZooKeeper keeps them. Source: ZooKeeper 3.8.6
-// WatchManager, WatcherMode, DataTree.setWatches; zookeeper-protocol.md 2.6, 9.24: each table keeps one mode per
-// connection and path, so an ordinary watch replaces a persistent one (as in 3.8).
+// A server's watches, stored in a data table and a child table as in ZooKeeper. Each table holds one mode per
+// connection and path, so a standard watch replaces a persistent one, as in 3.8.
+// Source: ZooKeeper 3.8.6 WatchManager, WatcherMode, DataTree.setWatches; zookeeper-protocol.md 2.6, 9.24.
 #pragma once
 
 #include <functional>
@@ -14,7 +14,7 @@
 
 namespace qs::tree {
 
-/// Event types, with the values that WatcherEvent carries.
+/// Event types, with their wire values.
 enum class WatchEventType : std::int32_t {
     NodeCreated = 1,
     NodeDeleted = 2,
@@ -23,12 +23,12 @@ enum class WatchEventType : std::int32_t {
 };
 std::string_view toString(WatchEventType type);
 
-/// Kinds of watches. The first three fire once; the persistent ones stay, and the recursive one also hears of every
-/// descendant, but never of NodeChildrenChanged.
+/// The first three kinds fire once, and the persistent kinds remain set. A recursive watch also fires for all
+/// descendants, but never for NodeChildrenChanged.
 enum class WatchKind : std::uint8_t { DataWatch, ExistsWatch, ChildWatch, Persistent, PersistentRecursive };
 std::string_view toString(WatchKind kind);
 
-/// Whether a server refuses the watch. Every change below a recursive one looks for watches on each level down to it.
+/// Whether the watch must be rejected as too deep. Every change under a recursive watch searches each level for it.
 inline bool isTooDeep(WatchKind kind, std::string_view path) {
     constexpr std::size_t MaxDepth = 256;
     return kind == WatchKind::PersistentRecursive && pathDepth(path) > MaxDepth;
@@ -37,47 +37,48 @@ inline bool isTooDeep(WatchKind kind, std::string_view path) {
 /// Selects the watches for removeWatches and checkWatches.
 enum class WatcherType : std::int32_t { ChildWatches = 1, DataWatches = 2, AnyWatches = 3 };
 
-/// One event, and the connections whose watches it has fired.
+/// An event and the connections whose watches it triggered.
 struct TriggeredEvent {
     WatchEventType type;
     std::string path;
-    AclList acl;  ///< ACL that must grant a client READ for the event; a one-shot watch is used up in any case
-    std::vector<ConnectionId> connections;  ///< sorted, and never empty
+    /// A client needs READ permission to receive the event. A one-time watch is consumed regardless.
+    AclList acl;
+    std::vector<ConnectionId> connections;  ///< Sorted and never empty.
 };
 
-/// The connections whose watches a change may fire.
+/// Restricts the connections whose watches a change may trigger.
 struct ConnectionFilter {
-    ConnectionId only = {};                           ///< none: any connection
-    std::function<bool(ConnectionId)> excludes = {};  ///< empty: nobody is left out
+    ConnectionId only = {};                           ///< If set, only this connection.
+    std::function<bool(ConnectionId)> excludes = {};  ///< If empty, no connection is excluded.
 };
 
 class WatchTable {
 public:
-    /// Registers a watch; exists watches share the data table, persistent ones are in both. Frees twice as many bytes
-    /// of ended watches, so that those do not pile up behind clients that come and go.
+    /// Registers a watch. Exists watches go in the data table, and persistent watches go in both. Also frees twice as
+    /// many bytes of stale watches, so that they do not accumulate as clients come and go.
     void add(ConnectionId connection, WatchKind kind, const std::string& path);
-    /// Ends every watch of a closed connection, in constant time. The watches fire no more, but they are counted until
-    /// sweep() has freed them.
+    /// Marks all watches of a closed connection as stale, in constant time. They no longer fire, but are counted until
+    /// sweep() frees them.
     void remove(ConnectionId connection);
-    /// Frees ended watches of about `bytes` bytes, see bytes(). Returns the bytes that it has freed.
+    /// Frees about `bytes` bytes of stale watches, as measured by bytes(). Returns the amount freed.
     std::size_t sweep(std::size_t bytes);
     bool isSwept() const { return m_closed.empty(); }
-    /// Drops the connection's watches of this type on exactly that path; false when there was none.
+    /// Removes the connection's watches of this type on exactly `path`. Returns false if there were none.
     bool remove(ConnectionId connection, const std::string& path, WatcherType type);
-    /// Whether the connection has a watch of this type on exactly that path, as checkWatches asks.
+    /// Whether the connection has a watch of this type on exactly `path`. Used for checkWatches.
     bool contains(ConnectionId connection, const std::string& path, WatcherType type) const;
-    /// Returns the events of one change, in the order of zookeeper-protocol.md 2.6; a connection gets at most one for
-    /// each path. Removes the one-shot watches that fired.
+    /// Returns the events for one change, in the order given in zookeeper-protocol.md 2.6, and removes the one-time
+    /// watches that fired. A connection receives at most one event per path.
     std::vector<TriggeredEvent> fire(const Change& change, const ConnectionFilter& filter = {});
 
-    /// Number of paths that fire() has looked up and of watches that it has looked at so far.
+    /// Returns the total number of paths and watches that fire() has examined.
     std::size_t visits() const { return m_visits; }
 
-    /// Number of watches in both tables. A persistent watch is in both, so it counts twice.
+    /// Returns the number of watches in both tables. A persistent watch counts twice.
     std::size_t size() const { return m_size; }
-    /// Estimate of the memory that the watches of a connection on this path take, in bytes.
+    /// Estimates the memory used by one connection's watches on `path`, in bytes.
     static std::size_t bytesFor(std::string_view path) { return 384 + 3 * path.size(); }
-    /// The same for all watches, and for those of one connection.
+    /// These estimate the memory used by all watches, and by the watches of one connection.
     std::size_t bytes() const { return m_bytes; }
     std::size_t bytesOf(ConnectionId connection) const;
     struct Counts {
@@ -85,14 +86,14 @@ public:
         std::size_t paths = 0;
         std::size_t watches = 0;
     };
-    /// The numbers of the data table.
+    /// Returns statistics for the data table.
     Counts dataCounts() const;
-    /// Path and connection of each watch in the data table that has not ended, sorted by path, then by connection.
+    /// Returns the path and connection of each live data watch, sorted by path and then by connection.
     std::vector<std::pair<std::string, ConnectionId>> dataWatches() const;
 
 private:
-    /// Tells most paths apart without reading them. The ancestors of a deep znode begin with the same thousands of
-    /// bytes, and each is looked up for its recursive watches.
+    /// Compares lengths first, so that most paths need not be read. The ancestors of a deep znode can share a prefix of
+    /// thousands of bytes, and each is looked up for recursive watches.
     struct ShorterFirst {
         using is_transparent = void;
         bool operator()(std::string_view a, std::string_view b) const {
@@ -100,7 +101,7 @@ private:
         }
     };
     enum class Mode : std::uint8_t { Once, Persistent, Recursive };
-    /// Recursive watches sort behind the others, so that a change visits only the group that it can fire.
+    /// Recursive watches sort last, so that a change visits only the group that it can trigger.
     struct Watch {
         ConnectionId connection;
         Mode mode;
@@ -109,14 +110,14 @@ private:
                    std::pair(other.mode == Mode::Recursive, other.connection);
         }
     };
-    using Watches = std::set<Watch>;  ///< those on one path. Invariant: at most one of each connection
+    using Watches = std::set<Watch>;  ///< The watches on one path, at most one per connection.
     using Table = std::map<std::string, Watches, ShorterFirst>;
     /// The watches of one connection.
     struct Watcher {
-        std::set<std::string, ShorterFirst> paths;  ///< Invariant: one of the tables has a watch on each
+        std::set<std::string, ShorterFirst> paths;  ///< Each path has a watch in at least one table.
         std::size_t dataWatches = 0;
-        std::size_t recursive = 0;  ///< share in m_recursive
-        std::size_t bytes = 0;      ///< Invariant: the sum of bytesFor() of `paths`
+        std::size_t recursive = 0;  ///< This connection's contribution to m_recursive.
+        std::size_t bytes = 0;      ///< The sum of bytesFor() over `paths`.
     };
 
     void put(Table& table, ConnectionId connection, Mode mode, const std::string& path);
@@ -132,17 +133,18 @@ private:
 
     Table m_dataTable;
     Table m_childTable;
-    std::map<ConnectionId, Watcher> m_watchers;  ///< Invariant: each has a path
-    std::set<ConnectionId> m_closed;             ///< watchers that wait for sweep()
+    std::map<ConnectionId, Watcher> m_watchers;  ///< Every watcher has at least one path.
+    std::set<ConnectionId> m_closed;             ///< Closed connections awaiting sweep().
     std::size_t m_size = 0;
     std::size_t m_recursive = 0;        ///< number of recursive watches, counted as in size()
-    std::size_t m_recursiveLevels = 0;  ///< Invariant: no path with a recursive watch has more levels
+    std::size_t m_recursiveLevels = 0;  ///< An upper bound on the depth of recursive watches.
     std::size_t m_bytes = 0;
     std::size_t m_visits = 0;
 };
 
-/// Event that a client missed while it was away, for one watch of its setWatches request; `relativeZxid` is the last
-/// zxid that the client saw. nullopt when the watch must be registered instead, as persistent ones always are.
+/// Returns the event that a disconnected client missed for one watch in its setWatches request. `relativeZxid` is the
+/// last zxid that the client saw. Returns nullopt if the watch should be registered instead, which is always the case
+/// for persistent watches.
 std::optional<WatchEventType> missedEvent(const Tree& tree, WatchKind kind, std::string_view path, Zxid relativeZxid);
 
 }  // namespace qs::tree
