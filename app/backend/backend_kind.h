@@ -1,4 +1,4 @@
-// The world of an ensemble: the Lab, which simulates it, or server processes on this machine.
+// Selects a backend and holds its options: the simulator or a local cluster.
 #pragma once
 
 #include <memory>
@@ -13,9 +13,9 @@ using BackendKind = std::variant<SimulatorBackendOptions, LocalBackendOptions>;
 
 std::unique_ptr<Backend> makeBackend(const BackendKind& kind);
 Capabilities capabilitiesOf(const BackendKind& kind);
-/// The members and time limits of an ensemble in this world. Checks and views need them to read its trace.
+/// Returns the membership and timeouts that checkers and views need to interpret the backend's trace.
 trace::EnsembleSettings settingOf(const BackendKind& kind);
-/// The address of this computer at which clients connect.
+/// Returns the listen address for clients.
 QHostAddress listenAddressOf(const BackendKind& kind);
 
 }  // namespace qs::app

@@ -1,4 +1,4 @@
-// Converts the command line to the options of a backend.
+// Converts command-line options to backend options.
 #pragma once
 
 #include <optional>
@@ -11,10 +11,9 @@ namespace qs::app {
 /// Returns the options of the simulator, without a scenario. `clientPort` is the client port of node 1.
 SimulatorBackendOptions simulatorOptions(const Options& options, quint16 clientPort);
 
-/// The server processes that the command line asks for; nullopt: it asks for the Lab (the simulation) instead. If the
-/// data folder holds servers already, their number, their client ports and their additional lines of zoo.cfg apply
-/// unless the command line gives others. `clientPort`: client port of server 1 in a new folder. Errors: the zoo.cfg
-/// files in the folder cannot be used.
+/// Returns the options of the local cluster, or nullopt if the command line selects the simulator. If the data
+/// directory already contains a cluster, its size, client ports and extra zoo.cfg lines are the defaults. `clientPort`
+/// is the client port of server 1 in a new directory. Returns an error if the existing zoo.cfg files are unusable.
 Result<std::optional<LocalBackendOptions>> localOptions(const Options& options, quint16 clientPort);
 
 }  // namespace qs::app

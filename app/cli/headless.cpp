@@ -12,12 +12,13 @@ namespace {
 
 constexpr int CannotWrite = 2;
 
-/// `report`: becomes how the scenario `play` has ended.
+/// Stores the result of the scenario `play` in `report`.
 int run(const BackendKind& kind, const QString& traceFile, bool asDaemon, const std::optional<scenario::Scenario>& play,
         std::optional<scenario::Report>& report) {
     std::unique_ptr<TraceFile> trace;
     if (!traceFile.isEmpty()) {
-        // A trace inside a new cluster directory would make that directory look like someone else's.
+        // Claim the directory first. A trace file inside a new cluster directory would make it look like a foreign
+        // directory.
         const auto* local = std::get_if<LocalBackendOptions>(&kind);
         if (const auto* managed = local ? std::get_if<ManagedServers>(&local->servers) : nullptr) {
             if (const auto error = ServerFiles::claimDirectory(managed->directory)) return failWith(error->message());

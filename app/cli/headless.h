@@ -1,5 +1,5 @@
-// An ensemble of any world without a window: commands on standard input, one line of answer each on standard output,
-// logs on standard error.
+// Runs any backend headless. Reads commands from standard input, writes one response line per command to standard
+// output, and logs to standard error.
 #pragma once
 
 #include <QString>
@@ -11,24 +11,28 @@
 
 namespace qs::app {
 
-/// Runs an ensemble until `quit` or `end`, end of input, SIGINT or SIGTERM. `traceFile`: the file for its trace; empty:
-/// none. `keep`: the end of input does not end the run, and windows may connect to the ensemble and end it
-/// (daemon_server.h); for server processes only. Returns the exit status: 0; 1 when the ensemble ended by itself,
-/// or a command to servers that another process keeps was refused; 2 when
-/// a port is busy, the data directory cannot be used, the trace file or a standard stream fails, or windows cannot
-/// connect (one line on standard error says which). Requires: a QCoreApplication whose event loop does not run;
-/// standard input and output belong to this run.
+/// Runs an ensemble until `quit`, `end`, end of input, SIGINT or SIGTERM. Writes the trace to `traceFile` unless it is
+/// empty. With `asDaemon` (local clusters only), the run continues after end of input, and GUIs can attach to the
+/// cluster and stop it (see DaemonServer).
+///
+/// Returns the exit status:
+/// - 0 on success.
+/// - 1 if the ensemble stopped unexpectedly, or if a command to a reattached cluster was rejected.
+/// - 2 if a port is in use, the data directory is unusable, the trace file or a standard stream fails, or the daemon
+///   socket cannot be opened. A line on standard error gives the cause.
+///
+/// Requires a QCoreApplication whose event loop is not running, and exclusive use of standard input and output.
 int runHeadless(const BackendKind& kind, const QString& traceFile, bool asDaemon);
 
-/// One future of a scenario (scenario::futures), and the world that plays it.
+/// One branch of a scenario and the backend that plays it.
 struct HeadlessScenario {
     BackendKind kind;
-    scenario::Scenario scenario;  ///< a Lab has it in its options, too
+    scenario::Scenario scenario;  ///< the simulator's options also contain it
 };
-/// Plays the futures one after the other, and writes a report to `junit`. Returns
-/// the worst exit status of `quorumscope-sim run`: 1 when a step failed, 3 when a check found a violation; or that of
-/// runHeadless(). If SIGINT or SIGTERM interrupts the scenario, returns 128 plus the signal number and writes no
-/// report. Requires: as runHeadless(); a trace is of one future alone.
+/// Plays the branches in order and writes a report to `junit`. Returns the worst exit status, using the codes of
+/// runHeadless() and `quorumscope-sim run` (1 for a failed step, 3 for an invariant violation). If SIGINT or SIGTERM
+/// interrupts the scenario, returns 128 plus the signal number and writes no report. The requirements of runHeadless()
+/// apply, and a trace can be written only for a single branch.
 int playHeadless(const std::vector<HeadlessScenario>& branches, const QString& traceFile, JunitFile& junit);
 
 }  // namespace qs::app

@@ -27,9 +27,9 @@ constexpr const char* Help =
     "NODES is [any] SET [not SET]. SET is a node ID, leader, follower, followers, observers, minority, majority, all, "
     "or a comma-separated list of these. LINK is SET->SET or SET<->SET";
 
-// Time in which the ensemble should have a leader, before commands are carried out without one.
+// How long to wait for a leader before executing commands without one.
 constexpr int StartTimeoutMs = 30'000;
-constexpr int ReattachTimeoutMs = 5'000;  ///< for servers that were running before
+constexpr int ReattachTimeoutMs = 5'000;  ///< for a cluster that was already running
 
 /// Writes to standard output. Returns 0 on success, or the errno value. EINTR means that SIGINT or SIGTERM arrived
 /// while standard output was full.
@@ -91,7 +91,7 @@ void HeadlessRun::connectInput() {
     });
 }
 
-// --- A scenario ----------------------------------------------------------------------------------------------------
+// --- Scenarios
 
 void HeadlessRun::playWith(const BackendKind& kind) {
     m_input.setEnabled(false);
@@ -125,7 +125,8 @@ void HeadlessRun::connectEnsemble() {
     connect(backend, &Backend::failed, this, [this](const Text& text) {
         if (m_finished) return;
         printDiagnostic(QStringLiteral("quorumscope: the ensemble stopped: ") + QString::fromStdString(text.english));
-        QTimer::singleShot(0, this, [this] { finish(1); });  // after the answer to the command that broke the ensemble
+        // After the response to the command that caused the failure.
+        QTimer::singleShot(0, this, [this] { finish(1); });
     });
 }
 
@@ -235,7 +236,8 @@ void HeadlessRun::respond(bool ok, const QString& text) {
     print(line.trimmed());
 }
 
-/// A run of commands ends when nobody reads its answers. A scenario plays on, for its exit code tells the result.
+/// A command session ends when its output can no longer be written. A scenario continues, because its exit code reports
+/// the result.
 void HeadlessRun::print(const QString& line) {
     const int error = writeAll(QByteArray::fromStdString(printableLines(line.toStdString()) + '\n'));
     if (error == 0) return;

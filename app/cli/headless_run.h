@@ -1,5 +1,5 @@
-// One run of an ensemble without a window. Lines of standard input become commands, and each gets one line of answer on
-// standard output, in order. The ensemble lives on its own thread.
+// A headless run. Each line of standard input is a command and gets one response line on standard output, in order. The
+// backend runs on its own thread.
 #pragma once
 
 #include <QByteArray>
@@ -21,16 +21,16 @@ namespace qs::app {
 class HeadlessRun : public QObject {
     Q_OBJECT
 public:
-    /// `trace` may be null. `keep`: see runHeadless(). `play`: a scenario that is played in place of commands, and has
-    /// no branches; a Lab has it in its options, too.
+    /// `trace` may be null. See runHeadless() for `asDaemon`. If `play` is set, that scenario is played instead of
+    /// reading commands. It must have no branches, and the simulator's options must also contain it.
     HeadlessRun(const BackendKind& kind, std::unique_ptr<TraceFile> trace, bool asDaemon,
                 const std::optional<scenario::Scenario>& play = std::nullopt);
     ~HeadlessRun() override;
 
     void start();
-    /// Stops the ensemble, and handles the signals that it has emitted, such as the last batches of the trace.
+    /// Stops the backend and processes its queued signals, such as the final trace batches.
     void stop();
-    /// How the scenario has ended; none: the run has ended before, or played none.
+    /// Returns the scenario's result, or nullopt if there was no scenario or it did not finish.
     const std::optional<scenario::Report>& report() const { return m_report; }
     /// Returns true if the trace could not be written. The result is final only after stop().
     bool traceFailed() const { return m_traceFailed; }
@@ -45,7 +45,8 @@ private:
     void playWith(const BackendKind& kind);
     void endPlay(const scenario::Report& report);
     void takeLine(const QByteArray& text);
-    /// Handles waiting lines until one has to wait for the ensemble. Nothing is answered before the ensemble serves.
+    /// Processes queued lines until one has to wait for the backend. Nothing is processed until the ensemble is
+    /// serving.
     void proceed();
     void handle(const QByteArray& text);
     CommandDispatcher::ResponseCallback answered();
@@ -60,24 +61,23 @@ private:
     std::unique_ptr<TraceFile> m_trace;
     BackendHandle m_backend;
     CommandDispatcher m_dispatcher;
-    std::unique_ptr<DaemonServer> m_daemonServer;  ///< accepts windows; null: windows cannot connect
+    std::unique_ptr<DaemonServer> m_daemonServer;  ///< null unless running as a daemon
     const std::optional<scenario::Scenario> m_scenario;
     std::optional<scenario::Report> m_report;
-    std::unique_ptr<LocalScenarioRunner>
-        m_localRunner;  ///< plays the scenario with server processes; null: a Lab plays it
+    std::unique_ptr<LocalScenarioRunner> m_localRunner;  ///< null if the simulator plays the scenario itself
     LineInput m_input;
     const QString m_host;       ///< address for clients, without the port
-    const QString m_warning;    ///< warning that other computers can connect; empty: they cannot
-    const bool m_attached;      ///< another process runs the ensemble, and this one only gives commands
-    const bool m_isLeaderless;  ///< the ensemble serves without a leader, from the start
+    const QString m_warning;    ///< set if other computers can connect
+    const bool m_attached;      ///< a daemon manages the cluster, and this process only sends commands
+    const bool m_isLeaderless;  ///< the ensemble serves immediately and has no leader
     QuitSignals m_quit;
-    /// Waiting lines; a null entry is the end of input.
+    /// Queued lines. A null entry marks the end of input.
     QQueue<QByteArray> m_lines;
-    QStringList m_addresses;       ///< addresses for clients, like "127.0.0.1:2181"
-    bool m_hadError = false;       ///< a command was answered with `error`
-    bool m_serving = false;        ///< the ensemble has served, and the line `serving` was printed
-    bool m_startTimedOut = false;  ///< commands are carried out, though no leader has served
-    bool m_busy = false;           ///< a command waits for its answer
+    QStringList m_addresses;       ///< client addresses such as "127.0.0.1:2181"
+    bool m_hadError = false;       ///< a command got an `error` response
+    bool m_serving = false;        ///< the `serving` line has been printed
+    bool m_startTimedOut = false;  ///< commands are executed even though no leader has served
+    bool m_busy = false;           ///< a command is waiting for its response
     bool m_finished = false;
     bool m_traceFailed = false;
     bool m_streamFailed = false;

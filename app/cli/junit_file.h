@@ -1,4 +1,4 @@
-// The file that --junit names. The report of an earlier run must never be mistaken for the result of this run.
+// The file given by --junit. A report from an earlier run must never be mistaken for the result of this run.
 //
 // No cleanup code runs after SIGKILL, so an earlier report is renamed to NAME.quorumscope-old before the run starts. It
 // keeps that name if the run does not finish. A file that is not a JUnit report is never renamed.
@@ -25,7 +25,7 @@ public:
 
 private:
     QString m_path;
-    std::optional<io::DirectoryEntry> m_renamed;  ///< The original place of the renamed report, if there is one.
+    std::optional<io::DirectoryEntry> m_renamed;  ///< The original location of the renamed report, if any.
 };
 
 }  // namespace qs::app

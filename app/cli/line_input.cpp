@@ -15,8 +15,8 @@ void LineInput::setEnabled(bool enabled) {
 }
 
 void LineInput::read() {
-    // The descriptor stays in blocking mode, because the process that started this one shares it. A single read does
-    // not block after the notifier has reported input.
+    // The descriptor stays in blocking mode, because it is shared with the parent process. A single read does not block
+    // once the notifier has reported input.
     char buffer[4096];
     const ssize_t count = ::read(static_cast<int>(m_notifier.socket()), buffer, sizeof buffer);
     if (count < 0 && (errno == EINTR || errno == EAGAIN)) return;

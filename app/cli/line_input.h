@@ -12,14 +12,14 @@ class LineInput : public QObject {
 public:
     static constexpr qsizetype MaxLine = 64 << 10;
 
-    /// Reads `descriptor`, and does not close it.
+    /// Does not take ownership of `descriptor`.
     explicit LineInput(int descriptor, QObject* parent = nullptr);
 
-    /// Stops or resumes reading. While reading is stopped, input stays in the descriptor, and the writer may block.
+    /// Pauses or resumes reading. While paused, input is left unread and the writer may block.
     void setEnabled(bool enabled);
 
 signals:
-    /// A line has arrived; `text` does not contain its line break. The last line of the input may have none.
+    /// A line was read. `text` excludes the line break, which is optional on the last line.
     void lineRead(const QByteArray& text);
     /// A line of more than MaxLine bytes was skipped.
     void lineTooLong();

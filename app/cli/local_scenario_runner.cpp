@@ -9,12 +9,12 @@ namespace qs::app {
 
 namespace {
 
-/// Time within which servers tell of what a command does to them at once, such as a crash.
+/// Time within which servers report a command's immediate effects, such as a crash.
 constexpr VirtualTime MaxEffectDelay = VirtualTime::ofMs(30);
 
 }  // namespace
 
-/// The servers as a scenario sees them.
+/// Exposes the cluster's state to the scenario.
 class LocalScenarioRunner::ClusterProbe final : public scenario::EnsembleProbe {
 public:
     explicit ClusterProbe(const LocalScenarioRunner& runner) : m_runner(runner) {}
@@ -91,7 +91,7 @@ LocalScenarioRunner::LocalScenarioRunner(scenario::Scenario scenario, const trac
 std::string LocalScenarioRunner::validate(const scenario::Scenario& scenario) {
     using namespace scenario;
     if (scenario.config.protocol != Protocol::Zab) return scenario.file + ": a local cluster supports only ZAB";
-    command::Bindings names;  // the nodes behind the names make no difference here
+    command::Bindings names;  // It does not matter here which nodes the names refer to.
     for (const Step& step : scenario.steps) {
         const std::string location = scenario.file + ":" + std::to_string(step.line) + ": ";
         if (const auto* leader = std::get_if<ExpectLeader>(&step.action)) names.emplace(leader->as, NodeId{1});
@@ -132,12 +132,12 @@ void LocalScenarioRunner::observe(const client::NamedResponse& response) {
     proceed();
 }
 
-/// Whether the steps may look: the trace has told of their last command, and of its effects.
+/// Returns true once the trace contains the last command and its effects, so that the next step can run.
 bool LocalScenarioRunner::isReady() const {
     return m_running && !m_awaitingResponse && !m_executed && m_now >= m_effectsUpTo;
 }
 
-/// Shows the steps what has happened, one record after the other.
+/// Feeds the records to the steps one at a time.
 void LocalScenarioRunner::proceed() {
     while (!m_finished) {
         if (isReady()) {
@@ -159,7 +159,7 @@ void LocalScenarioRunner::proceed() {
     }
 }
 
-/// Notices when the trace tells of the command that was given. What it told before was before the command.
+/// Detects the pending command in the trace. Earlier records describe the state before the command.
 void LocalScenarioRunner::checkCommandIssued(const trace::Record& record) {
     const auto* issued = trace::as<trace::CommandIssued>(record);
     if (!issued || !m_executed || m_tables.text(issued->text) != *m_executed) return;
@@ -168,14 +168,14 @@ void LocalScenarioRunner::checkCommandIssued(const trace::Record& record) {
     m_evaluator.observe(std::exchange(m_unseen, {}), m_tables);
 }
 
-/// The `on` step that the next record can complete.
+/// Returns the `on` step that the next record could complete.
 const scenario::On* LocalScenarioRunner::nextOn() const {
     for (std::size_t i = m_next; i < m_scenario.steps.size(); ++i)
         if (const auto* on = std::get_if<scenario::On>(&m_scenario.steps[i].action)) return on;
     return nullptr;
 }
 
-/// Takes steps until one has to wait.
+/// Runs steps until one has to wait.
 void LocalScenarioRunner::runSteps() {
     while (!m_finished && m_next < m_scenario.steps.size()) {
         if (!std::exchange(m_started, true)) {

@@ -1,5 +1,5 @@
-// Plays a scenario with server processes, in real time. What has happened is read from their trace, so that a step
-// follows an event as soon as this process hears of it, and not at the same instant as in a Lab.
+// Plays a scenario against a local cluster in real time. Events are read from the cluster's trace, so a step runs as
+// soon as its event has been reported, rather than at the same instant as in the simulator.
 #pragma once
 
 #include <deque>
@@ -17,18 +17,18 @@ namespace qs::app {
 class LocalScenarioRunner {
 public:
     using FinishedCallback = std::function<void(const scenario::Report&)>;
-    /// `ended` is called once, when the last step is done or one has failed. Requires: validate(scenario) is empty,
-    /// and `desk` outlives this object.
+    /// `onFinished` is called once, when the last step completes or a step fails. validate() must accept the scenario,
+    /// and `dispatcher` must outlive this object.
     LocalScenarioRunner(scenario::Scenario scenario, const trace::EnsembleSettings& setting,
                         CommandDispatcher& dispatcher, FinishedCallback onFinished);
 
-    /// Why server processes cannot play the scenario, as "FILE:LINE: reason"; empty: they can.
+    /// Returns "FILE:LINE: reason" if a local cluster cannot play the scenario, or an empty string if it can.
     static std::string validate(const scenario::Scenario& scenario);
-    /// Begins with the first step. To be called once, when a leader serves.
+    /// Starts the first step. Call this once, when a leader is serving.
     void startSteps();
-    /// To be called for every batch of the run.
+    /// Call this for every batch of the run.
     void observe(const trace::Batch& batch);
-    /// An answer to a client of this program.
+    /// Call this for every response to a built-in client.
     void observe(const client::NamedResponse& response);
 
 private:
@@ -57,18 +57,18 @@ private:
     ClientIndex m_clients{m_tables, ClientIndex::History::Discard};
     RequestTracker m_requests{m_clients, m_tables};
     std::vector<trace::CheckerStatus> m_checks;
-    std::deque<trace::Record> m_queued;   ///< records that are not in m_state yet
-    std::vector<trace::Record> m_unseen;  ///< records that are there, and that no step has seen yet
-    VirtualTime m_receivedUpTo;           ///< time up to which the trace is known
-    VirtualTime m_now;                    ///< time up to which the steps have seen it
+    std::deque<trace::Record> m_queued;   ///< records that have not been applied to m_state
+    std::vector<trace::Record> m_unseen;  ///< applied records that no step has examined yet
+    VirtualTime m_receivedUpTo;           ///< the trace is complete up to this time
+    VirtualTime m_now;                    ///< the steps have processed the trace up to this time
     std::size_t m_next = 0;
-    VirtualTime m_stepStart;  ///< time at which the current step was first tried
-    bool m_started = false;   ///< the current step was tried at least once
-    int m_timesDone = 0;      ///< number of times that the command of the current step was carried out
+    VirtualTime m_stepStart;  ///< when the current step was first attempted
+    bool m_started = false;   ///< the current step has been attempted at least once
+    int m_timesDone = 0;      ///< how often the current step's command has been executed
     trace::CommandSource m_source = trace::CommandSource::Scenario;
     bool m_awaitingResponse = false;
-    std::optional<std::string> m_executed;  ///< command that was given, and of which the trace has not told yet
-    VirtualTime m_effectsUpTo;              ///< time by which servers have told of the effects of the last command
+    std::optional<std::string> m_executed;  ///< a command that was sent but has not appeared in the trace yet
+    VirtualTime m_effectsUpTo;              ///< time by which the servers will have reported the last command's effects
     bool m_running = false;
     bool m_finished = false;
 };

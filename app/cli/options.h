@@ -1,4 +1,4 @@
-// Parses the command line of quorumscope with CLI11. Parsing opens no window and changes no file.
+// Parses quorumscope's command line with CLI11. Parsing has no side effects.
 #pragma once
 
 #include <QHostAddress>
@@ -16,30 +16,31 @@ namespace qs::app {
 
 struct Options {
     bool headless = false;
-    Protocol protocol = Protocol::Zab;  ///< Zab, or in a Lab also Eventual
+    Protocol protocol = Protocol::Zab;  ///< Eventual requires the simulator
     int replicas = 3;                   ///< number of voters, 1..9
     int observers = 0;                  ///< number of observers, 0..9
-    QString dataDir;                  ///< data folder of server processes; if it and `configs` are empty, the Lab runs
-    QString configs;                  ///< folder with zoo.cfg files whose servers are started as they are; empty: none
-    QStringList extraConfig;          ///< additional lines of zoo.cfg for the servers in dataDir
-    bool productionTimeouts = false;  ///< those servers get the lines of productionTimeouts(), too
-    bool detach = false;              ///< servers continue after the window closes or, headless, after the end of input
-    std::optional<quint16> clientPort;  ///< client port of replica 1; none: the port in the settings, 2181 if headless
-    QHostAddress listen{QHostAddress::LocalHost};  ///< address of this computer at which clients connect
+    QString dataDir;          ///< data directory of a local cluster; the simulator runs if this and `configs` are empty
+    QString configs;          ///< optional directory of zoo.cfg files, which are used unchanged
+    QStringList extraConfig;  ///< extra zoo.cfg lines for the servers in dataDir
+    bool productionTimeouts = false;  ///< also apply the production timeouts to those servers
+    bool detach = false;              ///< keep the servers running after the GUI closes or headless input ends
+    /// Client port of replica 1; defaults to the saved setting, or 2181 if headless.
+    std::optional<quint16> clientPort;
+    QHostAddress listen{QHostAddress::LocalHost};  ///< listen address for clients
     quint64 seed = 1;
-    std::optional<double> speed;  ///< virtual seconds per wall second; none: automatic in the window, 1 if headless
-    QString scenario;             ///< scenario file; empty: none is played
+    std::optional<double> speed;  ///< virtual seconds per real second; defaults to automatic, or 1 if headless
+    QString scenario;             ///< optional scenario file
     bool paused = false;          ///< the run starts paused, at virtual time 0
-    QString connect;              ///< address of an ensemble to look into, in place of one of our own; empty: none
-    QString worksheet;            ///< PDF file to write from a lesson; empty: none
-    QString screenshot;           ///< PNG file to write; empty: no screenshot
-    QString traceFile;            ///< file for the trace of a headless run; empty: none
-    QString junit;                ///< file for the report of a scenario that is played without a window; empty: none
-    QString comparison;           ///< comparison file that is played without a window; empty: none
-    QString report;               ///< file for the report of the comparison, HTML or PDF
+    QString connect;              ///< optional address of an external ensemble to connect to
+    QString worksheet;            ///< optional PDF file to generate from a lesson
+    QString screenshot;           ///< optional PNG file to write
+    QString traceFile;            ///< optional trace file of a headless run
+    QString junit;                ///< optional JUnit report of a headless scenario
+    QString comparison;           ///< optional comparison file to run headless
+    QString report;               ///< the comparison's report, in HTML or PDF
     VirtualTime at;               ///< virtual time of the screenshot
-    QString theme;                ///< "light" or "dark"; empty: the saved one (not in a screenshot), else the system's
-    QString language;             ///< "en" or "zh_CN"; empty: as for `theme`
+    QString theme;     ///< "light" or "dark"; defaults to the saved setting (except in screenshots), then the system's
+    QString language;  ///< "en" or "zh_CN"; defaults like `theme`
     QSize size{1440, 900};        ///< window size of the screenshot, in pixels
     bool ensembleChosen = false;  ///< --replicas, --observers, --seed or --protocol was given
 };
@@ -57,7 +58,8 @@ using ParsedArguments = std::variant<Options, HelpRequested, VersionRequested, B
 /// `arguments` starts with the program name, as argv does.
 ParsedArguments parseArguments(const QStringList& arguments);
 
-/// Parses a duration in s or ms with at most three decimals, like "2.5s" or "2500ms"; nullopt for any other text.
+/// Parses a duration in s or ms with up to three decimals, such as "2.5s" or "2500ms". Returns nullopt if it is
+/// invalid.
 std::optional<VirtualTime> parseDuration(const QString& text);
 
 }  // namespace qs::app

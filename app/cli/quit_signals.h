@@ -1,4 +1,4 @@
-// Turns SIGINT and SIGTERM into a Qt signal. The signal handler writes to a pipe, because it may do little else.
+// Converts SIGINT and SIGTERM into a Qt signal. The handler only writes to a pipe, which is async-signal-safe.
 #pragma once
 
 #include <QObject>
@@ -6,8 +6,7 @@
 
 namespace qs::app {
 
-/// While a QuitSignals exists, SIGINT and SIGTERM do not end the process. Requires: there is no more than one at a
-/// time.
+/// While an instance exists, SIGINT and SIGTERM do not terminate the process. Only one instance may exist at a time.
 class QuitSignals : public QObject {
     Q_OBJECT
 public:

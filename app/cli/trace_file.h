@@ -1,4 +1,4 @@
-// Writes the trace of a run to a file, batch after batch. Format: engine/trace/stream/stream_writer.h.
+// Writes a run's trace to a file, one batch at a time. See engine/trace/stream/stream_writer.h for the format.
 #pragma once
 
 #include <QString>
@@ -13,20 +13,20 @@ namespace qs::app {
 
 class TraceFile {
 public:
-    /// Prepares to write the file `name`; errorString() reports a failure. An existing file stays intact until the
+    /// Prepares to write the file `name`. Check errorString() for failure. An existing file stays intact until the
     /// first batch has been written.
     TraceFile(const QString& name, const trace::EnsembleSettings& setting);
 
-    /// Appends the batch. False: the file could not be written; errorString() says why.
+    /// Appends the batch. Returns false on a write error; see errorString().
     bool write(const trace::Batch& batch);
-    /// The reason for which the file cannot be written, in one line; empty: no error so far.
+    /// Returns a one-line error message, or an empty string if no error has occurred.
     const QString& errorString() const { return m_errorString; }
 
 private:
     void fail(const Error& error);
 
     std::optional<io::OutputFile> m_file;
-    std::string m_bytes;  ///< encoded bytes that are not written yet
+    std::string m_bytes;  ///< encoded but not yet written
     trace::StreamWriter m_writer;
     QString m_errorString;
 };

@@ -1,4 +1,4 @@
-// The folder of the scenarios that come with the program.
+// Locates the built-in scenarios.
 #pragma once
 
 #include <QHash>
@@ -6,12 +6,12 @@
 
 namespace qs::app {
 
-/// The folder of the installed scenarios or, for a program that is not installed, of those in its source tree. Empty:
-/// there is none.
+/// Returns the directory of the installed scenarios, or the one in the source tree if Quorumscope is not installed.
+/// Returns an empty string if neither exists.
 QString builtInScenarioDirectory();
 
-/// Further words by which a search finds each of these scenarios, by the path of its file. They come from search.txt in
-/// the same folder.
+/// Returns extra search keywords for each built-in scenario, keyed by file path. They are read from search.txt in the
+/// same directory.
 QHash<QString, QString> searchKeywords();
 
 }  // namespace qs::app

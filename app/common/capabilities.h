@@ -1,4 +1,4 @@
-// What a backend can do. The UI asks for a capability and never tests for the type of a backend.
+// The features that a backend supports. The UI checks capabilities and never the backend's type.
 #pragma once
 
 namespace qs::app {

@@ -1,4 +1,4 @@
-// A game with a Paxos ensemble, in which the user is the network and delivers each message by hand.
+// A Paxos game in which the user plays the network and delivers each message manually.
 #pragma once
 
 #include <QMetaType>
@@ -16,27 +16,27 @@ struct Challenge {
     enum class Kind : std::uint8_t {
         None,
         BreakIt,  ///< the user tries to get two values chosen
-        StallIt,  ///< the user tries to keep any value from being chosen
+        StallIt,  ///< the user tries to prevent any value from being chosen
     };
-    /// Reason for which a second value could not be chosen any more.
+    /// Why it became impossible for a second value to be chosen.
     struct Defeat {
-        std::string value;  ///< the only value that could still win; empty: the try was not lost
+        std::string value;  ///< the only value that could still be chosen; empty if the attempt was not lost
         NodeSet holders;    ///< acceptors that had accepted it
-        NodeId adopter;     ///< proposer that had to propose it in place of its own; none: there was none
-        NodeId reporter;    ///< the acceptor that told `told` of it
+        NodeId adopter;     ///< the proposer that had to adopt this value, if any
+        NodeId reporter;    ///< the acceptor that reported the value to `adopter`
         bool operator==(const Defeat&) const = default;
     };
 
     Kind kind = Kind::None;
-    ProtocolVariant variant = ProtocolVariant::None;  ///< the rules by which the ensemble plays
-    std::uint8_t acceptors = 3;                       ///< number of acceptors, if the rules need no other: 3 or 5
-    int attempt = 1;                                  ///< number of this try: 1, 2 ...
-    Defeat previousDefeat = {};                       ///< end of the try before this one
-    bool showsSolution = false;                       ///< the program plays the shortest way, and the user watches
-    /// The try that ended for this one, with all its moves; null: there was none, or it had no move.
+    ProtocolVariant variant = ProtocolVariant::None;  ///< the protocol rules in effect
+    std::uint8_t acceptors = 3;                       ///< 3 or 5, unless the variant needs a different number
+    int attempt = 1;                                  ///< starts at 1
+    Defeat previousDefeat = {};                       ///< how the previous attempt ended
+    bool showsSolution = false;  ///< Quorumscope plays the shortest solution while the user watches
+    /// The previous attempt with all its moves, or null if there was none or it had no moves.
     std::shared_ptr<const ReplayedTry> replaced = {};
 
-    /// Number of acceptors under other rules. Only an even number has a half.
+    /// Returns the number of acceptors for a variant. The Half variant needs an even number.
     int acceptorsUnder(ProtocolVariant rules) const {
         return acceptors + (rules == ProtocolVariant::HalfQuorum ? 1 : 0);
     }

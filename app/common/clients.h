@@ -1,4 +1,4 @@
-// Plain values about the outside of an ensemble: the ports at which it listens, and the clients that have connected.
+// Value types for an ensemble's client ports and its external clients.
 #pragma once
 
 #include <QList>
@@ -8,26 +8,25 @@
 
 namespace qs::app {
 
-/// The port at which a replica accepts outside clients.
+/// The port on which a replica accepts external clients.
 struct Endpoint {
     NodeId node;
-    quint16 port = 0;  ///< number of the port; 0: the replica does not listen
+    quint16 port = 0;  ///< 0 if the replica is not listening
     bool operator==(const Endpoint&) const = default;
 };
 
-/// The endpoints, in which a replica that does not listen at present has the port that it had `before`: a program needs
-/// all replicas to find the ensemble after a crash.
+/// Fills in the port from `before` for each replica that is not currently listening. A client needs all addresses to
+/// find the ensemble after a crash.
 QList<Endpoint> withEarlierPorts(QList<Endpoint> endpoints, const QList<Endpoint>& before);
 
-/// Connect string like "127.0.0.1:2181,127.0.0.1:2182", in the order of the nodes. Those that do not listen are left
-/// out. `host`: address of all ports.
+/// Returns a connect string such as "127.0.0.1:2181,127.0.0.1:2182", in node order. Omits nodes that are not listening.
 QString connectString(QList<Endpoint> endpoints, const QString& host = QStringLiteral("127.0.0.1"));
 
-/// One connected outside client.
+/// A connected external client.
 struct ExternalClient {
     ConnectionId connection;
     NodeId node;
-    QString address;  ///< address and port of the client, like "127.0.0.1:51034"
+    QString address;  ///< for example "127.0.0.1:51034"
     bool operator==(const ExternalClient&) const = default;
 };
 

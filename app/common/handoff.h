@@ -1,9 +1,8 @@
-// Shows the thread sanitizer the order between a worker thread and its consumer. Qt delivers a queued signal
-// after its emission, and returns from QThread::wait() after the end of the thread, but it ensures both by locks of its
-// own. If Qt was built without the sanitizer, the sanitizer does not see these locks, and would report every batch as a
-// race. Therefore the sending thread calls releaseFence() before Qt queues a signal, and the receiving thread calls
-// acquireFence() before it handles the signal. The races that remain in the report are Qt's own accesses to the queued
-// call; tests/tsan.supp suppresses them.
+// Makes the synchronization between the backend thread and the consumer thread visible to ThreadSanitizer. Qt orders
+// queued signals and QThread::wait() with its own internal locks. If Qt was built without the sanitizer, those locks
+// are invisible and every batch would be reported as a data race. To prevent this, the sender calls releaseFence()
+// before Qt queues a signal, and the receiver calls acquireFence() before it handles the signal. The remaining reports
+// are Qt's own accesses to the queued call, which tests/tsan.supp suppresses.
 #pragma once
 
 #include <atomic>
@@ -12,12 +11,12 @@ namespace qs::app::handoff {
 
 inline std::atomic<unsigned> syncCounter = 0;
 
-/// Makes all earlier writes of this thread visible to every thread that calls acquireFence() later.
+/// Makes all earlier writes of this thread visible to any thread that later calls acquireFence().
 inline void releaseFence() {
     syncCounter.fetch_add(1, std::memory_order_acq_rel);
 }
 
-/// Makes visible to this thread what other threads wrote before their calls of releaseFence().
+/// Makes the writes that other threads made before calling releaseFence() visible to this thread.
 inline void acquireFence() {
     syncCounter.load(std::memory_order_acquire);
 }

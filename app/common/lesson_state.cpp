@@ -23,7 +23,7 @@ void LessonState::choose(int choice) {
     if (m_position.stage == Stage::Question && !page()->task.text.empty()) requestContinue();
 }
 
-/// A second click must not leave the place that comes next.
+/// Ignores a second click, which would otherwise skip the next stage.
 void LessonState::requestContinue() {
     if (!std::exchange(m_continuePending, true)) emit continueRequested();
 }

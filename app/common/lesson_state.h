@@ -1,5 +1,5 @@
-// The lesson that a run plays: its pages, its place, and the pupil's guess. The session writes the place and views read
-// it; views write the guess and ask to go on. Nothing is lost for a view that is made late.
+// The state of the current lesson: its pages, the position and the student's guess. The session sets the position.
+// Views read it, set the guess and request the next stage. A view that is created late still sees the complete state.
 #pragma once
 
 #include <QObject>
@@ -24,15 +24,15 @@ public:
 
     const Lesson& lesson() const { return m_lesson; }
     const LessonPosition& position() const { return m_position; }
-    /// The page at the place; null before the first one.
+    /// Returns the current page, or null before the first page.
     const LessonPage* page() const;
-    /// Index of the choice that the pupil made on this page; -1: none yet.
+    /// Returns the index of the student's choice on this page, or -1 if there is none yet.
     int guess() const { return m_guess; }
 
     void setPosition(const LessonPosition& position);
-    /// Does nothing once the answer can be seen. A guess lets a lesson with a task go on to this task.
+    /// Does nothing once the answer has been revealed. If the page has a task, choosing advances to the task.
     void choose(int choice);
-    /// Whether next() may be called: a guess is made where one is asked for, and the task is done.
+    /// Returns true if next() may be called: any required guess has been made and the task is done.
     bool canContinue() const;
     void next();
 
@@ -47,7 +47,7 @@ private:
     const Lesson m_lesson;
     LessonPosition m_position;
     int m_guess = -1;
-    bool m_continuePending = false;  ///< continueRequested() was emitted, and the place is still the same
+    bool m_continuePending = false;  ///< continueRequested() was emitted, but the position has not changed yet
 };
 
 }  // namespace qs::app

@@ -6,10 +6,10 @@
 
 namespace qs::app {
 
-/// Ends a piece of a long line inside LongLineEdit. The code point is unassigned, and fonts draw nothing for it.
+/// Marks the end of a segment of a long line in LongLineEdit. The code point is unassigned and has no glyph.
 inline constexpr QChar LinePieceMark{0xfff8};
 
-/// The length at which a name or path is shortened in a title, button or menu.
+/// Names and paths longer than this are elided in titles, buttons and menus.
 inline constexpr qsizetype MaxNameLength = 60;
 
 /// Returns `text` with at most `maxLength` UTF-16 code units. An ellipsis replaces the middle of a longer text.
@@ -18,8 +18,8 @@ QString abbreviated(const QString& text, qsizetype maxLength = MaxNameLength);
 /// Returns `name` for use in a menu item, button or tab: abbreviated, on one line, and with each ampersand escaped.
 QString buttonText(const QString& name);
 
-/// Returns `text` for display with word wrap. Shortens it to `maxLength` code units, where a line break counts as a
-/// whole line, and inserts zero-width spaces into long words so that they can wrap. Applying it twice changes nothing.
+/// Returns `text` prepared for word wrapping. Shortens it to `maxLength` code units, counting each line break as a full
+/// line, and inserts zero-width spaces into long words. The function is idempotent.
 QString wrappable(const QString& text, qsizetype maxLength);
 
 }  // namespace qs::app

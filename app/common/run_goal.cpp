@@ -8,7 +8,7 @@ bool RunGoal::metBy(const trace::Record& record) const {
         case Kind::Event:
             return nodeMatches && record.event.index() == event;
         case Kind::RoleChange: {
-            // Every role begins with one of these phases, and does not return to it.
+            // Every role starts in one of these phases and never returns to it.
             const auto* changed = trace::as<trace::RoleChanged>(record);
             return nodeMatches && changed &&
                    (changed->phase == trace::Phase::Election || changed->phase == trace::Phase::Discovery);

@@ -1,5 +1,5 @@
-// The goal at which a run pauses by itself, such as an event, a finding or a moment of virtual time. It is a value, so
-// that threads can pass it on.
+// A condition at which a run pauses automatically, such as an event, a violation or a point in virtual time. It is a
+// value type, so it can be passed between threads.
 #pragma once
 
 #include <QMetaType>
@@ -10,26 +10,27 @@ namespace qs::app {
 
 struct RunGoal {
     enum class Kind {
-        Time,         ///< virtual time has come to `moment`
-        Event,        ///< a record has the kind `event`
-        RoleChange,   ///< a replica changed its role, not only the phase within its role
+        Time,         ///< virtual time has reached `time`
+        Event,        ///< a record of type `event` occurred
+        RoleChange,   ///< a replica changed its role (phase changes do not count)
         Committed,    ///< a leader committed `zxid`
-        Violation,    ///< a check found a violation
-        ScenarioEnd,  ///< the scenario has ended: no step is left, or one has failed
+        Violation,    ///< an invariant was violated
+        ScenarioEnd,  ///< the scenario has completed or a step has failed
     };
     Kind kind = Kind::Time;
     VirtualTime time = {};
-    std::size_t event = 0;  ///< Event: index of the event in the variant trace::Event
-    NodeId node = {};       ///< Event, RoleChange: the replica concerned; none: any
+    std::size_t event = 0;  ///< for Event, the index in the trace::Event variant
+    NodeId node = {};       ///< for Event and RoleChange, the replica to match, or null for any
     Zxid zxid = {};
-    bool fullSpeed = true;  ///< the run goes as fast as the machine can, not at the speed that is set
+    bool fullSpeed = true;  ///< run as fast as possible, ignoring the speed setting
 
-    /// True: the record meets the goal. Always false for Moment, Finding and ScenarioEnd, which no single record meets.
+    /// Returns true if the record meets the goal. Always false for Time, Violation and ScenarioEnd, which do not depend
+    /// on a single record.
     bool metBy(const trace::Record& record) const;
     bool operator==(const RunGoal&) const = default;
 };
 
-/// The goal of the next event of type E at `node`, or at any replica if `node` is none.
+/// Returns a goal for the next event of type E at `node`, or at any replica if `node` is null.
 template <class E>
 RunGoal next(NodeId node = {}) {
     RunGoal goal;

@@ -15,7 +15,7 @@ std::filesystem::path nativePath(const QString& file);
 
 /// Saves `bytes` as `file`. Returns an error message that names the file, or an empty string on success.
 [[nodiscard]] QString saveFile(const QString& file, QByteArrayView bytes);
-/// Saves what `write` writes to the device, such as an image or a PDF document.
+/// Saves the output of `write`, such as an image or a PDF document.
 [[nodiscard]] QString saveFile(const QString& file, const std::function<void(QIODevice&)>& write);
 
 }  // namespace qs::app

@@ -1,5 +1,5 @@
-// The calm pace in numbers, for the ensemble that runs at it and for the window that plays the past at it. All times
-// are wall time in microseconds.
+// Slow-motion timing, shared by the simulator and by history playback in the GUI. All durations are in microseconds of
+// real time.
 #pragma once
 
 #include <QtGlobal>
@@ -8,21 +8,21 @@
 
 namespace qs::app::slow_motion {
 
-/// Time for which a message of a write, or one of an election, is on its way on the screen.
+/// How long a write message or an election message is in flight on screen.
 inline constexpr double WriteUs = 800'000;
 inline constexpr double ElectionUs = 1'200'000;
-/// Time for which the run stands at a commit. In an ensemble of equal nodes the other acks follow at once, and nobody
-/// would see that a quorum is enough.
+/// How long the run pauses at a commit. Otherwise the remaining ACKs would arrive immediately, hiding the fact that a
+/// quorum is enough.
 inline constexpr qint64 CommitUs = 1'000'000;
-/// Time for which the run stands where a proposer of Paxos takes over a value. The sentence about it is the point of
-/// the protocol, and the messages that follow at once would push it away.
+/// How long the run pauses when a Paxos proposer adopts a previously accepted value. This is the key step of the
+/// protocol, and the next messages would immediately replace its caption.
 inline constexpr qint64 ValueAdoptedUs = 5'000'000;
 
-/// Whether the record is about heartbeats or timers, of which no view shows anything in a hurry.
+/// Returns true for heartbeat and timer records, which no view needs to show promptly.
 bool isRoutine(const trace::Record& record);
-/// Whether a leader commits a write before all of its `voters` have acknowledged it.
+/// Returns true if the record commits a write before all `voters` have acknowledged it.
 bool isEarlyCommit(const trace::Record& record, int voters);
-/// Whether a proposer of Paxos proposes a value because a promise told it of that.
+/// Returns true if a Paxos proposer proposes a value that was reported in a promise.
 bool isValueAdopted(const trace::Record& record);
 
 }  // namespace qs::app::slow_motion

@@ -1,19 +1,19 @@
-// The speed of virtual time in the Lab, as a value that window and ensemble pass each other.
+// The simulator's speed settings, as a value type that the GUI passes to the backend.
 #pragma once
 
 #include <QMetaType>
 
 namespace qs::app {
 
-/// The speed of virtual time in the Lab. Server processes run in real time and ignore it.
+/// Local clusters run in real time and ignore these settings.
 struct Speed {
     bool paused = false;
-    bool automatic = true;  ///< calm: each message is long enough on its way to be seen; real time between messages
-    double factor = 1.0;    ///< virtual time per wall time when not automatic; > 0
-    /// Each message waits for the user to deliver it. Requires: paused. Virtual time stands, so no timer runs out; but
-    /// disks, connections and clients finish at once what they are at.
+    bool automatic = true;  ///< slow motion while messages are in flight, and real time otherwise
+    double factor = 1.0;    ///< virtual time per unit of real time unless automatic; must be positive
+    /// Each message waits for the user to deliver it. Requires `paused`. No timer expires, because virtual time is
+    /// stopped, but disks, connections and clients complete their work immediately.
     bool manualDelivery = false;
-    bool pausesAtCaptions = false;  ///< the window pauses the run whenever it has a new sentence to say
+    bool pausesAtCaptions = false;  ///< the GUI pauses the run at each new caption
     bool operator==(const Speed&) const = default;
 };
 

@@ -1,5 +1,5 @@
-// The colors of the light and the dark theme, for surfaces, roles, message kinds and invariants. The hues follow the
-// palette of Okabe and Ito. Some still look alike to color-blind users, so most views also differ in shape or text.
+// The light and dark theme colors for surfaces, roles, message kinds and invariants. The hues follow the Okabe-Ito
+// palette. Some still look alike to color-blind users, so most views also use shape or text.
 #pragma once
 
 #include <QColor>
@@ -13,15 +13,15 @@ struct Theme {
     QColor background;  ///< background of the window
     QColor surface;     ///< background of the canvas and of lists
     QColor raised;      ///< background of cards and nodes on a surface
-    QColor border;      ///< frames of areas
-    QColor edge;        ///< frames of buttons and fields
+    QColor border;      ///< panel borders
+    QColor edge;        ///< button and field borders
     QColor grid;        ///< faint lines on a surface
     QColor link;        ///< lines between nodes
     QColor text;
     QColor muted;   ///< secondary text
-    QColor accent;  ///< what can be pressed or is chosen, and the focus
+    QColor accent;  ///< interactive and selected items, and the focus indicator
     QColor onAccent;
-    QColor soft;  ///< background of what is chosen
+    QColor soft;  ///< selection background
 
     QColor leading;
     QColor following;
@@ -34,22 +34,22 @@ struct Theme {
     QColor ack;
     QColor commit;
     QColor vote;
-    QColor sync;     ///< discovery and synchronisation packets
-    QColor request;  ///< forwarded requests and answers
+    QColor sync;     ///< discovery and synchronization packets
+    QColor request;  ///< forwarded requests and responses
     QColor heartbeat;
 
-    QColor good;  ///< lamp of a property that holds
-    QColor bad;   ///< lamp of a violated property; active faults
-    QColor idle;  ///< lamp of a property that had nothing to judge yet
+    QColor good;  ///< an invariant that holds
+    QColor bad;   ///< a violated invariant or an active fault
+    QColor idle;  ///< an invariant that has not been exercised yet
 
-    /// Fills below text and frames of the colour of the same name.
+    /// Background fills for text and borders in the color of the same name.
     QColor leadingSoft;
     QColor followingSoft;
     QColor lookingSoft;
     QColor goodSoft;
     QColor badSoft;
     QColor clientSoft;
-    /// Grounds of the sides of a partition: one that can write, one that may soon, and one that cannot.
+    /// Backgrounds for the sides of a partition: has quorum, electing a leader, and no quorum.
     QColor goodSide;
     QColor lookingSide;
     QColor badSide;

@@ -1,4 +1,4 @@
-// The processor time and memory that server processes use, as plain values.
+// Value types for the CPU and memory usage of server processes.
 #pragma once
 
 #include <QtGlobal>
@@ -8,12 +8,12 @@
 namespace qs::app {
 
 struct ProcessUsage {
-    double cores = 0;  ///< processor seconds per second: 0.5 is half of a core
+    double cores = 0;  ///< CPU seconds per second; 0.5 is half a core
     qint64 bytes = 0;  ///< resident memory
     bool operator==(const ProcessUsage&) const = default;
 };
 
-/// The usage of the process of one replica.
+/// The resource usage of one replica's process.
 struct ReplicaUsage {
     NodeId node;
     ProcessUsage usage;

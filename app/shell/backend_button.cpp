@@ -55,7 +55,7 @@ BackendButton::BackendButton(const WindowInfo& info, const Run& run, RunFiles& f
     setMenu(menu);
 }
 
-/// The tooltip says what the ensemble is doing at this moment, and what runs it.
+/// Builds the tooltip on demand, so that it shows the ensemble's current status along with the backend.
 bool BackendButton::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QToolButton::event(event);
     const TraceIndex& index = m_run.index;

@@ -1,4 +1,5 @@
-// The button at the top right that says what runs, like "Lab: ZAB, 5 nodes". Its menu begins something else.
+// The button at the top right that shows what is running, such as "Simulator: ZAB, 5 nodes". Its menu starts a new
+// ensemble.
 #pragma once
 
 #include <QToolButton>
@@ -19,7 +20,7 @@ protected:
     bool event(QEvent* event) override;
 
 private:
-    /// The bug that is switched on in the Lab (base/protocol.h), as a sentence; empty: there is none.
+    /// Describes the bug that is enabled in the simulator (base/protocol.h), or returns an empty string.
     QString bugDescription() const;
 
     const WindowInfo& m_info;

@@ -1,4 +1,4 @@
-// The question which future of a scenario with branches is played. All of them begin alike.
+// Asks the user which branch of a scenario to play. All branches share the same beginning.
 #pragma once
 
 #include <functional>
@@ -9,8 +9,8 @@ class QWidget;
 
 namespace qs::app {
 
-/// Calls `play` with the future that the user chooses, which has no branches; never, if the user cancels. A scenario
-/// without branches is played at once. `window` becomes the parent of the dialog.
+/// Calls `play` with the selected branch as a standalone scenario, unless the user cancels. A scenario without branches
+/// is played immediately. `window` is the parent of the dialog.
 void chooseBranch(const scenario::Scenario& scenario, QWidget& window,
                   const std::function<void(const scenario::Scenario& branch)>& play);
 

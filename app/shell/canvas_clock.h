@@ -1,7 +1,7 @@
-// Computes the virtual time that the topology canvas shows between two batches of trace records: the time of the last
-// batch, carried on at the current speed, so that messages glide instead of jumping. In real time and faster it is not
-// carried on: a message may have left meanwhile, at which the pace slows down, and the canvas would show it too far on
-// its way, standing there until time has caught up. Wall time comes in as a parameter; the class reads no clock.
+// Extrapolates the virtual time shown in the topology view between trace batches, so that messages move smoothly. It
+// does not extrapolate at real-time speed or faster. There, a newly sent message can slow the simulation down, and the
+// view would draw that message too far along its path until time catches up. The caller passes in the wall time; this
+// class reads no clock.
 #pragma once
 
 #include <QtGlobal>
@@ -12,22 +12,22 @@ namespace qs::app {
 
 class CanvasClock {
 public:
-    /// Longest extrapolation beyond the last batch, in microseconds of wall time: later events are unknown.
+    /// The maximum extrapolation past the last batch, in wall-clock microseconds.
     static constexpr qint64 MaxAheadUs = 50'000;
 
-    /// `speed`: virtual seconds per wall second; 0 while paused. `wallUs`: the present time of a monotonic clock in
+    /// `speed` is in virtual seconds per real second, or 0 while paused. `wallUs` is the current monotonic time in
     /// microseconds.
     void setSpeed(double speed, qint64 wallUs);
     /// `upTo` is the virtual time at the end of the batch.
     void batchArrived(VirtualTime upTo, qint64 wallUs);
-    /// Whether the time to show goes on between two batches. If not, it stands until the next batch arrives.
+    /// Returns whether the displayed time advances between batches.
     bool isExtrapolating() const { return m_speed > 0 && m_speed < 1; }
-    /// The virtual time to show; never decreases.
+    /// Returns the virtual time to display. It never decreases.
     VirtualTime displayTimeAt(qint64 wallUs);
 
 private:
     double m_speed = 0;
-    VirtualTime m_known;  ///< virtual time at the wall time m_knownAtUs; the extrapolation starts there
+    VirtualTime m_known;  ///< The virtual time at wall time m_knownAtUs, where extrapolation starts.
     qint64 m_knownAtUs = 0;
     VirtualTime m_shown;
 };

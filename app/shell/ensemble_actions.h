@@ -1,5 +1,5 @@
-// The actions of the main window that change the ensemble: the Ensemble menu, undo and redo of faults, and the
-// corresponding keys of presenter mode.
+// The main window's actions that change the ensemble: the Ensemble menu, undo and redo of faults, and the corresponding
+// presenter mode shortcuts.
 #pragma once
 
 #include <QObject>
@@ -25,20 +25,20 @@ public:
     EnsembleActions(const WindowInfo& info, const Context& context, FaultHistory& history, PlaybackController& playback,
                     std::function<void()> writeNext, QWidget& window);
 
-    /// Adds Undo and Redo. In a challenge, Undo takes back a move instead of a fault.
+    /// Adds Undo and Redo. In a challenge, Undo reverts a move instead of a fault.
     void addUndoTo(QMenu& menu);
     void addCommandsTo(QMenu& menu);
     void addKeysTo(PresenterMode& presenter);
-    /// Enables Undo in a challenge. Requires an earlier call of addUndoTo().
+    /// Enables or disables Undo in a challenge. Requires: addUndoTo() has been called.
     void setCanUndoMove(bool enabled);
 
 signals:
-    /// The user has confirmed that the servers that run in the background should stop.
+    /// Emitted when the user confirms that the background cluster should stop.
     void stopServersRequested();
 
 private:
     void connectFaultHistory();
-    /// Undoes or redoes a fault. Asks `question` first if the step `kills` a real process.
+    /// Undoes or redoes a fault. If `kills` is set and the servers are real processes, asks `question` first.
     void stepHistory(void (FaultHistory::*step)(), bool kills, const QString& question);
     void confirmStopServers();
     void promptForNarration();

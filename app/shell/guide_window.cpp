@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The fragment by which GitHub names a heading: lower case, blanks as hyphens, no punctuation.
+/// Returns the GitHub-style anchor for a heading: lowercase, with hyphens for spaces and no punctuation.
 QString fragmentOf(const QString& heading) {
     QString out = heading.toLower();
     out.remove(QRegularExpression(u"[^\\w\\- ]"_s, QRegularExpression::UseUnicodePropertiesOption));
@@ -37,7 +37,7 @@ GuideWindow::GuideWindow(QWidget* parent) : QDialog(parent), m_page(new QTextBro
     QPushButton* contents = buttons->addButton(tr("C&ontents"), QDialogButtonBox::ActionRole);
     QPushButton* back = buttons->addButton(tr("&Back"), QDialogButtonBox::ActionRole);
     back->setEnabled(false);
-    // Enter must follow the link that has the focus, not press a button.
+    // Enter must open the focused link rather than activate a button.
     contents->setAutoDefault(false);
     back->setAutoDefault(false);
     buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);

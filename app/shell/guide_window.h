@@ -1,4 +1,4 @@
-// The user's guide (Help > Guide): the Markdown pages of resources/guide in the language of the window.
+// Shows the user guide (Help > Guide): the Markdown pages in resources/guide, in the UI language.
 #pragma once
 
 #include <QDialog>
@@ -14,12 +14,11 @@ public:
     explicit GuideWindow(QWidget* parent);
 
 private:
-    /// Shows the page of the guide to which `link` leads. A fragment ("#outside-the-model") names a heading as
-    /// GitHub does. Opens other addresses outside this program.
+    /// Opens a link. Guide pages open in this window, and other URLs in an external application. A fragment refers to a
+    /// heading in the same way as on GitHub.
     void openLink(const QUrl& link);
     void scrollTo(const QString& heading);
-    /// Formats the page beyond what Markdown can express: the space in and around tables, between lines and above
-    /// headings.
+    /// Applies the spacing for tables, lines and headings that Markdown cannot express.
     void applySpacing();
 
     QTextBrowser* m_page;

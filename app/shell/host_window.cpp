@@ -13,7 +13,7 @@ namespace qs::app {
 namespace {
 
 const QString GeometryKey = QStringLiteral("window/geometry");
-constexpr int CascadeOffset = 40;  ///< distance of a further window to the right and down, in pixels
+constexpr int CascadeOffset = 40;  ///< The offset of a new window, in pixels.
 
 }  // namespace
 
@@ -35,7 +35,7 @@ void HostWindow::setContent(QWidget& content) {
     content.show();
     if (isFirst) {
         restoreGeometry(QSettings().value(GeometryKey).toByteArray());
-        ensureOnScreen(*this);  // the screen may be smaller than at the last start
+        ensureOnScreen(*this);  // the screen may be smaller than at the last launch
         show();
     }
     if (focused) focused->setFocus();
@@ -45,7 +45,7 @@ void HostWindow::storeGeometry() const {
     QSettings().setValue(GeometryKey, saveGeometry());
 }
 
-/// The other window opens where the settings say, so they get a place beside this one.
+/// The new instance reads its geometry from the settings, so store an offset position there first.
 void HostWindow::openNewWindow() const {
     QWidget other;
     other.setGeometry(normalGeometry().translated(CascadeOffset, CascadeOffset));

@@ -1,6 +1,5 @@
-// The window of the program on the screen. The main window stands in it. When the user chooses another ensemble, file
-// or language, a new main window takes the place of the old one. This window keeps its place and size, the presenter
-// mode, and the comparison of the workspace Compare.
+// The top-level window that hosts the main window. The main window is replaced whenever the user switches ensemble,
+// file or language. This window preserves the geometry, the presenter mode state and the comparison on the Compare tab.
 #pragma once
 
 #include <QPointer>
@@ -17,15 +16,15 @@ class HostWindow : public QWidget {
 public:
     HostWindow();
 
-    /// Shows `inside` in place of the main window before it. The first one opens the window, where it stood at the end
-    /// of the last start. Requires: the caller deletes `inside` before this window.
+    /// Replaces the hosted window with `content`. The first call shows this window with its saved geometry. Requires:
+    /// the caller deletes `content` before this window.
     void setContent(QWidget& content);
     void storeGeometry() const;
     const std::shared_ptr<SharedComparison>& comparison() const { return m_comparison; }
-    /// Whether the main window was in presenter mode when it left. The next one goes on with it.
+    /// Returns whether the previous main window was in presenter mode, so that the next one can restore it.
     bool wasPresenting() const { return m_wasPresenting; }
     void setWasPresenting(bool was) { m_wasPresenting = was; }
-    /// Starts the program once more, in a window beside this one.
+    /// Launches another instance of the application next to this window.
     void openNewWindow() const;
 
 protected:

@@ -1,5 +1,5 @@
-// The language of the window: English, Simplified Chinese or that of the system. Holds the choice, its menu entries and
-// the installed translators. Widgets keep their texts until they are built again.
+// Manages the UI language (English, Simplified Chinese or the system default), its menu entries and the installed
+// translators. Existing widgets keep their text until they are rebuilt.
 #pragma once
 
 #include <QObject>
@@ -9,8 +9,8 @@ class QMenu;
 
 namespace qs::app {
 
-/// Finds translations although tr() and lupdate 6.4 name their contexts differently. For a class of this namespace,
-/// tr() asks for the context `qs::app::NAME`. lupdate writes `NAME`, or `qs::app` where it finds no class.
+/// Works around tr() and lupdate 6.4 naming contexts differently. For a class in this namespace, tr() looks up
+/// `qs::app::NAME`, while lupdate writes `NAME`, or `qs::app` if it finds no class.
 class AppTranslator : public QTranslator {
     Q_OBJECT
 public:
@@ -20,14 +20,13 @@ public:
 class LanguageManager : public QObject {
     Q_OBJECT
 public:
-    /// `name` is "en" or "zh_CN"; any other value selects the language of the system.
+    /// `name` is "en" or "zh_CN". Any other value selects the system language.
     explicit LanguageManager(const QString& name, QObject* parent = nullptr);
 
     void setLanguage(const QString& name);
-    /// The chosen language: "en" or "zh_CN"; empty for the language of the system.
+    /// Returns "en" or "zh_CN", or an empty string for the system language.
     QString name() const { return m_name; }
-    /// Pairs of a name, as setLanguage() takes it, and its menu title. The title of a language is written in that
-    /// language.
+    /// Returns (name, menu title) pairs. Each language's title is written in that language.
     static QList<std::pair<QString, QString>> choices();
     void addTo(QMenu& menu);
 
@@ -39,8 +38,7 @@ private:
 
     QString m_name;
     AppTranslator m_appTranslator;
-    QTranslator
-        m_qtTranslator;  ///< translates the dialogs of Qt itself; empty where Qt's translations are not installed
+    QTranslator m_qtTranslator;  ///< For Qt's own dialogs. Empty if Qt's translations are not installed.
 };
 
 }  // namespace qs::app

@@ -37,7 +37,7 @@ QString EnsembleSink::disabledReason(const command::Command& command) const {
     const Text reason = m_handle.backend().unsupportedReason(command);
     if (reason.empty()) return {};
     QString sentence = translated(reason);
-    sentence[0] = sentence[0].toUpper();  // the reason stands alone, as a sentence
+    sentence[0] = sentence[0].toUpper();  // the reason is shown as a sentence
     return sentence;
 }
 
@@ -56,7 +56,8 @@ LiveSession::LiveSession(const BackendKind& backendOptions, HostWindow& screen, 
     m_info.comparison = screen.comparison();
     m_wall.start();
     connectBackendSignals();
-    if (startMode == StartMode::Immediately) start();  // the ensemble runs while the window is built; its signals wait
+    if (startMode == StartMode::Immediately)
+        start();  // the ensemble runs while the window is built; its signals are queued
     openWindow();
     m_window->restoreLayout();
     if (m_info.challenge.kind != Challenge::Kind::None) m_window->frame().panels().setOpenPanels({u"inbox"_s});
@@ -68,15 +69,15 @@ LiveSession::LiveSession(const BackendKind& backendOptions, HostWindow& screen, 
     m_frame.setTimerType(Qt::PreciseTimer);
     m_frame.setInterval(FrameMs);
     connect(&m_frame, &QTimer::timeout, this, &LiveSession::updateDisplayTime);
-    // Queued, because rebuild() deletes the old window, and with it the menu or dialog in which the user chose the
+    // Queued, because rebuild() deletes the old window, including the menu or dialog in which the user selected the
     // language.
     connect(&language, &LanguageManager::languageChanged, this, &LiveSession::rebuild, Qt::QueuedConnection);
     std::visit([this](const auto& options) { startBackend(options); }, backendOptions);
     if (const QString warning = exposureWarning(m_info.listen); !warning.isEmpty()) emit m_live.noticePosted(warning);
 }
 
-/// Goes on in presenter mode if the main window before did. The new one must be shown first: widgets that have not been
-/// polished yet would miss the larger type.
+/// Restores presenter mode if the previous main window was using it. The new window must be shown first, because
+/// unpolished widgets would not pick up the larger font.
 void LiveSession::restorePresenterMode() {
     if (!m_screen.wasPresenting()) return;
     QTimer::singleShot(0, m_window.get(), [this] { m_window->presenter().setOn(true); });
@@ -122,7 +123,7 @@ void LiveSession::startBackend(const LocalBackendOptions& local) {
 
 LiveSession::~LiveSession() = default;
 
-/// Between two batches, the timer for frames runs only while the moment changes.
+/// The frame timer runs only while the displayed time advances between batches.
 void LiveSession::updateDisplayTime() {
     m_live.setDisplayTime(m_clock.displayTimeAt(wallUs()));
     if (m_clock.isExtrapolating() == m_frame.isActive()) return;
@@ -144,8 +145,8 @@ void LiveSession::openWindow() {
     connect(&m_window->frame(), &WindowFrame::opened, this, [this](const Workspace& workspace) {
         if (!workspace.showsEnsemble || m_started) return;
         start();
-        m_handle.call(&TimeControl::setSpeed,
-                      m_live.speedSetting());  // the user may have chosen another one on the start page
+        // The user may have changed the speed on the Start tab.
+        m_handle.call(&TimeControl::setSpeed, m_live.speedSetting());
     });
     connect(m_window.get(), &MainWindow::stopClusterRequested, this,
             [this] { m_handle.call(&DaemonControl::stopCluster); });
@@ -203,7 +204,7 @@ void LiveSession::connectBackendSignals() {
     connect(&backend, &Backend::logged, this, [this](const Text& line) {
         const QString message = translated(line);
         m_live.appendLine(message);
-        if (line.phrase != Phrase::ClientResponse)  // the trace tells of those answers, too
+        if (line.phrase != Phrase::ClientResponse)  // client responses already appear in the trace
             emit m_live.noticePosted(message);
     });
     connect(&backend, &Backend::scenarioInterrupted, this,
@@ -266,13 +267,13 @@ void LiveSession::connectWindowSignals() {
     connect(&files, &RunFiles::openRequested, this, &LiveSession::switchTo, Qt::QueuedConnection);
 }
 
-/// Asks for the run before recording is switched off, because setRecording(false) forgets where the recording began.
+/// Requests the run before turning recording off, because setRecording(false) discards the recording's start position.
 void LiveSession::setRecording(bool on) {
     if (!on) m_handle.call(&RunRecorder::reportRun, m_info.title);
     m_handle.call(&RunRecorder::setRecording, on);
 }
 
-/// The next try of a challenge can be taken back, so it needs the moves of this one.
+/// Starting a new challenge attempt can be undone, so the moves of the current attempt are fetched first.
 void LiveSession::switchTo(const OpenRequest& what) {
     const auto* next = std::get_if<Challenge>(&what);
     const bool isAttempt = m_info.challenge.kind != Challenge::Kind::None && m_live.failure().isEmpty();
@@ -304,8 +305,8 @@ void LiveSession::undoLastMove(const QString& run) {
     m_reopen(ReplayedTry{m_info.challenge, *moves});
 }
 
-/// Takes one batch. The timer m_nextBatch calls this function for the next one in a later turn of the event loop: at
-/// full speed another batch is always waiting, and taking all at once would starve keyboard and mouse events.
+/// Applies one batch and schedules the next for a later event loop iteration. At full speed another batch is always
+/// waiting, so applying them all at once would starve keyboard and mouse events.
 void LiveSession::applyNextBatch() {
     const trace::BatchPtr batch = std::move(m_batches.front());
     m_batches.pop_front();

@@ -1,5 +1,5 @@
-// A running ensemble and its window. The ensemble lives on its own thread, the window on the GUI thread; queued signals
-// connect them. A change of language builds a new window; the run continues.
+// Ties a running ensemble to its window. The ensemble runs on its own thread and communicates with the GUI thread
+// through queued signals. Changing the language rebuilds the window while the run continues.
 #pragma once
 
 #include <QElapsedTimer>
@@ -27,7 +27,7 @@ class MainWindow;
 class HostWindow;
 class ThemeManager;
 
-/// Forwards the commands of the window to the ensemble, as commands of the user.
+/// Forwards GUI commands to the backend as user commands.
 class EnsembleSink : public CommandSink {
 public:
     explicit EnsembleSink(BackendHandle& handle) : m_handle(handle) {}
@@ -41,15 +41,15 @@ private:
 class LiveSession : public QObject {
     Q_OBJECT
 public:
-    /// Called when the user chose another ensemble or file: the callee ends this session and opens a new one for
-    /// `what`. The call comes from a queued event, never from inside a widget of the window.
+    /// Called when the user selects another ensemble or file. The callee ends this session and opens a new one. The
+    /// call is made from a queued event, never from inside one of the window's widgets.
     using Reopen = std::function<void(const OpenRequest& what)>;
 
-    /// Immediately: the ensemble starts with the session. OnDemand: the window shows the start page, and the ensemble
-    /// starts as soon as the user opens a workspace that shows it.
+    /// When the ensemble starts. With OnDemand, the window shows the Start tab, and the ensemble starts when the user
+    /// opens a workspace that needs it.
     enum class StartMode { Immediately, OnDemand };
 
-    /// Shows its main window in `screen`. `port`: the client port from the command line. Requires: `screen`, `theme`
+    /// Shows the main window in `screen`. `port` is the client port from the command line. Requires: `screen`, `theme`
     /// and `language` outlive the session.
     LiveSession(const BackendKind& backendOptions, HostWindow& screen, ThemeManager& theme, LanguageManager& language,
                 Reopen reopen, StartMode startMode = StartMode::Immediately, std::optional<quint16> port = {});
@@ -58,7 +58,7 @@ public:
     MainWindow& window() { return *m_window; }
     const Run& run() const { return m_run; }
     void saveLayout();
-    /// Ends the ensemble, which frees its ports. The window still stands, and does nothing more.
+    /// Stops the ensemble and releases its ports. The window stays open but inactive.
     void stopEnsemble();
 
 private:
@@ -77,9 +77,9 @@ private:
     void applyNextBatch();
     void stopAt(quint64 record);
     void switchTo(const OpenRequest& what);
-    /// Begins m_nextAttempt in place of the present one. `run`: the present run as a scenario.
+    /// Replaces the current attempt with m_nextAttempt. `run` is the current run as a scenario.
     void startNextAttempt(const QString& run);
-    /// Opens the challenge again, as it stood before the last move. `run`: the run as a scenario.
+    /// Reopens the challenge in the state before the last move. `run` is the current run as a scenario.
     void undoLastMove(const QString& run);
 
     BackendHandle m_handle;
@@ -88,20 +88,20 @@ private:
     LiveStatus m_live;
     WindowInfo m_info;
     LaunchOptions m_initialOptions;
-    const std::optional<quint16> m_port;  ///< client port from the command line
+    const std::optional<quint16> m_port;  ///< The client port from the command line.
     HostWindow& m_screen;
     bool m_started = false;
-    bool m_isReplaying = false;              ///< a saved run is being repeated and has not reached its end
-    bool m_isUndoPending = false;            ///< the run was asked for in order to take back its last move
-    std::optional<Challenge> m_nextAttempt;  ///< begins once the run is reported
+    bool m_isReplaying = false;              ///< Whether a saved run is still being replayed.
+    bool m_isUndoPending = false;            ///< Whether the run was requested in order to undo its last move.
+    std::optional<Challenge> m_nextAttempt;  ///< Starts once the backend has returned the run.
     Reopen m_reopen;
     ThemeManager& m_theme;
     LanguageManager& m_language;
     std::unique_ptr<MainWindow> m_window;
     CanvasClock m_clock;
     QElapsedTimer m_wall;
-    QTimer m_frame;                         ///< moves the canvas to the next frame while messages glide
-    std::deque<trace::BatchPtr> m_batches;  ///< batches that were received and are not shown yet
+    QTimer m_frame;                         ///< Advances the animation between batches.
+    std::deque<trace::BatchPtr> m_batches;  ///< Batches that have been received but not applied.
     QTimer m_nextBatch;
 };
 

@@ -25,13 +25,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// After server processes the next start shows the start page, as the first one does: an empty Lab at their ports would
-/// look as if their data were lost.
+/// After a local cluster was used, the next launch opens on the Start tab. An empty simulator on the same ports would
+/// look as if the cluster had lost its data.
 void saveStartupMode(const BackendKind& backendOptions) {
     QSettings().setValue(u"window/started"_s, capabilitiesOf(backendOptions).inMemory);
 }
 
-/// Theme and language of the windows. Later choices are saved; values from the command line apply to this start only.
+/// The theme and language. Changes made in the GUI are saved, while command-line values apply only to this launch.
 struct UiSettings {
     explicit UiSettings(const Options& options)
         : language(options.language.isEmpty() ? QSettings().value(u"window/language"_s).toString() : options.language) {
@@ -65,7 +65,7 @@ int runWindow(const Options& options) {
     const auto local = localOptions(options, simulator.clientPort);
     if (!local) return failWith(local.error().message());
     BackendKind backendOptions = *local ? BackendKind(reattachIfRunning(**local)) : BackendKind(simulator);
-    std::optional<quint16> port = options.clientPort;  // until the user chooses another one
+    std::optional<quint16> port = options.clientPort;  // until the user selects another port
     HostWindow screen;
     std::unique_ptr<LiveSession> session;
     const LiveSession::Reopen reopen = [&](const OpenRequest& what) {

@@ -1,15 +1,15 @@
-// Opens the ensemble that the command line describes and shows it live in a window.
+// Opens the ensemble specified on the command line and shows it live in a window.
 #pragma once
 
 #include "app/cli/options.h"
 
 namespace qs::app {
 
-/// Runs the event loop until the window is closed. Returns the exit status: 0, or 2 if the scenario or the zoo.cfg
-/// files cannot be used. Requires: a QApplication whose event loop does not run yet.
+/// Runs the event loop until the window is closed. Returns 0, or 2 if the scenario or the zoo.cfg files are invalid.
+/// Requires: a QApplication exists and its event loop is not running yet.
 int runWindow(const Options& options);
 
-/// The same for a window into the ensemble at `options.connect`, which others run. Requires: the address is valid.
+/// Like runWindow(), but connects to the external ensemble at `options.connect`. Requires: the address is valid.
 int runAttached(const Options& options);
 
 }  // namespace qs::app

@@ -1,4 +1,5 @@
-// quorumscope: reads the command line and starts the window, the headless ensemble, the screenshot or the worksheet.
+// The quorumscope entry point. It parses the command line and then starts the GUI, runs a headless ensemble, or renders
+// a screenshot or worksheet.
 #include <QApplication>
 #include <QFontMetrics>
 #include <QPixmap>
@@ -38,7 +39,8 @@ void setApplicationInfo() {
     QCoreApplication::setApplicationVersion(QStringLiteral(QS_VERSION));
 }
 
-/// Overwrites the value of a secret zoo.cfg key in a command-line argument, which every user can read with ps.
+/// Overwrites the value of a secret zoo.cfg key in a command-line argument, because any user can read arguments with
+/// ps.
 void maskSecret(char* argument) {
     static const QRegularExpression secretKey(uR"((?:^|^--?set=|\n)\s*[\w.]*(?:secret|password|digest)\s*[=:\s])"_s,
                                               QRegularExpression::CaseInsensitiveOption);
@@ -48,7 +50,7 @@ void maskSecret(char* argument) {
     std::memset(value, 'x', std::strlen(value));
 }
 
-/// Plays each future of a scenario without a window, in a Lab or with server processes.
+/// Plays each branch of a scenario headless, in the simulator or on a local cluster.
 int play(Options options, quint16 port, JunitFile& junit) {
     const auto branches = readBranches(options.scenario);
     if (!branches) return failWith(branches.error().message());
@@ -91,13 +93,13 @@ int headless(int argc, char** argv, const Options& options, JunitFile& junit) {
         if (isAlreadyRunning && options.detach)
             return failWith("the cluster in " + directoryOf(servers).toStdString() +
                             " is already running in the background");
-        servers.detach = isAlreadyRunning;  // true: take over the running servers; false: run them from this process
+        servers.detach = isAlreadyRunning;  // if true, reattach to the running servers instead of starting them
         backendOptions = servers;
     }
     return runHeadless(backendOptions, options.traceFile, options.detach);
 }
 
-/// Plays a comparison, and writes its report.
+/// Runs a comparison and writes its report.
 int report(const Options& options) {
     const LanguageManager language(options.language);
     applyTheme(lightTheme());
@@ -150,7 +152,7 @@ int render(int argc, char** argv, const Options& options) {
     return options.worksheet.isEmpty() ? renderScreenshot(options) : printWorksheet(options);
 }
 
-/// True if no display is configured. Qt would abort then, so the caller prints an error message instead of starting Qt.
+/// Returns whether no display is configured. Qt would abort in that case, so the caller prints an error instead.
 bool displayMissing() {
     return qEnvironmentVariableIsEmpty("DISPLAY") && qEnvironmentVariableIsEmpty("WAYLAND_DISPLAY") &&
            qEnvironmentVariableIsEmpty("QT_QPA_PLATFORM");

@@ -61,7 +61,7 @@ QWidget* makeTimeRow(QWidget* buttons, Qt::Alignment alignment, QWidget* view, c
     return row;
 }
 
-/// The moment at which the first client of the recipe holds the lock, leads or has learned something.
+/// Returns the goal of running until a recipe client first acquires the lock, becomes leader or reads a result.
 RunGoal firstResultOf(command::Recipe recipe) {
     const bool isQueue = recipe == command::Recipe::Lock || recipe == command::Recipe::Election;
     return isQueue ? next<trace::ClientLockChanged>() : next<trace::ClientLearned>();
@@ -143,7 +143,7 @@ WindowFrame* MainWindow::makeFrame() {
     const auto updateCaption = [this, bar] {
         const Narrator::Text& text = m_narrator->captionText();
         bar->setCaption({text.title, text.description, text.explanation});
-        // A lesson has questions of its own.
+        // A lesson has its own questions.
         const bool showsTopic = !m_info.lesson && !m_run.index.captions().isUserInControl(m_run.index.shown().seq());
         bar->setTopic(showsTopic ? translated(m_info.question) : QString());
     };
@@ -162,7 +162,7 @@ WindowFrame* MainWindow::makeFrame() {
     return frame;
 }
 
-/// The workspaces, in the order of their tabs. A further one is one more line.
+/// Adds the workspaces in tab order.
 void MainWindow::addWorkspaces() {
     m_frame->setCorner(new BackendButton(m_info, m_run, *m_files));
     const auto makeStart = [this] {
@@ -201,7 +201,7 @@ void MainWindow::addWorkspaces() {
     m_frame->open(u"explore"_s);
 }
 
-/// Lets clients begin a recipe, and the run hurry to their first result. A scenario is left as it is.
+/// Starts the recipe's clients and fast-forwards to their first result. Does nothing while a scenario is playing.
 void MainWindow::startRecipe(const command::RunRecipe& recipe) {
     if (!m_info.title.text.empty()) return;
     m_run.markAutomatic(recipe);
@@ -241,7 +241,7 @@ void MainWindow::appendBatch(const trace::Batch& batch) {
         m_live.appendLine(translated(narration.message));
 }
 
-/// Shows the moment that the user chose in some view.
+/// Seeks the trace to the cursor that the user set in a view.
 void MainWindow::seekToCursor() {
     TraceIndex& index = m_run.index;
     const auto& cursor = m_run.state.cursor();
@@ -272,12 +272,12 @@ void MainWindow::saveLayout() {
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
-    // During closed(), the application closes its windows while it quits; that second event is accepted.
+    // While closed() is emitted, the application quits and closes its windows. That second close event is accepted.
     event->setAccepted(m_isClosing);
     if (m_isClosing) return;
     m_files->confirmEnd([this] {
         if (!closeAttachWindows()) return;
-        const QScopedValueRollback guard(m_isClosing, true);  // any other window can still call the end off
+        const QScopedValueRollback guard(m_isClosing, true);  // another window can still cancel the shutdown
         emit closed();
     });
 }

@@ -1,6 +1,6 @@
-// The main window: assembles the workspaces, WindowPanels and WindowMenus. It does not know the ensemble:
-// commands leave through a CommandSink, and what the trace does not tell comes through LiveStatus. So the same window
-// serves a live run and a still picture.
+// The main window, which assembles the workspaces, WindowPanels and WindowMenus. It does not depend on the backend:
+// commands go out through a CommandSink, and status that is not in the trace comes in through LiveStatus. The same
+// window can therefore show a live run or a static snapshot.
 #pragma once
 
 #include <QMainWindow>
@@ -31,13 +31,13 @@ class Writer;
 class MainWindow : public QMainWindow {
     Q_OBJECT
 public:
-    /// If the run of `context` has records already, the window shows them. Requires: everything in `context`, `theme`
-    /// and `language` outlive the window.
+    /// Shows any records that the run already has. Requires: `theme`, `language` and everything in `context` outlive
+    /// the window.
     MainWindow(const WindowInfo& info, const Context& context, ThemeManager& theme, LanguageManager& language,
                QWidget* parent = nullptr);
     ~MainWindow() override;
 
-    /// Takes over what was typed into a window that is about to be deleted, and was neither saved nor given.
+    /// Takes over unsaved or unsubmitted text from a window that is about to be deleted.
     void takeUnsavedTextFrom(MainWindow& previous);
     /// Appends a batch to the run.
     void appendBatch(const trace::Batch& batch);
@@ -55,9 +55,9 @@ public:
     RunFiles& files() { return *m_files; }
 
 signals:
-    /// The user closes the window, and RunFiles::end() has allowed the run to end.
+    /// Emitted when the user closes the window and RunFiles has confirmed that the run can end.
     void closed();
-    /// The user asks to end the servers that otherwise keep running without the window.
+    /// Requests stopping the cluster that runs in the background.
     void stopClusterRequested();
 
 protected:
@@ -81,7 +81,7 @@ private:
     LiveStatus& m_live;
     FaultHistory* m_history;
     LiveCommandSink m_sink;
-    const Context m_context;  ///< the context of all views: their commands pass m_sink
+    const Context m_context;  ///< Shared by all views, whose commands go through m_sink.
     PlaybackController* m_playback;
     EnsembleActions* m_actions;
     Writer* m_writer;
@@ -93,7 +93,7 @@ private:
     PresenterMode* m_presenter;
     WindowPanels* m_panels = nullptr;
     QPointer<QWidget> m_settings;
-    bool m_isClosing = false;  ///< closed() is being emitted, so close events are accepted
+    bool m_isClosing = false;  ///< Set while closed() is emitted, so that close events are accepted.
 };
 
 }  // namespace qs::app

@@ -6,8 +6,8 @@ namespace qs::app {
 
 namespace {
 
-/// The ensemble of a challenge, with two proposers. Time stands, and each message waits for the user. A proposer whose
-/// ballot is rejected begins the next one at once, so that no timer has to run out.
+/// Returns the options for a challenge: two proposers, paused, with manual delivery. A proposer retries immediately
+/// after a rejection, so that the user never has to wait for a timer.
 SimulatorBackendOptions challengeOptions(const Challenge& challenge) {
     SimulatorBackendOptions out;
     out.simulator.protocol = Protocol::Paxos;
@@ -38,7 +38,7 @@ BackendKind resolveOptions(const OpenRequest& what, SimulatorBackendOptions befo
         before.scenario = file->scenario;
         before.replay = file->replay;
         before.page = isLesson(file->scenario) ? file->page : 0;
-        before.speed.paused = false;  // an opened file is to be played
+        before.speed.paused = false;  // start playing immediately
         return before;
     }
     const auto& wanted = std::get<EnsembleOptions>(what);
@@ -64,7 +64,7 @@ BackendKind backendOptionsFor(const OpenRequest& what, SimulatorBackendOptions& 
     if (!simulator || simulator->challenge.kind != Challenge::Kind::None) return out;
     const quint16 port = last.clientPort;
     last = *simulator;
-    if (last.simulator.protocol == Protocol::Paxos) last.clientPort = port;  // clients of Paxos have none
+    if (last.simulator.protocol == Protocol::Paxos) last.clientPort = port;  // Paxos has no client port
     return out;
 }
 

@@ -1,4 +1,4 @@
-// The ensemble or file that the user chose to open in place of the present run.
+// Describes the ensemble or file that the user wants to open in place of the current run.
 #pragma once
 
 #include <variant>
@@ -13,23 +13,24 @@ namespace qs::app {
 
 struct ScenarioFile {
     scenario::Scenario scenario;
-    bool replay = false;   ///< the file is a saved run: play it up to the moment where it was saved
-    std::size_t page = 1;  ///< page with which a lesson begins
+    bool replay = false;   ///< Whether to replay the file up to the point at which it was saved.
+    std::size_t page = 1;  ///< The page on which a lesson starts.
 };
 
-/// A try of a challenge, to be played up to an earlier move.
+/// A challenge attempt to replay up to an earlier move.
 struct ReplayedTry {
     Challenge challenge;
-    scenario::Scenario scenario;  ///< the moves up to there, as of CommandLog::text()
+    scenario::Scenario scenario;  ///< The moves to replay, from CommandLog::text().
 };
 
 using OpenRequest = std::variant<EnsembleOptions, LocalBackendOptions, ScenarioFile, Challenge, ReplayedTry>;
 
-/// Sets keepRunning if another process keeps these servers running already: they are then taken over, not started
-/// again.
+/// Enables background mode if a daemon is already running these servers, so that they are reattached instead of
+/// restarted.
 LocalBackendOptions reattachIfRunning(LocalBackendOptions servers);
-/// The options of the ensemble to open for `what`. `last`: those of the last Lab, which supply what `what` does not
-/// name: the speed, the address for clients and, for a scenario, their port. A new Lab replaces them.
+/// Returns the backend options for `what`. Settings that `what` does not specify come from `last`, the options of the
+/// previous simulator: the speed, the listen address and, for a scenario, the client port. Opening a simulator updates
+/// `last`.
 BackendKind backendOptionsFor(const OpenRequest& what, SimulatorBackendOptions& last);
 
 }  // namespace qs::app

@@ -1,5 +1,5 @@
-// Persistent settings of the user, except colours and language (ThemeManager, LanguageManager). Menu and settings
-// dialog share one object; each change is saved at once.
+// The user's persistent settings, except the theme and language (see ThemeManager and LanguageManager). The menus and
+// the settings dialog share one instance. Changes are saved immediately.
 #pragma once
 
 #include <QObject>
@@ -11,14 +11,13 @@ class Preferences : public QObject {
 public:
     explicit Preferences(QObject* parent = nullptr);
 
-    /// True: the canvas counts messages at the ends of their links instead of moving them, and animates no layout
-    /// change.
+    /// Returns whether the topology view shows message counts instead of moving messages, and skips layout animations.
     bool reducedMotion() const { return m_reducedMotion; }
     void setReducedMotion(bool on);
-    /// True: the program asks for confirmation before a run with unsaved changes ends.
+    /// Returns whether to ask for confirmation before ending a run with unsaved changes.
     bool askBeforeEnding() const { return m_askBeforeEnding; }
     void setAskBeforeEnding(bool on);
-    /// Client port of replica 1, 1 to 65535; the command line option --client-port overrides it.
+    /// Returns the client port of replica 1, from 1 to 65535. The --client-port option overrides it.
     quint16 clientPort() const { return m_clientPort; }
     void setClientPort(quint16 port);
 

@@ -12,7 +12,7 @@ namespace qs::app {
 
 namespace {
 
-constexpr qreal ReferenceHeight = 720;  ///< height of a screen on which the type needs not be larger than at a desk
+constexpr qreal ReferenceHeight = 720;  ///< The screen height that corresponds to a font scale of 1.
 constexpr qreal MinScale = 1.25;
 
 }  // namespace
@@ -62,7 +62,7 @@ void PresenterMode::leave() {
     if (m_focus) m_focus->setFocus(Qt::OtherFocusReason);
 }
 
-/// Handles the single keys while the mode is on. Only keys for this window count: a dialog keeps its own.
+/// Handles the single-key shortcuts while the mode is on. Key events for dialogs and other windows are left alone.
 bool PresenterMode::eventFilter(QObject* watched, QEvent* event) {
     const bool press = event->type() == QEvent::KeyPress;
     if (!press && event->type() != QEvent::ShortcutOverride) return QObject::eventFilter(watched, event);

@@ -1,5 +1,5 @@
-// Presenter mode: the open workspace alone, in type that suits the height of the screen. Where it shows the run, single
-// keys control that; a presentation remote can send some of them. Everything is as it was when the mode ends.
+// Presenter mode shows only the current workspace, with fonts scaled to the screen height. Single-key shortcuts control
+// the run, and some of them work with a presentation remote. Leaving the mode restores the previous layout.
 #pragma once
 
 #include <QList>
@@ -18,11 +18,11 @@ class PresenterMode : public QObject {
     Q_OBJECT
 public:
     struct Key {
-        int key;              ///< a Qt::Key, pressed without modifiers other than Shift
-        QString description;  ///< text for the list of keys
+        int key;              ///< A Qt::Key, with no modifier other than Shift.
+        QString description;  ///< Shown in the keyboard shortcuts dialog.
         std::function<void()> action;
-        bool needsRun = true;    ///< the key does nothing in a workspace that does not show the run
-        QString workspace = {};  ///< name of the only workspace in which the key acts; empty: `needsRun` tells
+        bool needsRun = true;    ///< Whether the key works only in workspaces that show the run.
+        QString workspace = {};  ///< If set, the key works only in this workspace.
     };
 
     PresenterMode(QMainWindow& window, WindowFrame& frame);
@@ -30,7 +30,7 @@ public:
 
     void addKey(const Key& key) { m_keys.append(key); }
     const QList<Key>& keys() const { return m_keys; }
-    /// Whether the key acts in the open workspace.
+    /// Returns whether the key is active in the current workspace.
     bool isActive(const Key& key) const;
     bool isOn() const { return m_on; }
     void setOn(bool on);
@@ -50,7 +50,7 @@ private:
     QList<Key> m_keys;
     bool m_on = false;
     std::unique_ptr<ScopedFontScale> m_largeFont;
-    /// The state before the mode was entered: window, widget with the keyboard, height of the timeline.
+    /// The window state, focus widget and timeline height to restore on exit.
     Qt::WindowStates m_savedState;
     QPointer<QWidget> m_focus;
     int m_lanesHeight = 0;

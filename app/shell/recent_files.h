@@ -1,4 +1,4 @@
-// The list of scenarios and saved runs that were opened or saved last, newest first. It is kept in the user's settings.
+// The most recently opened or saved scenarios and runs, newest first. The list is stored in the user's settings.
 #pragma once
 
 #include <QList>
@@ -8,9 +8,9 @@
 namespace qs::app {
 
 struct RecentFile {
-    QString path;         ///< absolute path
-    bool replay = false;  ///< the file was saved as a run, or opened as one; false: a scenario
-    qint64 seconds = 0;   ///< length of a saved run in virtual time; 0: unknown
+    QString path;         ///< An absolute path.
+    bool replay = false;  ///< True for a saved run, false for a scenario.
+    qint64 seconds = 0;   ///< The virtual duration of a saved run, or 0 if unknown.
     bool operator==(const RecentFile&) const = default;
 };
 
@@ -21,8 +21,7 @@ public:
     RecentFiles();
 
     const QList<RecentFile>& files() const { return m_files; }
-    /// Moves the file to the front of the list, or adds it there. `path` may be relative. `seconds`: as in RecentFile;
-    /// 0 keeps the length that the list has.
+    /// Adds the file or moves it to the front. `path` may be relative. If `seconds` is 0, the stored duration is kept.
     void add(const QString& path, bool replay, qint64 seconds = 0);
     void remove(const QString& path);
     void clear();
@@ -33,8 +32,7 @@ private:
     QList<RecentFile> m_files;
 };
 
-/// For each path the file name, preceded by as many of its folders as are needed to make all results distinct.
-/// Requires: all paths differ.
+/// Returns each file name with just enough parent folders to make it unique. Requires: all paths differ.
 QStringList uniqueDisplayNames(const QStringList& paths);
 
 }  // namespace qs::app

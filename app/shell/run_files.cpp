@@ -79,7 +79,7 @@ QList<QAction*> RunFiles::addSaveActionsTo(QMenu& menu) {
         m_afterSave = {};
         emit scenarioTextRequested();
     });
-    // Elsewhere the key saves the data of a znode.
+    // With other protocols, this shortcut saves a znode's data.
     if (isPaxos()) m_save->setShortcuts({m_save->shortcut(), QKeySequence::Save});
     m_save->setEnabled(!m_savingDisabled);
     m_save->setToolTip(tr("Save the seed and commands as a scenario file that replays the run up to now"));
@@ -106,7 +106,7 @@ void RunFiles::fillRecent() {
         const QString name = buttonText(names.at(i));
         const QString title =
             file.replay ? tr("&%1  %2 (run)").arg(i + 1).arg(name) : tr("&%1  %2").arg(i + 1).arg(name);
-        // Queued, because openRecent() rebuilds this menu if the file is gone, and so deletes the triggered action.
+        // Queued, because openRecent() rebuilds this menu if the file is missing, which deletes the triggered action.
         QAction* action = m_recent->addAction(title);
         action->setToolTip(QDir::toNativeSeparators(file.path));
         connect(
@@ -233,7 +233,7 @@ void RunFiles::openRecent(const RecentFile& file) {
 void RunFiles::chooseNew() {
     if (m_dialog) return m_dialog->activateWindow();
     EnsembleOptions defaults = lastEnsemble(QSettings());
-    // The last choice is of no use for another protocol than that on the screen.
+    // Do not reuse the last settings if they are for a different protocol than the current run.
     const auto* open = m_initialOptions ? std::get_if<EnsembleOptions>(&*m_initialOptions) : nullptr;
     if (open && open->simulator.protocol != defaults.simulator.protocol) {
         defaults.simulator = {};
@@ -263,7 +263,7 @@ ClosingRun RunFiles::closingRun() const {
     if (local) out.folder = directoryOf(*local);
     const auto* managed = local ? std::get_if<ManagedServers>(&local->servers) : nullptr;
     for (const Endpoint& each : m_endpoints) {
-        // The endpoint of a server that is down has no port, but the run holds its port.
+        // A server that is down reports no port, but the run still reserves it.
         const bool isHeld = managed && each.port == 0;
         out.ports.insert(isHeld ? static_cast<quint16>(managed->clientPort + each.node.value - 1) : each.port);
     }
@@ -295,7 +295,7 @@ void RunFiles::chooseLocal(bool skipDialog) {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this, [this, dialog, offered = defaults.clientPort] {
         const LocalBackendOptions chosen = dialog->options();
-        // A port that was offered because the usual one is in use today does not become the usual one.
+        // Do not make a port the default if it was suggested only because the default port was busy.
         const auto* managed = std::get_if<ManagedServers>(&chosen.servers);
         if (managed && managed->clientPort != offered) m_preferences.setClientPort(managed->clientPort);
         confirmEnd([this, chosen] { emit openRequested(chosen); });
@@ -337,7 +337,7 @@ void RunFiles::chooseFile(bool replay) {
 }
 
 void RunFiles::open(const QString& file, bool replay, std::size_t page) {
-    constexpr qint64 LargeFileBytes = 1 << 20;  // bytes that take longer to read than a click may
+    constexpr qint64 LargeFileBytes = 1 << 20;  // larger files would block the UI noticeably
     const auto onLoaded = [this, replay, page](const Result<scenario::Scenario>& scenario) {
         if (!scenario) {
             QMessageBox::warning(&m_window, tr("Cannot play file"), QString::fromStdString(scenario.error().message()));
@@ -361,7 +361,7 @@ void RunFiles::continueRun(const scenario::Scenario& run) {
 }
 
 void RunFiles::confirmEnd(std::function<void()> onConfirmed, const QString& question) {
-    // The text comes last, because more can be typed while the run is saved.
+    // Check for unsaved edits last, because the user can keep typing while the run is being saved.
     auto leave = [this, onConfirmed = std::move(onConfirmed)] {
         confirmDisconnectClients([this, onConfirmed] { confirmDiscardEdits(onConfirmed); });
     };
@@ -417,9 +417,7 @@ void RunFiles::Confirmation::ask(const QString& title, const QString& text, cons
 }
 
 void RunFiles::askToEndRun(const QString& question) {
-    if (m_endRunDialog)
-        return m_endRunDialog
-            ->activateWindow();  // the answer in the open dialog applies to the latest m_onEndConfirmed
+    if (m_endRunDialog) return m_endRunDialog->activateWindow();  // the open dialog now applies to the latest request
     auto* box = new QMessageBox(
         QMessageBox::Question, tr("End the run?"),
         !question.isEmpty() ? question

@@ -1,5 +1,5 @@
-// The entries of the File menu that start or save a run: new ensembles, scenarios, saved runs, profiles and recent
-// files. Also asks for confirmation before a run with unsaved changes ends.
+// Implements the File menu entries that start or save a run: new ensembles, scenarios, saved runs, profiles and recent
+// files. It also asks for confirmation before ending a run with unsaved changes.
 #pragma once
 
 #include <QList>
@@ -32,72 +32,70 @@ public:
     RunFiles(Run& run, Preferences& preferences, QWidget& window);
 
     void addOpenActionsTo(QMenu& menu);
-    /// Adds the entries that begin another ensemble, in this window or in a new one.
+    /// Adds the entries that start a new ensemble, in this window or in a new one.
     void addNewActionsTo(QMenu& menu) { menu.addActions(m_newActions); }
     /// Adds the entries that save the run, and returns them.
     QList<QAction*> addSaveActionsTo(QMenu& menu);
-    /// Sets the options of the running ensemble. Before this call, the ensemble can neither be saved as a profile nor
-    /// exported as zoo.cfg files.
+    /// Sets the options of the running ensemble. Saving a profile and exporting zoo.cfg files are disabled until this
+    /// is called.
     void setInitialOptions(const LaunchOptions& ensemble);
-    /// Sets the client port from the command line. It is offered in place of the usual one.
+    /// Sets the client port from the command line, which replaces the default port.
     void setPort(std::optional<quint16> port) { m_port = port; }
-    /// Sets the client ports of the running ensemble, which are free for the next one.
+    /// Sets the client ports of the running ensemble, which the next ensemble can reuse.
     void setEndpoints(const QList<Endpoint>& endpoints) { m_endpoints = endpoints; }
 
-    /// Opens a run of the tab Compare, which is no file, and goes on where it ends.
+    /// Opens a run from the Compare tab and continues from its end.
     void continueRun(const scenario::Scenario& run);
 
-    /// Sets the function that names the znodes for which text was typed and not saved; empty: none.
+    /// Sets the function that lists the znodes with unsaved edits. It returns an empty string if there are none.
     void setUnsavedTextCheck(std::function<QString()> unsavedTexts) { m_unsavedTexts = std::move(unsavedTexts); }
 
-    /// Calls `then` when the present run may end: at once if nothing is unsaved or Preferences::askBeforeEnding() is
-    /// false, otherwise after the user has saved the run or agreed to lose it. Before unsaved text is lost, the user is
-    /// asked in any case, and before server processes end to which programs are connected, too, if
-    /// Preferences::askBeforeEnding() is true. A user who cancels prevents the call. `question`: names the run that
-    /// would be lost, for a user who looks at something else; empty: it is the run in view.
+    /// Calls `onConfirmed` once the current run can end, unless the user cancels. If Preferences::askBeforeEnding() is
+    /// set, the user must first save or discard an unsaved run and confirm stopping servers that still have clients.
+    /// Discarding unsaved znode edits always needs confirmation. `question` replaces the default prompt when the run is
+    /// not the one on screen.
     void confirmEnd(std::function<void()> onConfirmed, const QString& question = {});
-    /// Saves `text`, the run as a scenario, to a file that the user chooses. A call of confirmEnd() that waits for this
-    /// then goes on.
+    /// Saves `text`, the run in scenario format, to a file that the user selects. A pending confirmEnd() then
+    /// continues.
     void save(const QString& text);
-    /// Adds a file that was opened or saved to the recent files. `repeat`: the file is a saved run. `seconds`: its
-    /// length in virtual time; 0: unknown.
+    /// Adds a file to the recent files. `replay` marks a saved run, and `seconds` is its virtual duration, or 0 if
+    /// unknown.
     void addRecent(const QString& file, bool replay, qint64 seconds = 0);
     const QList<RecentFile>& recentFiles() const { return m_files.files(); }
-    /// Makes the folder of the running servers the usual one. Called once they serve, so that no folder becomes usual
-    /// in which none can start.
+    /// Makes the running cluster's folder the default. This is called only once the cluster is serving, so that a
+    /// folder that fails to start never becomes the default.
     void saveClusterDefaults();
 
-    /// The functions below open something in place of the present run. Those whose names begin with choose show a
-    /// dialog first.
+    /// The following functions replace the current run. Those whose names start with "choose" show a dialog first.
     void chooseNew();
-    /// `skipDialog`: starts what the dialog offers without showing it, unless something speaks against it.
+    /// With `skipDialog`, starts the cluster with the default options, and shows the dialog only if they are invalid.
     void chooseLocal(bool skipDialog = false);
     void chooseFile(bool replay);
-    /// Reads the file before the present run ends, so that a file that cannot be played leaves the run alone. A long
-    /// file is read while the window goes on; another call gives it up. `page`: page with which a lesson begins.
+    /// Reads the file before ending the current run, so that an invalid file leaves the run intact. Large files are
+    /// read in the background, and another call cancels the read. `page` is the page on which a lesson starts.
     void open(const QString& file, bool replay, std::size_t page = 1);
     void openRecent(const RecentFile& file);
-    /// Begins an ensemble of the Lab with `voters` voters and the usual settings.
+    /// Starts a simulated ensemble with `voters` voters and default settings.
     void startSimulator(int voters);
-    /// Begins an ensemble of Paxos with two proposers, three acceptors and a learner.
+    /// Starts a Paxos ensemble with two proposers, three acceptors and one learner.
     void startPaxos();
-    /// Begins a try of the challenge.
+    /// Starts an attempt at the challenge.
     void startChallenge(const Challenge& challenge);
-    /// `over`: the run cannot be saved, and ends without confirmation. This holds for server processes, whose run no
-    /// scenario can repeat. It also holds after a failed internal check has ended a simulation, because the simulation
-    /// has then written its commands to a file by itself. Unsaved text needs its confirmation all the same.
+    /// Disables saving, so that the run ends without confirmation. This applies to a local cluster, which a scenario
+    /// cannot replay, and to a simulation stopped by an internal error, which has already saved its commands. Unsaved
+    /// znode edits still need confirmation.
     void setSavingDisabled(bool savingDisabled);
-    /// The run is a lesson, which ends without confirmation: it can be played again at any time.
+    /// Marks the run as a lesson, which ends without confirmation because it can always be replayed.
     void setIsLesson() { m_isLesson = true; }
-    /// The run is a try of a challenge, after which another one begins without confirmation.
+    /// Marks the run as a challenge attempt, so that starting another attempt needs no confirmation.
     void setIsAttempt() { m_isAttempt = true; }
 
 signals:
     void recentChanged();
     void openRequested(const qs::app::OpenRequest& what);
-    /// Asks for a further window, with a run of its own.
+    /// Requests a new window with a separate run.
     void newWindowRequested();
-    /// Asks for the run as scenario text; the receiver answers with save().
+    /// Requests the run in scenario format. The receiver responds by calling save().
     void scenarioTextRequested();
     void noticePosted(const QString& line);
 
@@ -118,23 +116,23 @@ private:
     void openProfile(const QString& name);
     void exportConfigs();
     quint16 defaultPort() const { return m_port.value_or(m_preferences.clientPort()); }
-    /// The ports and the folder that the present run gives back when it ends.
+    /// Returns the ports and folder that the current run releases when it ends.
     ClosingRun closingRun() const;
     bool isPaxos() const { return m_run.index.setting().protocol == Protocol::Paxos; }
     bool hasUnsaved() const { return m_run.hasUnsavedChanges() && !m_savingDisabled && !m_isLesson; }
     void askToEndRun(const QString& question);
-    /// Names of the programs outside that are connected to server processes which end with the run.
+    /// Returns the names of the external clients that are connected to servers that stop with the run.
     QStringList affectedClients() const;
-    /// Calls `then` at once if no program loses its servers, otherwise after the user has agreed to that.
+    /// Calls `onConfirmed` after the user agrees to disconnect those clients, or immediately if there are none.
     void confirmDisconnectClients(std::function<void()> onConfirmed);
-    /// Calls `then` at once if the window has no unsaved text, otherwise after the user has agreed to lose it.
+    /// Calls `onConfirmed` after the user agrees to discard unsaved edits, or immediately if there are none.
     void confirmDiscardEdits(std::function<void()> onConfirmed);
 
     Run& m_run;
     Preferences& m_preferences;
     QWidget& m_window;
     RecentFiles m_files;
-    QList<QAction*> m_newActions;  ///< New ensemble, New server processes, New window
+    QList<QAction*> m_newActions;  ///< New ensemble, New local cluster and New window.
     QMenu* m_recent = nullptr;
     QMenu* m_profiles = nullptr;
     QMenu* m_removeProfile = nullptr;
@@ -143,16 +141,16 @@ private:
     std::optional<quint16> m_port;
     QList<Endpoint> m_endpoints;
     QPointer<NewEnsembleDialog> m_dialog;
-    std::function<void()> m_onEndConfirmed;  ///< called if the user agrees to end the run
-    std::function<void()> m_afterSave;       ///< called once the run is saved; may be empty
+    std::function<void()> m_onEndConfirmed;  ///< Called if the user agrees to end the run.
+    std::function<void()> m_afterSave;       ///< Called after the run is saved. May be empty.
     std::function<QString()> m_unsavedTexts = [] { return QString(); };
     bool m_savingDisabled = false;
     bool m_isLesson = false;
     bool m_isAttempt = false;
-    QPointer<ScenarioLoader> m_loader;  ///< a long file that is being read
+    QPointer<ScenarioLoader> m_loader;  ///< Set while a large file is loading.
     QAction* m_save = nullptr;
     QPointer<QDialog> m_local;
-    QPointer<QDialog> m_endRunDialog;  ///< the dialog that asks whether the run may end
+    QPointer<QDialog> m_endRunDialog;
     Confirmation m_confirmStop{*this, QStringLiteral("endServers")};
     Confirmation m_confirmDiscard{*this, QStringLiteral("discardText")};
 };

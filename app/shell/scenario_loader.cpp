@@ -12,7 +12,7 @@ namespace qs::app {
 namespace {
 
 constexpr int PollIntervalMs = 50;
-constexpr int DialogDelayMs = 300;  ///< a file that is read sooner needs no dialog
+constexpr int DialogDelayMs = 300;  ///< No dialog is shown for faster loads.
 
 }  // namespace
 
@@ -49,7 +49,7 @@ void ScenarioLoader::finish() {
     m_thread->wait();
     handoff::acquireFence();
     m_progressTimer.stop();
-    delete m_dialog;  // at once: it would show itself later, beside a dialog that `done` opens
+    delete m_dialog;  // delete it now, or it could appear next to a dialog that `done` opens
     const Done done = m_keepReading ? m_done : Done();
     const Result<scenario::Scenario> scenario = std::move(*m_scenario);
     deleteLater();

@@ -1,5 +1,5 @@
-// Reads a scenario file on a thread of its own, shows how far it is, and can be cancelled. A saved run of a day takes
-// seconds to read; the window stays usable meanwhile.
+// Loads a scenario file on a background thread with a cancelable progress dialog. A day-long run takes several seconds
+// to load, and the UI stays responsive meanwhile.
 #pragma once
 
 #include <QObject>
@@ -22,10 +22,10 @@ class ScenarioLoader : public QObject {
     Q_OBJECT
 public:
     using Done = std::function<void(const Result<scenario::Scenario>& scenario)>;
-    /// Begins to read. Calls `done` and deletes this object once the file is read, or only deletes this object if the
-    /// user cancels. `window` becomes the parent of the dialog.
+    /// Starts loading. When the file has been read, calls `done` and deletes this object. If the user cancels, `done`
+    /// is not called. `window` is the parent of the dialog.
     ScenarioLoader(const QString& file, QWidget& window, Done done);
-    /// Gives up what is not read yet; `done` is not called.
+    /// Cancels loading without calling `done`.
     ~ScenarioLoader() override;
 
 private:
@@ -33,10 +33,10 @@ private:
 
     const Done m_done;
     QPointer<QProgressDialog> m_dialog;
-    QTimer m_progressTimer;                                ///< timer for the next look at m_percent
-    std::atomic<int> m_percent = 0;                        ///< part of the file that is read
-    std::atomic<bool> m_keepReading = true;                ///< false: the thread gives up
-    std::optional<Result<scenario::Scenario>> m_scenario;  ///< set by the thread at its end
+    QTimer m_progressTimer;  ///< Polls m_percent.
+    std::atomic<int> m_percent = 0;
+    std::atomic<bool> m_keepReading = true;                ///< Cleared to cancel the thread.
+    std::optional<Result<scenario::Scenario>> m_scenario;  ///< Set by the thread when it finishes.
     std::unique_ptr<QThread> m_thread;
 };
 

@@ -60,7 +60,7 @@ SettingsDialog::SettingsDialog(Preferences& preferences, ThemeManager& theme, La
 QComboBox* SettingsDialog::makeComboBox(const QList<std::pair<QString, QString>>& choices, const QString& name,
                                         const QString& label) {
     auto* box = new QComboBox(this);
-    // Combo boxes show no mnemonics, so the ampersand and its bracket are removed.
+    // Combo boxes do not show mnemonics, so remove the ampersand and any parentheses around it.
     static const QRegularExpression bracket(u"\\(&\\w\\)"_s);
     for (const auto& [value, title] : choices)
         box->addItem(QString(title).remove(bracket).remove(u'&'), value);

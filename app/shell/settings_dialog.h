@@ -1,5 +1,5 @@
-// The settings dialog: colours, language and Preferences. Each change applies at once, except that the client port is
-// for the next ensemble. A change of language replaces the window, and this dialog with it.
+// The settings dialog for the theme, language and Preferences. Changes apply immediately, except that the client port
+// takes effect for the next ensemble. Changing the language recreates the window and this dialog.
 #pragma once
 
 #include <QDialog>

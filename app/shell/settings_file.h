@@ -9,7 +9,7 @@ namespace qs::app {
 
 /// Makes every QSettings() use a JSON file with mode 0600. Call it before creating the first QSettings.
 void useJsonSettings();
-/// Copies the settings from the INI file of an earlier version, unless the JSON file exists already.
+/// Imports the settings from an earlier version's INI file, unless the JSON file already exists.
 void importIniSettings();
 
 }  // namespace qs::app

@@ -37,7 +37,7 @@ void ShortcutsDialog::collect(const QList<QAction*>& actions, KeyList& keys) {
         if (action->menu()) {
             collect(action->menu()->actions(), keys);
         } else if (!action->shortcut().isEmpty()) {
-            // Removes the mnemonic: the ampersand or, in a title like "简体中文(&C)", the whole bracket.
+            // Remove the mnemonic: the ampersand or, in a title like "简体中文(&C)", the parenthesized suffix.
             QString text = action->text();
             text.remove(QRegularExpression(QStringLiteral("\\(&\\w\\)"))).remove(u'&');
             keys.append({action->shortcut().toString(QKeySequence::NativeText), text});

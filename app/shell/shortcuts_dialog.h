@@ -1,5 +1,5 @@
-// The dialog that lists keyboard shortcuts (F1): those of the menus, read from the menus themselves, and the keys of
-// single views.
+// The dialog that lists the keyboard shortcuts (F1). Menu shortcuts are read from the menus, and view-specific ones are
+// listed here.
 #pragma once
 
 #include <QDialog>
@@ -14,7 +14,7 @@ class PresenterMode;
 class ShortcutsDialog : public QDialog {
     Q_OBJECT
 public:
-    using KeyList = QList<std::pair<QString, QString>>;  ///< pairs of a key and its meaning
+    using KeyList = QList<std::pair<QString, QString>>;  ///< (shortcut, description) pairs.
 
     explicit ShortcutsDialog(QWidget* parent);
 

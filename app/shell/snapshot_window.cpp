@@ -41,7 +41,7 @@ SnapshotWindow::SnapshotWindow(const PlayedScenario& played, const Setting& sett
 
 void SnapshotWindow::settle() {
     emit m_live.refreshRequested();
-    // A label with wrapped text knows its height only once its width is set, and the layout around it follows one pass
+    // A word-wrapped label knows its height only after its width is set, and the enclosing layout updates one pass
     // later.
     constexpr int Passes = 5;
     for (int pass = 0; pass < Passes; ++pass)

@@ -1,4 +1,4 @@
-// The main window at one moment of a scenario, without a running ensemble. Screenshots and tests use it.
+// Shows the main window at a fixed time in a scenario, without a running ensemble. Used for screenshots and tests.
 #pragma once
 
 #include <QSize>
@@ -17,29 +17,29 @@ namespace qs::app {
 class SnapshotWindow {
 public:
     struct Setting {
-        QString scenario;  ///< path of the scenario file
+        QString scenario;  ///< The path of the scenario file.
         VirtualTime at;
-        QString theme;     ///< a name that ThemeManager::choose() takes; empty: the theme of the system
-        QString language;  ///< a name that LanguageManager takes; empty: the language of the system
-        QSize size = {};   ///< size of the window in pixels; invalid: the default size
-        std::map<NodeId, QString> logs = {};  ///< as in WindowInfo; not empty: the nodes are shown as server processes
-        LessonPosition lesson =
-            {};         ///< page and stage to which a lesson is followed, in place of `at`; page 0: it is not
-        int guess = 0;  ///< choice of the pupil on this page
+        QString theme;                        ///< A theme name, or empty for the system theme.
+        QString language;                     ///< A language name, or empty for the system language.
+        QSize size = {};                      ///< The window size in pixels, or invalid for the default size.
+        std::map<NodeId, QString> logs = {};  ///< See WindowInfo. If set, the nodes appear as a local cluster.
+        /// The lesson page and stage to play to instead of `at`. Ignored if the page is 0.
+        LessonPosition lesson = {};
+        int guess = 0;  ///< The student's answer on that page.
     };
-    /// Errors: the scenario cannot be read; the text says why, for a syntax error with line and column.
+    /// Returns an error if the scenario cannot be read. Syntax errors include the line and column.
     static Result<std::unique_ptr<SnapshotWindow>> open(const Setting& setting);
 
     MainWindow& window() const { return *m_window; }
     Run& run() { return m_run; }
     LiveStatus& live() { return m_live; }
-    /// Refreshes all views and processes events several times, so that every widget gets its final size and place.
+    /// Refreshes all views and processes events until every widget has its final geometry.
     void settle();
 
 private:
     SnapshotWindow(const PlayedScenario& played, const Setting& setting);
 
-    /// Ignores all commands: nothing runs.
+    /// Ignores all commands, because nothing is running.
     class Sink : public CommandSink {
     public:
         void submit(const command::Command&) override {}

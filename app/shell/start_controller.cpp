@@ -34,7 +34,7 @@ public:
         const QStringList names = uniqueDisplayNames(paths);
         const QString builtInFolder = builtInScenarioDirectory();
         for (qsizetype i = 0; i < recent.size(); ++i) {
-            if (QFileInfo(paths.at(i)).path() == builtInFolder) continue;  // it stands among the questions
+            if (QFileInfo(paths.at(i)).path() == builtInFolder) continue;  // already listed with the questions
             QString name = names.at(i);
             if (name.endsWith(u".scenario")) name.chop(9);
             out.files.append({name, descriptionOf(recent.at(i)), paths.at(i)});

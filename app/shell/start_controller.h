@@ -1,4 +1,4 @@
-// Makes the start page: gives it the supplied scenarios and the recent files, and does what it asks for.
+// Creates the start page, populates it with the built-in scenarios and recent files, and handles its requests.
 #pragma once
 
 #include "app/workspaces/learn/learn.h"
@@ -10,8 +10,8 @@ class StartPage;
 
 /// Requires: `files` outlives the page.
 StartPage* makeStartPage(RunFiles& files, QWidget* parent);
-/// The supplied lessons, for the workspace Learn. `createTopologyView`: makes the picture of the run. `lock`: see
-/// LearnHooks.
+/// Returns the built-in lessons and callbacks for the Learn tab. `makeView` creates the view of the run. For `lock`,
+/// see LearnHooks.
 LearnHooks makeLearnController(RunFiles& files, const std::function<QWidget*()>& makeView, const Workspace& lock);
 
 }  // namespace qs::app

@@ -1,5 +1,5 @@
-// The colour theme: light, dark or that of the system. Holds the choice, its menu entries and the resulting theme for
-// widgets that paint themselves.
+// Manages the color theme (light, dark or the system default), its menu entries, and the resulting Theme for
+// custom-painted widgets.
 #pragma once
 
 #include <QObject>
@@ -13,15 +13,15 @@ namespace qs::app {
 class ThemeManager : public QObject {
     Q_OBJECT
 public:
-    /// Requires: no theme has been applied yet, because the constructor reads the palette of the system.
+    /// Requires: no theme has been applied yet, because the constructor reads the system palette.
     explicit ThemeManager(QObject* parent = nullptr);
 
-    /// Applies the theme to the application and emits themeChanged().
-    /// `name` is "system", "light" or "dark"; any other value counts as "system".
+    /// Applies the theme to the application and emits themeChanged(). `name` is "system", "light" or "dark". Any other
+    /// value is treated as "system".
     void setTheme(const QString& name);
     QString name() const { return m_name; }
     const Theme& theme() const { return m_theme; }
-    /// Pairs of a name, as setTheme() takes it, and its menu title in the present language.
+    /// Returns (name, menu title) pairs, with titles in the current language.
     static QList<std::pair<QString, QString>> choices();
     void addTo(QMenu& menu);
 

@@ -1,4 +1,4 @@
-// Gives a view the theme, now and after each change of it.
+// Applies the current theme to a view and reapplies it whenever the theme changes.
 #pragma once
 
 #include "app/model/run/live_status.h"

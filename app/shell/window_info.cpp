@@ -8,7 +8,8 @@ namespace qs::app {
 
 namespace {
 
-/// A saved run is called after its file, if it has one, because the user named that. So is a scenario without a name.
+/// Returns the file name for a saved run, because the user chose it, and for an unnamed scenario. Otherwise returns the
+/// scenario's name.
 BilingualText titleOf(const scenario::Scenario& scenario, bool isRun) {
     if ((!isRun || scenario.file.empty()) && !scenario.name.text.empty()) return scenario.name;
     return {QFileInfo(QString::fromStdString(scenario.file)).completeBaseName().toStdString()};

@@ -1,4 +1,4 @@
-// Facts about an ensemble that its window shows and that are not in its trace.
+// Information about an ensemble that the window shows but the trace does not contain.
 #pragma once
 
 #include <QString>
@@ -12,18 +12,18 @@
 namespace qs::app {
 
 struct WindowInfo {
-    BilingualText title;             ///< name of the scenario; empty if none is played
-    quint64 seed = 0;                ///< seed of the simulation; 0 for server processes
-    QString folder;                  ///< folder of the servers' zoo.cfg files; empty for a Lab (the simulation)
-    std::map<NodeId, QString> logs;  ///< log file of each server process
+    BilingualText title;             ///< The scenario name, or empty if no scenario is playing.
+    quint64 seed = 0;                ///< The simulation seed, or 0 for a local cluster.
+    QString folder;                  ///< The folder of the zoo.cfg files, or empty for the simulator.
+    std::map<NodeId, QString> logs;  ///< The log file of each server process.
     Capabilities capabilities = SimulatorCapabilities;
-    BilingualText question = {};                   ///< question that the scenario answers; may be empty
-    Challenge challenge = {};                      ///< game that the user plays with the ensemble
-    std::shared_ptr<LessonState> lesson = {};      ///< the lesson that the run plays; null: it plays none
-    QHostAddress listen{QHostAddress::LocalHost};  ///< address of this computer at which programs outside connect
+    BilingualText question = {};                   ///< The question that the scenario answers. May be empty.
+    Challenge challenge = {};                      ///< The challenge being played, if any.
+    std::shared_ptr<LessonState> lesson = {};      ///< The lesson being played, or null.
+    QHostAddress listen{QHostAddress::LocalHost};  ///< The listen address for external clients.
     /// The comparison, which outlives this ensemble.
     std::shared_ptr<SharedComparison> comparison = std::make_shared<SharedComparison>();
-    /// Kind of the ensemble with its seed or folder, like "Lab - seed 1", in the language of the window.
+    /// Returns the backend type with its seed or folder, such as "Simulator - seed 1", in the UI language.
     QString badge() const;
 };
 

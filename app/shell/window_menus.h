@@ -1,5 +1,5 @@
-// The menu bar of the main window and the keys of presenter mode. Disables the entries that do not apply to the current
-// workspace.
+// The main window's menu bar and the presenter mode shortcuts. Entries that do not apply to the current workspace are
+// disabled.
 #pragma once
 
 #include <QActionGroup>
@@ -67,11 +67,11 @@ private:
 
     QMainWindow& m_window;
     const Targets m_targets;
-    QActionGroup m_runActions{this};    ///< enabled in workspaces that show the run
-    QActionGroup m_panelActions{this};  ///< enabled in workspaces that have panels
+    QActionGroup m_runActions{this};    ///< Enabled in workspaces that show the run.
+    QActionGroup m_panelActions{this};  ///< Enabled in workspaces that have panels.
     QAction* m_find = nullptr;
     QMenu* m_canvasMenu = nullptr;
-    QMenu* m_znodeMenu = nullptr;  ///< null if the protocol has no znodes
+    QMenu* m_znodeMenu = nullptr;  ///< Null if the protocol has no znodes.
 };
 
 }  // namespace qs::app

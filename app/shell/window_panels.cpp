@@ -37,7 +37,7 @@ WindowPanels::WindowPanels(const WindowInfo& info, const Context& context, Windo
       m_column(frame.panels()) {
     m_frame.setPanels(describePanels());
     connect(&m_state, &ViewState::panelRequested, this, &WindowPanels::reveal);
-    // The timeline returns to the present when the user leaves the panel in which a record was selected.
+    // The timeline goes live when the user leaves the panel in which a record was selected.
     connect(&m_column, &PanelColumn::focusReleased, this, [this] {
         if (m_state.cursor()) return;
         m_state.selectRecord(0);

@@ -15,28 +15,28 @@ class ZnodePanel;
 class WindowPanels : public QObject {
     Q_OBJECT
 public:
-    /// Adds the panels to `frame`, which takes ownership of this object. `facts` and `context` must outlive the panels.
+    /// Adds the panels to `frame`, which takes ownership of this object. `info` and `context` must outlive the panels.
     WindowPanels(const WindowInfo& info, const Context& context, WindowFrame& frame);
 
-    // These two create the panel if it does not exist yet.
+    // These two functions create the panel if it does not exist yet.
     ZnodePanel& znodes();
     EventsPanel& events();
     /// Takes over the unsaved text from the panels of a window that is about to be deleted.
     void takeUnsavedTextFrom(WindowPanels& previous);
 
 signals:
-    /// Reports whether the challenge has a move to take back.
+    /// Reports whether the challenge has a move to undo.
     void canUndoMoveChanged(bool canUndo);
 
 private:
-    /// Returns the panels in the order of the rail.
+    /// Returns the panels in sidebar order.
     QList<Panel> describePanels();
     QWidget* makeZnodes();
     QWidget* makeClients();
     QWidget* makeMessages();
     QWidget* makeCharts();
     QWidget* makeInvariants();
-    /// Opens the panel, and first the Explore workspace if the current workspace has no rail.
+    /// Opens the panel, switching to the Explore tab first if the current workspace has no sidebar.
     void reveal(const QString& name);
     bool hasRail() const { return m_frame.workspaces().at(m_frame.current()).hasRail; }
     bool isPaxos() const { return m_index.setting().protocol == Protocol::Paxos; }

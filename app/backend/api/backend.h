@@ -1,7 +1,8 @@
-// A running ensemble, simulated or real. A backend receives commands and emits the trace in batches. Features that only
-// some backends have are separate interfaces (controls.h), which Capabilities announces to the UI.
+// A running ensemble, simulated or real. A backend receives commands and emits the trace in batches. Optional features
+// are separate interfaces (controls.h); Capabilities lists the ones that a backend supports.
 //
-// A backend lives on its own thread. Other threads call it through BackendHandle and receive its signals queued.
+// A backend lives on its own thread. Other threads call it through BackendHandle and receive its signals through queued
+// connections.
 #pragma once
 
 #include <QObject>
@@ -34,7 +35,7 @@ public:
 
     virtual void start() = 0;
     virtual void stop() = 0;
-    /// Emits exactly one commandFinished() for each command, in the order of the commands.
+    /// Emits exactly one commandFinished() per command, in submission order.
     virtual void execute(const command::Command& command, trace::CommandSource source) = 0;
     /// Emits one statusReported(), in order with the responses to commands.
     virtual void reportStatus() = 0;
@@ -68,10 +69,10 @@ signals:
     void clientsChanged(const QList<qs::app::ExternalClient>& clients);
     /// `leader` is the established leader, or null if no leader is serving.
     void leaderChanged(qs::NodeId leader);
-    /// `speed` is in virtual seconds per real second. `why` is "paused", "slow: messages in flight" or a speed such as
-    /// "2x". It is empty for a backend that runs in real time.
+    /// `speed` is in virtual seconds per real second. `reason` is "paused", "slow: messages in flight" or a speed such
+    /// as "2x". It is empty for a backend that runs in real time.
     void speedChanged(double speed, const qs::Text& reason);
-    /// `waits` is true if slow motion delays the response to an external client by more than one real second.
+    /// `delayed` is true if slow motion delays the response to an external client by more than one real second.
     void externalClientDelayed(bool delayed);
     /// Emitted up to twice a second. `measured` is the measured number of virtual seconds per real second.
     void rateMeasured(double recordsPerSecond, double realTime);
@@ -82,11 +83,11 @@ signals:
     void goalReached(quint64 record);
     /// The result of RunRecorder::reportRun(): a scenario that reproduces the run up to now.
     void runReported(const QString& text);
-    /// The backend could not start because a port is in use or its directory or configuration is unusable. `text` is
-    /// one line, which may suggest the next free block of ports.
+    /// The backend could not start because a port is in use or its directory or configuration is unusable. `text` is a
+    /// one-line message, which may suggest the next free port range.
     void startFailed(const qs::Text& text);
-    /// The backend has ended without stop(), or has lost the connection to its daemon. After a failed internal check in
-    /// the simulator, `text` names the file that contains the seed and the commands.
+    /// The backend stopped unexpectedly or lost the connection to its daemon. After a failed internal check in the
+    /// simulator, `text` names the file that contains the seed and the commands.
     void failed(const qs::Text& text);
     void logged(const qs::Text& line);
     /// The scenario has ended early because the user intervened.
@@ -103,7 +104,7 @@ protected:
     }
 
 private:
-    /// Runs the oldest posted work. Called once for each post().
+    /// Runs the oldest posted function. Called once for each post().
     void runPosted() {
         std::unique_lock lock(m_postedMutex);
         const std::function<void()> work = std::move(m_posted.front());
@@ -114,7 +115,7 @@ private:
 
     std::mutex m_postedMutex;
     std::deque<std::function<void()>> m_posted;  ///< oldest first; guarded by m_postedMutex
-    std::atomic<int> m_unackedBatches = 0;       ///< number of unacknowledged batches
+    std::atomic<int> m_unackedBatches = 0;
 };
 
 }  // namespace qs::app

@@ -9,7 +9,7 @@ namespace qs::app {
 
 namespace {
 
-/// Calls acquireFence() before each queued call that the application's thread receives.
+/// Calls handoff::acquireFence() before each queued call that the main thread receives.
 class AcquireFilter : public QObject {
 public:
     bool eventFilter(QObject*, QEvent* event) override {
@@ -18,8 +18,8 @@ public:
     }
 };
 
-/// Calls releaseFence() whenever one of the signals is emitted. Requires: nothing else is connected to them yet,
-/// because slots run in the order of connection.
+/// Calls handoff::releaseFence() whenever one of the signals is emitted. Must be called before anything else is
+/// connected to the signals, because slots run in connection order.
 template <typename... Signals>
 void releaseOnEmit(Backend& backend, Signals... each) {
     (QObject::connect(
@@ -31,7 +31,7 @@ void releaseOnEmit(Backend& backend, Signals... each) {
 
 BackendHandle::BackendHandle(std::unique_ptr<Backend> backend)
     : m_backend(std::move(backend)), m_acquireFilter(std::make_unique<AcquireFilter>()) {
-    // The signal batchReady is left out, because Backend::emitBatch() calls releaseFence() for each batch.
+    // batchReady is omitted because Backend::emitBatch() calls handoff::releaseFence() for each batch.
     releaseOnEmit(*m_backend, &Backend::commandFinished, &Backend::statusReported, &Backend::endpointsChanged,
                   &Backend::clientsChanged, &Backend::leaderChanged, &Backend::speedChanged, &Backend::rateMeasured,
                   &Backend::usageMeasured, &Backend::goalReached, &Backend::runReported, &Backend::startFailed,

@@ -37,7 +37,7 @@ public:
 private:
     QThread m_thread;
     std::unique_ptr<Backend> m_backend;        ///< lives on m_thread while the thread runs
-    std::unique_ptr<QObject> m_acquireFilter;  ///< calls handoff::takeOver() on the application's thread
+    std::unique_ptr<QObject> m_acquireFilter;  ///< calls handoff::acquireFence() on the main thread
 };
 
 }  // namespace qs::app

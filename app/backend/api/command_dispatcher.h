@@ -1,5 +1,5 @@
-// Lets several callers share one ensemble: each answer goes to the caller that asked. Lives on the thread of the
-// callers.
+// Lets several callers share one backend by routing each response to the caller that sent the request. Lives on the
+// callers' thread.
 #pragma once
 
 #include <QObject>
@@ -12,7 +12,7 @@ namespace qs::app {
 
 class CommandDispatcher : public QObject {
 public:
-    /// Requires: `ensemble` outlives this object, and gets all its commands and status requests from this object.
+    /// `backend` must outlive this object and must receive all commands and status requests through it.
     explicit CommandDispatcher(BackendHandle& backend);
 
     using ResponseCallback = std::function<void(bool ok, const Text& text)>;
@@ -23,7 +23,7 @@ private:
     void dispatchResponse(bool ok, const Text& text);
 
     BackendHandle& m_backend;
-    QQueue<ResponseCallback> m_pending;  ///< callers without an answer yet, in the order of their questions
+    QQueue<ResponseCallback> m_pending;  ///< callbacks of the pending requests, oldest first
 };
 
 }  // namespace qs::app

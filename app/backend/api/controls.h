@@ -17,7 +17,7 @@ public:
 
     virtual void setSpeed(const Speed& speed) = 0;
     /// Reports that the UI has processed the trace up to sequence number `record`. While Speed::pausesAtCaptions is
-    /// set, time stops after each record that may produce a caption until this function is called.
+    /// set, the simulation pauses after each record that may produce a caption until this function is called.
     virtual void resumeAfter(quint64 record) = 0;
     /// Executes the pending requests of external clients and then the next event. Does nothing unless paused.
     virtual void stepEvent() = 0;

@@ -24,18 +24,18 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int RetryIntervalMs = 16;
-constexpr qint64 MaxAttempts = 20'000 / RetryIntervalMs;  ///< most connection attempts while a new keeper starts
-/// Most connection attempts after the new keeper has ended. It ends if another keeper runs the ensemble, and that one
-/// may still accept.
+constexpr qint64 MaxAttempts = 20'000 / RetryIntervalMs;  ///< connection attempts while a new daemon starts
+/// Maximum number of connection attempts after the new daemon has exited. It exits if another daemon already manages
+/// the cluster, and that daemon may still accept the connection.
 constexpr qint64 MaxAttemptsAfterExit = 4'000 / RetryIntervalMs;
-constexpr int SilenceWarningMs = 2'000;  ///< silence of the keeper after which the log mentions it
+constexpr int SilenceWarningMs = 2'000;  ///< a warning is logged if Hello does not arrive within this time
 constexpr qint64 MaxDaemonLogBytes = qint64{1} << 20;
-constexpr int ServerExitTimeoutMs = 5'000;  ///< time for all servers to shut down by themselves
+constexpr int ServerExitTimeoutMs = 5'000;  ///< time allowed for all servers to shut down gracefully
 constexpr qint64 ReadChunkBytes = qint64{1} << 20;
 constexpr qint64 ReadBufferBytes = 4 * ReadChunkBytes;
 constexpr std::size_t RecordsPerBatch = 4096;
 
-/// The command line of the keeper.
+/// Returns the daemon's command-line arguments.
 QStringList argumentsFor(const LocalBackendOptions& options) {
     QStringList out{u"--headless"_s, u"--detach"_s, u"--backend"_s, u"local"_s};
     const auto* managed = std::get_if<ManagedServers>(&options.servers);
@@ -111,14 +111,14 @@ void DaemonBackend::launchDaemon() {
     if (!daemon.startDetached(&m_daemonPid)) failWithReason(daemon.errorString().toStdString());
 }
 
-/// Starts a keeper if this object has started none. Then tries again to connect, or gives up.
+/// Launches a daemon unless this object has already done so, then retries the connection or fails.
 void DaemonBackend::onRefused() {
     if (m_state == State::Stopped) return;
     m_state = State::Connecting;
     if (m_daemonPid == 0) launchDaemon();
     const bool gone = m_daemonPid != 0 && ::kill(static_cast<pid_t>(m_daemonPid), 0) != 0;
     if (gone) ++m_attemptsAfterExit;
-    if (m_state == State::Stopped) return;  // the keeper could not be started
+    if (m_state == State::Stopped) return;  // the daemon could not be launched
     if (++m_attempts < MaxAttempts && m_attemptsAfterExit < MaxAttemptsAfterExit)
         return m_retryTimer->start(RetryIntervalMs);
     QFile log(daemonLogPath());
@@ -131,7 +131,7 @@ void DaemonBackend::onRefused() {
 }
 
 void DaemonBackend::onDisconnected() {
-    if (m_state == State::Connected) return onRefused();  // the keeper was about to end when it accepted
+    if (m_state == State::Connected) return onRefused();  // the daemon was already exiting when it accepted
     const bool expected = m_state == State::Stopping;
     while (readOnce()) {
     }
@@ -179,7 +179,7 @@ void DaemonBackend::stopCluster() {
     m_socket->write(daemon_protocol::encode(daemon_protocol::Shutdown{}));
 }
 
-/// The keeper needs the password of a command; the answer, which every log shows, has its hash.
+/// The daemon needs the command's plaintext password. The response is logged, so it contains only the hash.
 void DaemonBackend::execute(const command::Command& command, trace::CommandSource) {
     sendRequest(
         {QString::fromStdString(command::format(command)), QString::fromStdString(command::formatRedacted(command))});
@@ -189,8 +189,8 @@ void DaemonBackend::reportStatus() {
     sendRequest({});
 }
 
-/// Sends the question, or leaves it in m_pending until a keeper has said Hello: one that is about to end accepts a
-/// connection, too, and would lose it.
+/// Sends the request, or queues it until Hello arrives. A daemon that is about to exit also accepts connections and
+/// would lose the request.
 void DaemonBackend::sendRequest(const PendingRequest& request) {
     m_pending.enqueue(request);
     if (m_state == State::Stopped) return failPendingRequests();
@@ -205,8 +205,7 @@ void DaemonBackend::read() {
     }
 }
 
-/// Handles one message, or reads more bytes. False: nothing can be read at present, and the trace read so far has been
-/// sent up.
+/// Handles one message or reads more bytes. Returns false, after emitting the buffered trace, if nothing is available.
 bool DaemonBackend::readOnce() {
     if (m_state == State::Stopped) return false;
     auto message = m_decoder.next();
@@ -218,7 +217,7 @@ bool DaemonBackend::readOnce() {
     return true;
 }
 
-/// Handles one message. False: nothing may be read after it.
+/// Handles one message. Returns false if reading must stop.
 bool DaemonBackend::handleMessage(const daemon_protocol::Message& message) {
     return std::visit(
         overload{

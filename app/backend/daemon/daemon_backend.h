@@ -1,6 +1,6 @@
-// An ensemble of server processes that survives this process, because a background process runs it: the keeper, which
-// is `quorumscope --headless --keep-running`. start() connects to the keeper of the ensemble, or starts one if there is
-// none. The whole trace since the ensemble's start is read from the keeper.
+// A local cluster that outlives this process because a daemon (`quorumscope --headless --detach`) manages it. start()
+// connects to the cluster's daemon, or launches one if none is running. The daemon then sends the full trace since the
+// cluster started.
 #pragma once
 
 #include <QLocalSocket>
@@ -21,8 +21,7 @@ public:
     ~DaemonBackend() override;
 
     void start() override;
-    /// Disconnects; the ensemble goes on. After stopCluster(), waits up to 5 s for the end of the servers before it
-    /// disconnects.
+    /// Disconnects and leaves the cluster running. After stopCluster(), first waits up to 5 s for the servers to exit.
     void stop() override;
     void stopCluster() override;
     void execute(const qs::command::Command& command, qs::trace::CommandSource source) override;
@@ -32,8 +31,8 @@ public:
     void reportStatus() override;
 
 private:
-    /// Searching: no keeper accepts a connection yet. Connected: the keeper's Hello has not come yet. Greeted: Hello
-    /// has come. Ending: the keeper was told to end, and still runs. Ended: nothing more is read.
+    /// Connecting: no daemon has accepted the connection yet. Connected: waiting for the daemon's Hello. Ready: Hello
+    /// was received. Stopping: the daemon was asked to stop but is still running. Stopped: no more data is read.
     enum class State : quint8 { Connecting, Connected, Ready, Stopping, Stopped };
 
     bool isConnected() const { return m_state != State::Connecting && m_state != State::Stopped; }
@@ -50,8 +49,8 @@ private:
     bool handleTrace(const daemon_protocol::Trace& message);
     void flushTrace();
     struct PendingRequest {
-        QString command;   ///< empty: a request for the status
-        QString redacted;  ///< the same without a password
+        QString command;   ///< empty for a status request
+        QString redacted;  ///< the command with any password hashed
     };
 
     void sendRequest(const PendingRequest& request);
@@ -60,20 +59,20 @@ private:
 
     const LocalBackendOptions m_options;
     std::unique_ptr<QLocalSocket> m_socket;
-    std::unique_ptr<QTimer> m_retryTimer;  ///< timer for the next attempt to connect or to read
-    qint64 m_daemonPid = 0;                ///< process id of the keeper that this object started; 0: none
-    qint64 m_logStartOffset = 0;     ///< length of the file daemonLogPath() before the process m_daemonPid started
-    qint64 m_attempts = 0;           ///< number of refused connections
-    qint64 m_attemptsAfterExit = 0;  ///< number of refused connections since the process m_daemonPid has ended
+    std::unique_ptr<QTimer> m_retryTimer;  ///< schedules the next connect or read attempt
+    qint64 m_daemonPid = 0;                ///< PID of the daemon that this object launched, or 0 if none
+    qint64 m_logStartOffset = 0;           ///< size of the daemon's log file before the launch
+    qint64 m_attempts = 0;                 ///< number of refused connections
+    qint64 m_attemptsAfterExit = 0;        ///< number of refused connections since the launched daemon exited
     State m_state = State::Connecting;
     daemon_protocol::Decoder m_decoder;
     std::string m_sections;  ///< the trace sections that m_reader reads
     std::optional<trace::StreamReader> m_reader;
-    trace::Batch m_batch;  ///< the trace that was read and not sent up yet
+    trace::Batch m_batch;  ///< trace data that has been read but not yet emitted
     VirtualTime m_emittedUpTo;
     trace::Tables m_tables;
     check::Suite m_suite;
-    QQueue<PendingRequest> m_pending;  ///< those without an answer yet
+    QQueue<PendingRequest> m_pending;  ///< requests that are waiting for a response
 };
 
 }  // namespace qs::app

@@ -13,11 +13,12 @@ namespace qs::app::daemon_protocol {
 
 namespace {
 
-/// Protects against damaged lengths. No Trace message is longer, because the keeper stores at most this much in all.
+/// Guards against corrupt length fields. No Trace message can be larger, because this is also the daemon's limit for
+/// the whole trace.
 constexpr qint64 MaxMessageBytes = qint64{512} << 20;
 constexpr QDataStream::Version StreamVersion = QDataStream::Qt_6_0;
 
-// A message is serialized member by member, in declaration order. Put writes the members and Take reads them.
+// A message is serialized member by member, in declaration order.
 
 class FieldWriter {
 public:
@@ -32,7 +33,7 @@ public:
     }
     void operator()(const NodeId& value) { m_out << quint8{value.byte()}; }
     void operator()(const VirtualTime& value) { m_out << qint64{value.us}; }
-    /// The name of the phrase and the parts, or without a phrase the words.
+    /// Writes the phrase name followed by its arguments, or by the literal text if there is no phrase.
     void operator()(const Text& text) {
         m_out << QByteArray(nameOf(text.phrase));
         if (text.phrase == Phrase::None) m_out << QByteArray::fromStdString(text.english);
@@ -72,7 +73,7 @@ public:
         value = VirtualTime{us};
     }
     void operator()(Text& text) { text = readText(0); }
-    /// Stops at the end of the bytes, so that a wrong count allocates no memory.
+    /// Stops at the end of the input, so that a corrupt count cannot cause a large allocation.
     template <class T>
     void operator()(QList<T>& list) {
         quint32 count = 0;
@@ -82,7 +83,7 @@ public:
     }
 
 private:
-    /// How many phrases may stand inside each other. An answer joins the problems of up to 63 servers that way.
+    /// Maximum nesting depth of phrases. A response uses nesting to join the errors of up to 63 servers.
     static constexpr int MaxTextDepth = 64;
 
     Text readText(int depth) {

@@ -1,4 +1,4 @@
-// The messages between the keeper, a process that runs an ensemble without a window, and the windows that show it:
+// The protocol between the daemon and the GUIs that are attached to it:
 //   message = u32 length, then that many bytes: u8 kind, fields
 // Integers are big-endian, as QDataStream writes them. The kind is the message's index in the variant below.
 #pragma once
@@ -15,7 +15,7 @@ namespace qs::app::daemon_protocol {
 
 inline constexpr quint32 Version = 2;
 
-// --- From the keeper
+// --- Daemon to GUI
 
 /// The first message of a connection.
 struct Hello {
@@ -26,10 +26,10 @@ struct Hello {
 /// stream's header.
 struct Trace {
     VirtualTime upTo;     ///< the trace is complete up to this time
-    QByteArray sections;  ///< the sections; may be empty
+    QByteArray sections;  ///< may be empty
     bool operator==(const Trace&) const = default;
 };
-/// The answer to an Ask. Answers come in the order of the questions.
+/// The response to a Request. Responses are sent in request order.
 struct Response {
     bool ok = false;
     Text text;
@@ -44,7 +44,7 @@ struct Leader {
     bool operator==(const Leader&) const = default;
 };
 struct Rate {
-    double records = 0;  ///< trace records per wall second
+    double records = 0;  ///< trace records per real second
     bool operator==(const Rate&) const = default;
 };
 struct Usage {
@@ -55,24 +55,24 @@ struct LogLine {
     Text text;
     bool operator==(const LogLine&) const = default;
 };
-/// The keeper sends no further Trace, because it cannot store more of the trace. Other messages go on.
+/// The daemon cannot store any more of the trace and sends no further Trace messages. Other messages continue.
 struct TraceUnavailable {
     Text reason;
     bool operator==(const TraceUnavailable&) const = default;
 };
-/// The ensemble has ended by itself.
+/// The cluster has stopped unexpectedly.
 struct ClusterFailed {
     Text reason;
     bool operator==(const ClusterFailed&) const = default;
 };
 
-// --- To the keeper
+// --- GUI to daemon
 
 struct Request {
-    QString command;  ///< the command as text; empty: a request for the status
+    QString command;  ///< the command text, or empty for a status request
     bool operator==(const Request&) const = default;
 };
-/// The request to end the ensemble with all its servers.
+/// Asks the daemon to stop the cluster.
 struct Shutdown {
     bool operator==(const Shutdown&) const = default;
 };
@@ -85,17 +85,18 @@ QByteArray encode(Message message);
 class Decoder {
 public:
     void feed(const QByteArray& bytes) { m_input += bytes; }
-    /// The next message; nullopt: more bytes are needed. After an error, no further message can be read.
+    /// Returns the next message, or nullopt if more bytes are needed. After an error, the decoder is unusable.
     Result<std::optional<Message>> next();
 
 private:
     QByteArray m_input;
-    qsizetype m_offset = 0;  ///< index in m_input of the first byte that has not been read
+    qsizetype m_offset = 0;  ///< index of the first unread byte in m_input
 };
 
 /// Size of the length field before each message.
 inline constexpr qint64 LengthBytes = 4;
-/// Size of the message that `bytes` begins with, including its length field. Requires: at least LengthBytes bytes.
+/// Returns the size of the first message in `bytes`, including its length field. `bytes` must contain at least
+/// LengthBytes bytes.
 qint64 frameSize(QByteArrayView bytes);
 
 }  // namespace qs::app::daemon_protocol

@@ -19,9 +19,9 @@ namespace {
 
 constexpr qint64 SendChunkBytes = qint64{1} << 20;
 constexpr int SocketCheckIntervalMs = 5'000;
-constexpr int FlushTimeoutMs = 1'000;  ///< longest time that the destructor spends on sending the last messages
+constexpr int FlushTimeoutMs = 1'000;  ///< maximum time that the destructor spends flushing messages
 
-/// True: the process at the other end belongs to this user. Checked in addition to the rights of the socket file.
+/// Returns true if the peer process belongs to the current user. This supplements the socket file's permissions.
 bool isSameUser(const QLocalSocket& socket) {
     ucred peer{};
     socklen_t size = sizeof peer;
@@ -73,7 +73,7 @@ Text DaemonServer::listen() {
         m_lock->setStaleLockTime(0);
         if (!m_lock->tryLock()) return makeText<Phrase::ClusterAlreadyRunning>(m_directory.toStdString());
     }
-    QLocalServer::removeServer(path);  // the socket file of a process that was killed
+    QLocalServer::removeServer(path);  // Removes a stale socket file left by a killed process.
     if (!m_server.listen(path))
         return makeText<Phrase::DaemonSocketError>(path.toStdString(), m_server.errorString().toStdString());
     m_socketCheckTimer.start(SocketCheckIntervalMs);
@@ -85,8 +85,8 @@ void DaemonServer::close() {
     m_server.close();
 }
 
-/// Creates the socket file anew if it is gone: the system removes a user's runtime files at logout, while this process
-/// may go on.
+/// Recreates the socket file if it is missing. The system removes a user's runtime files at logout, and this process
+/// may outlive the login session.
 void DaemonServer::restoreSocketFile() {
     if (QFileInfo::exists(m_server.fullServerName())) return;
     m_server.close();
@@ -144,7 +144,7 @@ void DaemonServer::handleRequestMessage(QLocalSocket* socket, const daemon_proto
     if (!request) return socket->abort();
     if (request->command.isEmpty()) return m_dispatcher.reportStatus(respond);
     const auto command = command::parse(request->command.toStdString());
-    if (!command) {  // reportStatus() keeps this answer behind those to earlier questions
+    if (!command) {  // reportStatus() queues this response behind the earlier ones.
         const Text reason = command.error().message();
         return m_dispatcher.reportStatus([respond, reason](bool, const Text&) { respond(false, reason); });
     }

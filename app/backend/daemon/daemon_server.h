@@ -1,5 +1,5 @@
-// Lets windows connect to an ensemble that this process runs without a window of its own. Each window gets the whole
-// trace since the ensemble's start, as fast as it reads, and may send commands.
+// Lets GUIs attach to the cluster that this headless process manages. Each GUI receives the full trace since the
+// cluster started, with flow control, and can send commands.
 #pragma once
 
 #include <QLocalServer>
@@ -18,32 +18,32 @@ namespace qs::app {
 class DaemonServer : public QObject {
     Q_OBJECT
 public:
-    /// Longest trace that is stored, in bytes. A window that reads the whole trace needs more memory than that.
+    /// Maximum size of the stored trace. A GUI needs more memory than this to load the whole trace.
     static constexpr qint64 MaxTraceBytes = qint64{512} << 20;
 
-    /// `folder`: folderOf() the ensemble; the trace is stored there, too. `most`: longest trace to store, in bytes.
-    /// Requires: `ensemble` and `desk` outlive this object.
+    /// `directory` is the cluster's directory (see folderOf()), where the trace is also stored. `maxBytes` limits the
+    /// size of the stored trace. `backend` and `dispatcher` must outlive this object.
     DaemonServer(const QString& directory, const trace::EnsembleSettings& setting, BackendHandle& backend,
                  CommandDispatcher& dispatcher, qint64 maxBytes = MaxTraceBytes);
     ~DaemonServer() override;
 
-    /// Accepts windows from here on; does nothing if windows are accepted already. Returns an empty string, or why
-    /// windows cannot connect. Requires: the ensemble runs, so that no other process runs its servers.
+    /// Starts accepting connections, unless already listening. Returns an error message, or an empty text on success.
+    /// The cluster must be running, which guarantees that no other process manages its servers.
     Text listen();
-    /// Accepts no more windows; those that are connected stay.
+    /// Stops accepting connections. Existing connections stay open.
     void close();
-    /// Stores the next batch and sends it to the windows. If the batch cannot be stored, the windows get no more of the
-    /// trace, and are told why.
+    /// Stores the next batch and sends it to all GUIs. If the batch cannot be stored, they receive an error message and
+    /// no further trace data.
     void feed(const trace::Batch& batch);
 
 signals:
-    /// A window has asked to end the ensemble with all its servers.
+    /// A GUI has requested that the cluster be stopped.
     void shutdownRequested();
 
 private:
     struct Subscriber {
         daemon_protocol::Decoder decoder;
-        qint64 sentBytes = 0;  ///< number of bytes of m_spool that were sent
+        qint64 sentBytes = 0;  ///< offset in m_spool
     };
     void restoreSocketFile();
     void accept();
@@ -57,8 +57,8 @@ private:
     CommandDispatcher& m_dispatcher;
     TraceSpool m_spool;
     QLocalServer m_server;
-    QTimer m_socketCheckTimer;          ///< timer for the next check that the socket file exists
-    std::unique_ptr<QLockFile> m_lock;  ///< lock that admits one process for each folder
+    QTimer m_socketCheckTimer;          ///< periodically checks that the socket file still exists
+    std::unique_ptr<QLockFile> m_lock;  ///< ensures that there is only one daemon per directory
     std::map<QLocalSocket*, Subscriber> m_subscribers;
     daemon_protocol::Endpoints m_endpoints;
     daemon_protocol::Leader m_leader;

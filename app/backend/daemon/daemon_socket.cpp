@@ -18,14 +18,14 @@ namespace {
 
 constexpr mode_t OwnerOnlyMode = 0700;
 
-/// True: the folder exists, and only this user has access to it.
+/// Returns true if the directory exists and only the current user can access it.
 bool isPrivateDirectory(const QString& directory) {
     struct stat status {};
     return ::lstat(QFile::encodeName(directory).constData(), &status) == 0 && S_ISDIR(status.st_mode) &&
            status.st_uid == ::getuid() && (status.st_mode & 077U) == 0;
 }
 
-/// The folders in which the socket may lie, the preferred one first. Creates the one in /tmp if it is missing.
+/// Returns the candidate directories for the socket in order of preference. Creates the one in /tmp if it is missing.
 QStringList socketDirectories() {
     QStringList out;
     const QString runtimeDir = qEnvironmentVariable("XDG_RUNTIME_DIR");
@@ -58,7 +58,7 @@ QString findDaemonSocket(const QString& directory) {
 }
 
 bool isDaemonRunning(const QString& directory) {
-    constexpr int ConnectTimeoutMs = 1'000;  // a local socket connects at once or never
+    constexpr int ConnectTimeoutMs = 1'000;  // A local socket connects immediately or not at all.
     const QString path = findDaemonSocket(directory);
     if (path.isEmpty()) return false;
     QLocalSocket socket;

@@ -1,20 +1,20 @@
-// Paths of the local sockets at which windows connect to a keeper, a process that runs an ensemble without a window of
-// its own. Only the user who runs the keeper has access to its socket.
+// Locates the local socket through which GUIs connect to a daemon. Only the user who runs the daemon can access its
+// socket.
 #pragma once
 
 #include <QString>
 
 namespace qs::app {
 
-/// The path at which the keeper of the ensemble in `folder` is to listen. It lies in XDG_RUNTIME_DIR, or else in a
-/// folder in /tmp that is created for this user. Empty: neither folder is this user's alone.
+/// Returns the socket path for the daemon of the cluster in `directory`. The socket is in XDG_RUNTIME_DIR, or else in a
+/// per-user directory in /tmp. Returns an empty string if neither directory is private to this user.
 QString daemonSocketPath(const QString& directory);
 
-/// The path of the socket file that was found for the ensemble in `folder`. It may lie in /tmp although
-/// daemonSocketPath() is in XDG_RUNTIME_DIR, because the keeper may have started without that variable. Empty: none was
-/// found.
+/// Returns the path of the existing socket file for the cluster in `directory`, or an empty string if there is none. It
+/// may be in /tmp even if daemonSocketPath() is in XDG_RUNTIME_DIR, because the daemon may have started without that
+/// variable.
 QString findDaemonSocket(const QString& directory);
-/// True: a keeper of the ensemble in `folder` accepts connections. Blocks for at most a second.
+/// Returns true if a daemon for the cluster in `directory` accepts connections. Blocks for at most one second.
 bool isDaemonRunning(const QString& directory);
 
 }  // namespace qs::app

@@ -33,7 +33,7 @@ bool TraceSpool::append(const trace::Batch& batch) {
         m_size += message.size();
         return true;
     }
-    m_file.resize(0);  // an incomplete trace is of no use to a window, and the servers may need the disk space
+    m_file.resize(0);  // A partial trace is useless, and the servers may need the disk space.
     m_size = 0;
     return false;
 }
@@ -48,7 +48,7 @@ QByteArray TraceSpool::read(qint64 offset, qint64 maxBytes) {
     for (qint64 next = 0; end + daemon_protocol::LengthBytes <= out.size(); end = next) {
         next = end + daemon_protocol::frameSize(QByteArrayView(out).sliced(end));
         if (next <= out.size()) continue;
-        if (end == 0) return from(next);  // the first message alone is longer than `most`
+        if (end == 0) return from(next);  // The first message alone exceeds `maxBytes`.
         break;
     }
     out.truncate(end);

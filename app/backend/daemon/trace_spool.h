@@ -1,5 +1,5 @@
-// Stores the trace of an ensemble since its start, for windows that connect later: as Trace messages
-// (app/backend/daemon/daemon_protocol.h) in a file without a name, which disappears with this process.
+// Stores a cluster's full trace for GUIs that attach later. The trace is stored as Trace messages in an unlinked
+// temporary file, which is deleted when this process exits.
 #pragma once
 
 #include <QTemporaryFile>
@@ -12,18 +12,18 @@ namespace qs::app {
 
 class TraceSpool {
 public:
-    /// `folder`: the folder for the file; must exist at the first append(). `most`: greatest size in bytes. A trace
-    /// that would exceed it is dropped as a whole.
+    /// `directory` must exist by the first append(). If the trace would exceed `maxBytes`, the whole trace is
+    /// discarded.
     TraceSpool(const QString& directory, const trace::EnsembleSettings& setting, qint64 maxBytes);
 
-    /// Stores the batch. False: the trace is not stored any more; error() says why.
+    /// Stores the batch. Returns false if the trace is no longer being stored; see error().
     bool append(const trace::Batch& batch);
     /// Number of bytes stored so far.
     qint64 size() const { return m_size; }
-    /// The messages from `offset` on: as many whole messages as fit into `most` bytes, but at least one. Empty: the
-    /// file cannot be read. Requires: a message begins at `offset`.
+    /// Returns as many whole messages from `offset` as fit in `maxBytes`, but at least one. Returns an empty array on a
+    /// read error. `offset` must be at a message boundary.
     QByteArray read(qint64 offset, qint64 maxBytes);
-    /// The reason for which the trace is not stored any more, in one line; empty: it is still stored.
+    /// Returns a one-line explanation if the trace is no longer being stored, or an empty text otherwise.
     const Text& error() const { return m_error; }
 
 private:

@@ -34,7 +34,7 @@ std::vector<ConnectionId> ExternalClientNames::update(const trace::Batch& batch,
     return unnamed;
 }
 
-/// Takes the name from the session, if it has one.
+/// Releases the session's name, if it has one.
 void ExternalClientNames::forget(SessionId session) {
     if (const auto named = m_names.extract(session)) m_byName.erase(named.mapped());
 }
@@ -43,7 +43,8 @@ std::string ExternalClientNames::assignName(ConnectionId connection, const PeerP
                                             const ProgramNames::UseOf& useOf) {
     const SessionId session = m_connections.at(connection).session;
     if (const auto known = m_names.find(session); known != m_names.end()) return known->second;
-    // The trace is late. A session that was opened before a cut began takes no name from the client that is cut off.
+    // The trace lags behind. A session that was opened before a client was isolated must not take over that client's
+    // name.
     std::string name = m_programs.choose(program, [&](const std::string& each) {
         command::ClientNameStatus use = useOf(each);
         if (use.isExternal && !m_connections.at(connection).isolatedAtOpen.contains(each)) use.fault.cutFrom = {};

@@ -1,5 +1,5 @@
-// Names of the programs that are connected to server processes. The servers know sessions, and commands know names. A
-// name belongs to a session, and after its end to the program that had the session (program_names.h).
+// Maps the sessions of a local cluster's external clients to the names that commands use. A name belongs to a session.
+// After the session ends, the name stays reserved for the same program (see ProgramNames).
 #pragma once
 
 #include <map>
@@ -16,42 +16,42 @@ class ExternalClientNames {
 public:
     explicit ExternalClientNames(ProgramNames programs = ProgramNames()) : m_programs(std::move(programs)) {}
 
-    /// Takes the next records of the trace. Returns the connections of sessions that have no name yet.
+    /// Processes the next trace records. Returns the connections whose sessions have no name yet.
     std::vector<ConnectionId> update(const trace::Batch& batch, const trace::Tables& tables);
-    /// Gives the client of the connection the name that ProgramNames chooses, and returns it. Requires: update() has
-    /// returned the connection.
+    /// Assigns the name that ProgramNames chooses to the connection's client, and returns it. The connection must have
+    /// been returned by update().
     std::string assignName(ConnectionId connection, const PeerProgram& program, const ProgramNames::UseOf& useOf);
-    /// Gives the client another name, and returns the one before. Requires: isConnected(connection), and !keeps(name).
+    /// Renames the client and returns its previous name. Requires isConnected(connection) and !isReserved(name).
     std::string rename(ConnectionId connection, const std::string& name);
 
     bool has(const std::string& name) const { return m_byName.contains(name); }
-    /// Whether a program has the name, or gets it back when it comes again.
+    /// Returns true if the name is in use or reserved for a program that may reconnect.
     bool isReserved(const std::string& name) const { return has(name) || m_programs.isReserved(name); }
-    /// Whether the connection is open and has a client with a name.
+    /// Returns true if the connection is open and its client has a name.
     bool isConnected(ConnectionId connection) const;
-    /// Whether a client of any kind has opened or resumed the session, and it has not ended.
+    /// Returns true if the session has been opened or resumed by any client and has not ended.
     bool isOpen(SessionId session) const { return m_open.contains(session); }
-    /// No session: there is no such client.
+    /// Returns a null ID if there is no such client.
     SessionId sessionOf(const std::string& name) const;
-    /// The node to which the client is connected; none: it is not connected.
+    /// Returns the node that the client is connected to, or a null ID if it is disconnected.
     NodeId nodeOf(const std::string& name) const;
-    /// Number of connections from outside.
+    /// Returns the number of external connections.
     std::size_t size() const { return m_connections.size(); }
 
 private:
     struct Connection {
         NodeId node;
-        SessionId session;                          ///< none: the client has opened none yet
-        std::set<std::string> isolatedAtOpen = {};  ///< m_isolated when the session was opened
+        SessionId session;                          ///< null until the client opens a session
+        std::set<std::string> isolatedAtOpen = {};  ///< copy of m_isolated when the session was opened
     };
 
     void forget(SessionId session);
 
-    std::map<ConnectionId, Connection> m_connections;  ///< open connections from outside
-    std::map<SessionId, std::string> m_names;          ///< by open session
+    std::map<ConnectionId, Connection> m_connections;  ///< open external connections
+    std::map<SessionId, std::string> m_names;          ///< names of open sessions
     std::map<std::string, SessionId> m_byName;         ///< the reverse of m_names
     std::set<SessionId> m_open;                        ///< see isOpen()
-    std::set<std::string> m_isolated;                  ///< clients that are cut off, as far as the trace has told
+    std::set<std::string> m_isolated;                  ///< isolated clients, according to the trace so far
     ProgramNames m_programs;
 };
 

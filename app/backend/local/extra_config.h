@@ -1,4 +1,4 @@
-// Lines that the user adds to the zoo.cfg files which this program writes.
+// Extra lines that the user adds to the generated zoo.cfg files.
 #pragma once
 
 #include <QString>
@@ -14,20 +14,20 @@ namespace qs::app {
 inline constexpr const char* ConfigLinesVariable = "QUORUMSCOPE_SET";
 
 struct ExtraConfig {
-    TimeLimits limits;     ///< time limits: the defaults of this program, overridden by the lines
-    QStringList warnings;  ///< warnings about the lines, like "own lines:2: ..."
+    TimeLimits limits;     ///< Quorumscope's defaults, overridden by the lines
+    QStringList warnings;  ///< for example "extra config:2: ..."
 };
 
-/// Parses the lines. Errors name the line: it cannot be read, its value is out of range, or it sets what this program
-/// chooses, such as the servers, their ports and their data folders.
+/// Parses the lines. Returns an error with the line number if a line is malformed, has a value out of range, or sets a
+/// key that Quorumscope manages, such as the server list, ports or data directories.
 Result<ExtraConfig> parseExtraConfig(const QString& text);
 
-/// The lines for times as in production: those of Apache's zoo_sample.cfg, with sessions of 4 to 40 s, and a pause
-/// after the death of a leader as long as that of Apache's servers (zookeeper-protocol.md 4).
+/// Returns production timeout settings. They match Apache's zoo_sample.cfg (sessions of 4 to 40 s) and the failover
+/// time of Apache ZooKeeper after a leader crash (zookeeper-protocol.md 4).
 QStringList productionTimeouts();
-/// Whether the text has all of these lines.
+/// Returns true if the text contains all production timeout settings.
 bool hasProductionTimeouts(const QString& text);
-/// The text with these lines or without them. They stand first, so that the user's own lines override them.
+/// Adds or removes the production timeout settings. They are placed first so that the user's lines override them.
 QString withProductionTimeouts(const QString& text, bool enabled);
 
 }  // namespace qs::app

@@ -18,9 +18,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int FrameMs = 16;
-constexpr int CloseSessionsTimeoutMs = 1'000;  ///< time for all clients together to end their sessions
+constexpr int CloseSessionsTimeoutMs = 1'000;  ///< total time allowed for closing all sessions
 constexpr std::chrono::seconds ControlAckTimeout{3};
-/// Records of this age are assumed to have arrived, because servers report without delay.
+/// Records older than this are assumed to have arrived, because servers report immediately.
 constexpr VirtualTime MaxReportDelay = VirtualTime::ofMs(20);
 /// The session timeout of built-in clients, in ticks. The simulator uses the same value.
 constexpr int SessionTicks = 8;
@@ -52,7 +52,7 @@ trace::EnsembleSettings settingOf(const LocalBackendOptions& options) {
         const auto& set = std::get<ServerSet>(options.servers);
         out = {set.membership, set.limits};
     }
-    // The checks allow a process one tick more than its configuration does: it may be late on a busy machine.
+    // The checkers allow one extra tick, because a process may be delayed on a busy machine.
     ++out.limits.initLimit;
     ++out.limits.syncLimit;
     return out;
@@ -117,7 +117,8 @@ bool LocalBackend::prepare(const ManagedServers& managed) {
         return false;
     };
     if (const auto lines = parseExtraConfig(managed.extraConfig); !lines) return reject(lines.error());
-    // The ports of servers that run in this folder are in use, too, and other ports would not help.
+    // Check this first. Servers running in this directory also occupy the ports, but choosing other ports would not
+    // help.
     if (const auto error = ServerFiles::checkNotInUse(managed.directory)) return reject(*error);
     auto ports = choosePorts(managed);
     if (!ports) return false;

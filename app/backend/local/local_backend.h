@@ -1,5 +1,5 @@
-// The Local world: an ensemble of server processes on this machine, which this class starts, observes, disturbs and
-// ends. Time is real. The trace combines what the servers report on their control channels with the commands executed
+// The local cluster backend. Starts, monitors and stops server processes on this machine and injects faults into them.
+// It runs in real time. The trace merges the records from the servers' control channels with the commands executed
 // here.
 #pragma once
 
@@ -15,34 +15,34 @@
 
 namespace qs::app {
 
-/// The path of quorumscope-replica, which lies in the folder of this program.
+/// Returns the path of quorumscope-replica, which is in the same directory as this executable.
 QString replicaProgram();
 
-/// Servers that this program configures.
+/// Servers whose configuration Quorumscope generates.
 struct ManagedServers {
     int voters = 3;
     int observers = 0;
     quint16 clientPort = 2181;  ///< client port of server 1; server N has clientPort + N - 1
-    QString directory;          ///< folder of the configurations, data and logs
-    QString extraConfig;        ///< further lines for every zoo.cfg, see extra_config.h
+    QString directory;          ///< holds the configuration files, data and logs
+    QString extraConfig;        ///< extra lines for every zoo.cfg
     bool operator==(const ManagedServers&) const = default;
 };
 
 struct LocalBackendOptions {
-    /// ServerSet: servers that exist already; their configurations are used unchanged.
+    /// A ServerSet describes existing servers, whose configuration files are used unchanged.
     std::variant<ManagedServers, ServerSet> servers;
     QString program = replicaProgram();  ///< path of quorumscope-replica
-    bool detach = false;                 ///< a background process runs the servers, see daemon_backend.h
-    /// Address of this computer at which clients connect. A ServerSet has its own.
+    bool detach = false;                 ///< a daemon manages the servers; see DaemonBackend
+    /// The listen address for clients. A ServerSet specifies its own.
     QHostAddress listen{QHostAddress::LocalHost};
 };
 
-/// The folder that holds the configurations of the servers.
+/// Returns the directory that contains the servers' configuration files.
 QString directoryOf(const LocalBackendOptions& options);
-/// The log file of each server.
+/// Returns the log file of each server.
 std::map<NodeId, QString> logFilesOf(const LocalBackendOptions& options);
-/// The members and time limits of an ensemble with these options. Checks and views need them to read its trace. The
-/// initLimit and syncLimit are one tick longer than configured.
+/// Returns the membership and timeouts that checkers and views need to interpret the trace. initLimit and syncLimit are
+/// one tick longer than configured.
 trace::EnsembleSettings settingOf(const LocalBackendOptions& options);
 inline Capabilities capabilitiesOf(const LocalBackendOptions& options) {
     return {.serverLogs = true, .runsInBackground = options.detach};
@@ -66,8 +66,8 @@ private:
     /// Creates the servers. Returns false and emits startFailed if they cannot be started.
     bool prepare(const ManagedServers& managed);
     bool prepare(const ServerSet& set);
-    /// The ports of all servers, in the order of their ids. nullopt: a client port is in use or there are not enough
-    /// other free ports, and startFailed was emitted.
+    /// Returns the ports of all servers, ordered by ID. Emits startFailed and returns nullopt if a client port is in
+    /// use or there are not enough other free ports.
     std::optional<std::vector<ServerPorts>> choosePorts(const ManagedServers& managed);
     void startClients();
     void onBatch(trace::BatchPtr batch);

@@ -11,7 +11,7 @@
 
 namespace qs::app {
 
-/// The crew gets a random mark, because the servers keep the znodes of earlier ones.
+/// Recipe clients get a random suffix, because the servers still have the znodes of earlier runs.
 LocalClients::LocalClients(PortLookup portOf, const QHostAddress& host, std::int32_t timeoutMs,
                            std::vector<NodeId> servers, QObject* parent)
     : QObject(parent),
@@ -62,7 +62,7 @@ void LocalClients::closeAll(const QDeadlineTimer& deadline) {
     for (const auto& [name, client] : m_clients) {
         ClientSocket& socket = *client.socket;
         if (socket.state() != trace::ClientProcessState::Running || !socket.machine().established()) continue;
-        disconnect(&socket, &ClientSocket::stepped, this, nullptr);  // its recipe would go on
+        disconnect(&socket, &ClientSocket::stepped, this, nullptr);  // Prevents the recipe from continuing.
         client::Request close;
         close.verb = client::Verb::Close;
         socket.submit(close);
@@ -72,7 +72,7 @@ void LocalClients::closeAll(const QDeadlineTimer& deadline) {
         socket->waitForClose(deadline);
 }
 
-/// Reports the answers, and lets the recipe of the client go on.
+/// Reports the responses and advances the client's recipe.
 void LocalClients::handleClientEffects(const std::string& client, const client::Effects& effects) {
     const client::Client& machine = m_clients.at(client).socket->machine();
     recipe::RecipeClients::Effects recipeEffects;

@@ -1,5 +1,5 @@
-// The clients that an ensemble of server processes runs itself. Each makes the requests that commands give it, or runs
-// a recipe. To be used from one thread only.
+// The built-in clients of a local cluster. Each client either sends requests on command or runs a recipe. Not
+// thread-safe.
 #pragma once
 
 #include <QDeadlineTimer>
@@ -22,8 +22,8 @@ class LocalClients : public QObject {
     Q_OBJECT
 public:
     using PortLookup = std::function<quint16(NodeId)>;
-    /// `portOf`: the port at which a server listens for clients. `host`: the address of all servers. `timeoutMs`:
-    /// session timeout to ask for. `servers`: those that clients of recipes use.
+    /// `portOf` returns a server's client port, and `host` is the address of all servers. `timeoutMs` is the requested
+    /// session timeout. Recipe clients connect to `servers`.
     LocalClients(PortLookup portOf, const QHostAddress& host, std::int32_t timeoutMs, std::vector<NodeId> servers,
                  QObject* parent = nullptr);
     ~LocalClients() override;
@@ -37,17 +37,17 @@ public:
     /// Returns the result of recipe::RecipeClients::run().
     Text run(const command::RunRecipe& command, const std::function<bool(const std::string&)>& isTaken);
     void applyAction(const std::string& name, command::ClientAction::Kind action);
-    /// Ends the sessions of all clients that run, so that no ephemeral znode of theirs outlives this program. Waits for
-    /// that until the time `enough` at most. To be called once, at the end.
+    /// Closes the sessions of all running clients, so that their ephemeral znodes do not outlive this process. Blocks
+    /// until `deadline` at the latest. Call this once, at shutdown.
     void closeAll(const QDeadlineTimer& deadline);
 
 signals:
     /// `client` is about to connect to `server` from the local port `fromPort`.
     void aboutToConnect(const std::string& client, qs::NodeId server, quint16 fromPort);
     void responseReceived(const qs::client::NamedResponse& response, qs::SessionId session);
-    /// `client` is about to take a step of its recipe.
+    /// `client` is about to execute a step of its recipe.
     void aboutToStep(const std::string& client);
-    /// Something that belongs into the trace has happened to a client.
+    /// Reports a client event that should be recorded in the trace.
     void traceEvent(const qs::recipe::RecipeClients::RecordEvent& what);
 
 private:
@@ -65,7 +65,7 @@ private:
     const QHostAddress m_host;
     std::int32_t m_timeoutMs;
     std::vector<NodeId> m_servers;
-    recipe::RecipeClients m_recipeClients;  ///< those clients that run recipes
+    recipe::RecipeClients m_recipeClients;
     std::map<std::string, Client> m_clients;
 };
 

@@ -102,7 +102,8 @@ executor::ClientInfo LocalFaultTarget::client(const std::string& name) const {
     return info;
 }
 
-/// A client may learn of its session before the session's record is published, so this reads the newest records first.
+/// A client may learn its session ID before the session's record is published, so this publishes the latest records
+/// first.
 bool LocalFaultTarget::hasSession(SessionId session) {
     if (!m_external.isOpen(session)) m_trace.publish(monotonicNow());
     return m_external.isOpen(session);

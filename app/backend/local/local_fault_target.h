@@ -1,5 +1,5 @@
-// Applies commands to a local cluster. Stores the active faults, so that a restarted server and a new session of a
-// client receive them again.
+// Applies commands to a local cluster. Stores the active faults so that they can be reapplied to restarted servers and
+// new client sessions.
 #pragma once
 
 #include "app/backend/local/external_client_names.h"
@@ -16,7 +16,7 @@ public:
         : m_servers(servers), m_trace(traceSource), m_clients(clients) {}
 
     Result<Text> execute(const command::Command& command, trace::CommandSource source);
-    /// Names each external client that has opened a session, and applies the faults of clients to their new sessions.
+    /// Names each external client that has opened a session, and applies client faults to new sessions.
     void trackClients(const trace::Batch& batch);
     /// Records why a request of a built-in client ended without a response.
     void recordAbandonedRequest(const client::NamedResponse& response);

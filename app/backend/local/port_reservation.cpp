@@ -8,7 +8,7 @@ namespace qs::app {
 
 namespace {
 
-/// Binds a socket to the port. Returns its descriptor, or -1: the port is in use.
+/// Binds a socket to the port. Returns its descriptor, or -1 if the port is in use.
 int bindTo(quint16 port) {
     const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     if (fd < 0) return -1;
@@ -17,10 +17,10 @@ int bindTo(quint16 port) {
     address.sin_family = AF_INET;
     address.sin_port = htons(port);
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    // Old connections of the dead server may linger on the port, and only a socket with this option can join them.
+    // Connections of the crashed server may linger on the port, so binding requires SO_REUSEADDR.
     setReuse(1);
     const bool bound = ::bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
-    // With the option on both sockets, another program could listen here.
+    // If the option stayed set, another program that also sets it could listen on the port.
     setReuse(0);
     if (bound) return fd;
     ::close(fd);

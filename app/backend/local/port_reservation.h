@@ -1,5 +1,5 @@
-// Keeps TCP ports of 127.0.0.1 from other programs while the server that owns them is down. Nothing listens there, so
-// connections are refused.
+// Reserves a server's TCP ports on 127.0.0.1 while the server is down, so that other programs cannot take them. The
+// sockets do not listen, so connections are refused.
 #pragma once
 
 #include <QtGlobal>
@@ -15,7 +15,7 @@ public:
     PortReservation(const PortReservation&) = delete;
     PortReservation& operator=(const PortReservation&) = delete;
 
-    /// Holds these ports, and no others. Leaves out port 0, and ports that another program has taken already.
+    /// Replaces the reservation with these ports. Skips port 0 and ports that are already in use.
     void reservePorts(std::initializer_list<quint16> ports);
     void release();
 

@@ -10,10 +10,10 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-/// The second field is the name of the program in brackets. The name may hold brackets and spaces, so the other fields
-/// are counted from the last closing bracket on.
+/// The second field is the program name in parentheses. The name may itself contain parentheses and spaces, so the
+/// other fields are counted from the last closing parenthesis.
 std::optional<ProcessCounters> ProcessCounters::parse(std::string_view text) {
-    constexpr std::size_t User = 11, System = 12, Resident = 21;  // indices of fields; the third field has index 0
+    constexpr std::size_t User = 11, System = 12, Resident = 21;  // field indices, starting at the third field
     const auto end = text.rfind(')');
     if (end == std::string_view::npos) return std::nullopt;
     text.remove_prefix(end + 1);

@@ -1,4 +1,4 @@
-// Measures the processor time and memory that a process uses. Source: /proc/PID/stat, proc(5).
+// Measures the CPU and memory usage of a process. Source: /proc/PID/stat, proc(5).
 #pragma once
 
 #include <QtGlobal>
@@ -10,23 +10,23 @@
 
 namespace qs::app {
 
-/// The counters of a process at one moment.
+/// A snapshot of a process's counters.
 struct ProcessCounters {
-    quint64 ticks = 0;  ///< processor time of all threads, user and system, in units of 1/sysconf(_SC_CLK_TCK) s
+    quint64 ticks = 0;  ///< user and system CPU time of all threads, in units of 1/sysconf(_SC_CLK_TCK) s
     quint64 pages = 0;  ///< resident memory, in pages
     bool operator==(const ProcessCounters&) const = default;
-    /// Parses the text of /proc/PID/stat. nullopt: the text is malformed.
+    /// Parses the contents of /proc/PID/stat. Returns nullopt if they are malformed.
     static std::optional<ProcessCounters> parse(std::string_view text);
 };
 
 class ProcessMonitor {
 public:
-    /// The usage since the last call for the same process. The first call for a process reports 0 cores. nullopt: there
-    /// is no such process.
+    /// Returns the usage since the previous call for the same process, or nullopt if the process does not exist. The
+    /// first call for a process reports 0 cores.
     std::optional<ProcessUsage> sample(qint64 pid);
 
 private:
-    qint64 m_pid = 0;  ///< the process measured last; 0: none yet
+    qint64 m_pid = 0;  ///< the last process sampled, or 0
     quint64 m_ticks = 0;
     std::chrono::steady_clock::time_point m_sampledAt;
 };

@@ -10,7 +10,8 @@ void ResponseQueue::enqueue(std::function<void()> respond, std::function<void(No
     deliverReady();
 }
 
-/// Also forgets orders that no answer waits for yet: the process may have carried them out before the next command.
+/// Also clears expectations that no response is attached to yet, because the acknowledgment may arrive before the next
+/// command.
 void ResponseQueue::acknowledge(NodeId process, std::uint64_t count) {
     const auto forgetDone = [&](SequenceNumbers& awaited) {
         const auto it = awaited.find(process);

@@ -1,5 +1,5 @@
-// Answers to commands that server processes carry out. Answers keep the order of the commands. Each answer waits until
-// all processes have carried out the orders of its command, but no longer than a time limit.
+// Delivers command responses in submission order. Each response is held until all server processes have acknowledged
+// the control commands that it caused, or until a timeout expires.
 #pragma once
 
 #include <QDeadlineTimer>
@@ -15,25 +15,25 @@ namespace qs::app {
 
 class ResponseQueue {
 public:
-    /// `patience`: the longest time that an answer waits for processes.
+    /// `timeout` is the maximum time that a response waits for acknowledgments.
     explicit ResponseQueue(std::chrono::milliseconds timeout) : m_timeout(timeout) {}
 
-    /// Makes the next answer wait until `process` has carried out its orders up to number `order`.
+    /// Makes the next response wait until `process` has acknowledged its control commands up to `sequence`.
     void expectAck(NodeId process, std::uint64_t sequence) { m_expectedAcks[process] = sequence; }
-    /// Calls `say` once all earlier answers are given and every process that was named to expectAck() since the last
-    /// call of say() has carried out its orders. If the patience expires first, calls `onTimeout` instead; `late` is a
-    /// process that has not carried them out. `onTimeout` may be left out if no process was named.
+    /// Calls `respond` once all earlier responses have been delivered and every acknowledgment registered with
+    /// expectAck() since the previous enqueue() has arrived. On timeout, calls `onTimeout` instead, with one of the
+    /// late processes. `onTimeout` may be omitted if no acknowledgment is expected.
     void enqueue(std::function<void()> respond, std::function<void(NodeId late)> onTimeout = {});
-    /// `process` has carried out its first `orders` orders.
+    /// Records that `process` has executed its first `count` control commands.
     void acknowledge(NodeId process, std::uint64_t count);
-    /// Lets no answer wait for `process` any longer. To be called when the process is frozen or dead.
+    /// Stops waiting for `process`. Call this when the process is frozen or has exited.
     void stopWaitingFor(NodeId process);
-    /// Gives all answers that are due. To be called regularly, because only this function notices that the patience has
-    /// expired.
+    /// Delivers all responses that are ready. Call this periodically, because timeouts are detected only here.
     void deliverReady();
 
 private:
-    using SequenceNumbers = std::map<NodeId, std::uint64_t>;  ///< number of the last order of each process
+    using SequenceNumbers =
+        std::map<NodeId, std::uint64_t>;  ///< sequence number of each process's last control command
     struct PendingResponse {
         SequenceNumbers awaited;
         QDeadlineTimer deadline;

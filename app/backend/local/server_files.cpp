@@ -40,7 +40,8 @@ QString describe(const Membership& membership) {
     return u"%1 voters and %2 observers"_s.arg(membership.voters.size()).arg(membership.observers.size());
 }
 
-/// The lines of groups and weights. ZooKeeper ignores weights without groups, so all voters then form one group.
+/// Returns the group and weight lines. ZooKeeper ignores weights without groups, so in that case all voters form one
+/// group.
 QString quorumLines(const Membership& members) {
     QString out;
     std::vector<NodeSet> groups = members.groups;
@@ -69,7 +70,7 @@ QString serverLines(const ServerPlan& plan) {
     return out;
 }
 
-/// Escapes the characters that have a meaning in the value of a Java properties file.
+/// Escapes the characters that are special in a Java properties value.
 QString escapedProperty(QString value) {
     return value.replace(u'\\', u"\\\\"_s).replace(u'\n', u"\\n"_s).replace(u'\r', u"\\r"_s);
 }
@@ -110,7 +111,7 @@ int makePrivateDirectory(const QString& directory) {
     return QFileInfo(directory).isDir() ? 0 : reason;
 }
 
-/// Takes an advisory lock, which lasts until the returned file is closed. No server inherits the lock.
+/// Acquires an advisory lock, which is held until the returned file is closed. Servers do not inherit the lock.
 Result<std::unique_ptr<QFile>> lockFile(const QString& path) {
     const int fd = ::open(QFile::encodeName(path).constData(), O_CREAT | O_RDWR | O_CLOEXEC | O_NOFOLLOW, 0600);
     if (fd < 0) return fileError(path, QString::fromLocal8Bit(std::strerror(errno)));
@@ -183,7 +184,7 @@ std::optional<Error> ServerFiles::claimDirectory(const QString& directory) {
     if (auto error = checkDirectory(absolute)) return error;
     const QFileInfo info(absolute);
     if (!info.isReadable() || !info.isWritable()) return fileError(absolute, u"the directory is not writable"_s);
-    // The data contains secrets. From here on, no other user can reach any entry, whatever its own mode is.
+    // The data contains secrets. After this, other users cannot access any entry, regardless of its own mode.
     if (::chmod(nativePath(absolute).c_str(), S_IRWXU) != 0)
         return fileError(absolute, QString::fromLocal8Bit(std::strerror(errno)));
     if (auto error = checkEntries(absolute)) return error;
@@ -234,7 +235,7 @@ QString ServerFiles::logPath(const QString& directory, NodeId server) {
 
 QString ServerFiles::wipe(NodeId server) const {
     const std::filesystem::path data = nativePath(m_servers.at(server).data);
-    // A link may have been added since open().
+    // A symbolic link may have been added since open().
     if (const auto unsafe = io::checkOwnedTree(data.parent_path())) return QString::fromStdString(unsafe->message());
     std::error_code error;
     std::filesystem::remove_all(data / "version-2", error);

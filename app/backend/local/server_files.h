@@ -1,7 +1,7 @@
-// The folder of an ensemble of server processes that this program configures. Server N has N/zoo.cfg, N/data with myid,
-// and N/log. A lock lets only one process at a time run the servers.
+// The directory of a managed local cluster. Server N has N/zoo.cfg, N/data (with myid) and N/log. A lock file ensures
+// that only one process runs the servers at a time.
 //
-// A folder that holds such an ensemble already is used again with its data, if the ensemble has the same members.
+// An existing cluster directory is reused, including its data, if the membership is the same.
 //
 // A marker file shows that Quorumscope created the directory. The directory has mode 0700 and contains no symbolic
 // links.
@@ -17,43 +17,43 @@
 
 namespace qs::app {
 
-/// The configuration to be written. Members have the ids 1, 2, 3 ...
+/// The configuration to write. Member IDs start at 1 and are consecutive.
 struct ServerPlan {
     Membership membership;
     TimeLimits limits;
-    std::vector<ServerPorts> ports;        ///< ports of members 1, 2, 3 ...
-    std::optional<std::size_t> snapCount;  ///< snapCount of zoo.cfg; none: ZooKeeper's default
+    std::vector<ServerPorts> ports;        ///< ordered by member ID
+    std::optional<std::size_t> snapCount;  ///< nullopt selects ZooKeeper's default
     bool readOnly = false;
-    QString extraConfig = {};                             ///< further lines of zoo.cfg; they override the fields above
-    QString clientAddress = QStringLiteral("127.0.0.1");  ///< address at which the members listen for clients
+    QString extraConfig = {};                             ///< extra zoo.cfg lines, which override the fields above
+    QString clientAddress = QStringLiteral("127.0.0.1");  ///< listen address for clients
 };
 
-/// The text of the zoo.cfg of `server`.
+/// Returns the contents of zoo.cfg for `server`.
 QString zooConfigText(NodeId server, const QString& dataDir, const ServerPlan& plan);
 
-/// Writes N/zoo.cfg and N/data/myid for each server N below `folder`, which is created if needed. Overwrites these two
-/// files and keeps all other files. Errors name the path.
+/// Writes N/zoo.cfg and N/data/myid for each server N under `directory`, creating it if necessary. Overwrites these two
+/// files and leaves all others unchanged. Errors include the path.
 Result<ServerEntries> writeServers(const QString& directory, const ServerPlan& plan);
 
 class ServerFiles {
 public:
-    /// Takes the lock and writes every configuration anew. Errors name the path: it cannot be created or written,
-    /// another process holds the lock, or the folder holds an ensemble with other members or one that this program did
-    /// not configure.
+    /// Acquires the lock and rewrites all configuration files. Returns an error with the path if it cannot be created
+    /// or written, another process holds the lock, or the directory contains a cluster that has a different membership
+    /// or was not created by Quorumscope.
     static Result<ServerFiles> open(const QString& directory, const ServerPlan& plan);
 
     struct ClusterInfo {
         Membership membership;
         QString extraConfig;
-        quint16 clientPort = 0;  ///< client port of server 1 when the ensemble ran last; 0: its zoo.cfg has none
+        quint16 clientPort = 0;  ///< client port of server 1 in the last run, or 0 if its zoo.cfg has none
     };
-    /// The ensemble in the folder. None: the folder holds no ensemble that this program configured. Errors name the
-    /// file that cannot be read.
+    /// Returns the cluster in the directory, or nullopt if Quorumscope has not created one there. Returns an error with
+    /// the path if a file cannot be read.
     static Result<std::optional<ClusterInfo>> readClusterInfo(const QString& directory);
-    /// The error of open() if a process runs the servers in the folder, and holds the lock. None: no process does.
+    /// Returns the error that open() would return if another process holds the lock, or nullopt if the lock is free.
     static std::optional<Error> checkNotInUse(const QString& directory);
-    /// Checks that `folder` may hold a cluster: no other user can change it, and it is missing, is empty or has our
-    /// marker. Changes nothing. Returns an error that names the path, or nullopt.
+    /// Checks that `directory` can be used for a cluster: other users cannot modify it, and it is missing, empty or has
+    /// our marker. Modifies nothing. Returns an error with the path, or nullopt.
     static std::optional<Error> checkDirectory(const QString& directory);
     /// Runs checkDirectory(), creates the directory if necessary, makes it private and adds the marker. Also fails if
     /// the directory contains a symbolic link or another user's file.
@@ -61,8 +61,8 @@ public:
     static QString logPath(const QString& directory, NodeId server);
 
     const ServerEntries& servers() const { return m_servers; }
-    /// Removes all data of the server except its id. Requires: the server does not run. Returns an empty string, or
-    /// what could not be removed.
+    /// Deletes all of the server's data except myid. The server must be stopped. Returns an error message, or an empty
+    /// string on success.
     QString wipe(NodeId server) const;
 
 private:

@@ -22,12 +22,12 @@ namespace {
 
 constexpr int StartTimeoutMs = 5'000;
 constexpr int ExitTimeoutMs = 5'000;
-constexpr int MaxConsecutiveReads = 16;  ///< most reads in a row, before other events have their turn
+constexpr int MaxConsecutiveReads = 16;  ///< before yielding to the event loop
 constexpr qint64 MaxServerLogBytes = qint64{4} << 20;
 
 }  // namespace
 
-/// The control channel: a pair of sockets. Once the child runs, only the child holds the end childFd().
+/// The control channel, which is a socket pair. Once the child has started, only the child holds childFd().
 class ServerProcess::Channel {
 public:
     Channel() { m_ok = ::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, m_fds) == 0; }
@@ -77,7 +77,7 @@ QString ServerProcess::start(const std::vector<control::ControlCommand>& command
         lines << QString::fromStdString(control::toLine(each));
     environment.insert(QString::fromLatin1(control::CommandsVariable), lines.join(u';'));
     m_process.setProcessEnvironment(environment);
-    // Runs in the child between fork and exec, where nothing may allocate.
+    // Runs in the child between fork and exec, so it must not allocate.
     m_process.setChildProcessModifier([childFd = m_channel->childFd(), parent = ::getpid()] {
         ::prctl(PR_SET_PDEATHSIG, SIGKILL);
         if (::getppid() != parent) ::_exit(1);  // the parent died before prctl()
@@ -97,8 +97,8 @@ QString ServerProcess::start(const std::vector<control::ControlCommand>& command
     return {};
 }
 
-/// Empties the log while the child has it open. The child writes in append mode, so its next line goes to the new end
-/// of the file. A line that the child writes between copy and resize is lost.
+/// Copies and truncates the log while the child has it open. The child writes in append mode, so it continues at the
+/// new end of the file. Lines written between the copy and the truncation are lost.
 void ServerProcess::rotateLog() {
     if (QFileInfo(m_log).size() <= MaxServerLogBytes) return;
     const QString backup = m_log + u".1"_s;
@@ -110,7 +110,7 @@ void ServerProcess::setReadEnabled(bool on) {
     if (m_channel && m_channel->notifier && !m_channelBroken) m_channel->notifier->setEnabled(on);
 }
 
-/// An order is lost if the channel is full, as it may be with a frozen child.
+/// The channel can fill up while the child is frozen.
 std::uint64_t ServerProcess::sendCommand(const control::ControlCommand& controlCommand) {
     const std::string line = control::toLine(controlCommand) + '\n';
     if (::send(m_channel->parentFd(), line.data(), line.size(), MSG_DONTWAIT | MSG_NOSIGNAL) > 0) ++m_commandsSent;
@@ -141,7 +141,7 @@ void ServerProcess::terminate() {
     m_process.terminate();
 }
 
-/// Keeps reading the child's reports, because a child whose reports are unread may wait instead of ending.
+/// Keeps reading the child's reports, because unread reports could block the child and prevent it from exiting.
 void ServerProcess::waitForExit(const QDeadlineTimer& deadline) {
     constexpr int PollIntervalMs = 5;
     while (alive() && !m_frozen && !deadline.hasExpired()) {
@@ -154,14 +154,14 @@ void ServerProcess::read() {
         if (!readSome()) return;
 }
 
-/// Reads once. False: nothing more can be read at present, or m_channelBroken is set.
+/// Reads once. Returns false if no data is available or the channel is broken.
 bool ServerProcess::readSome() {
     char buffer[64 * 1024];
     const ssize_t count = ::recv(m_channel->parentFd(), buffer, sizeof buffer, MSG_DONTWAIT);
     if (count < 0 && errno == EINTR) return true;
     if (count < 0 && errno == EAGAIN) return false;
     if (count <= 0) {
-        m_channelBroken = true;  // the child ends; onFinished() learns how
+        m_channelBroken = true;  // The child is exiting; onFinished() gets the exit status.
         m_channel->notifier->setEnabled(false);
         return false;
     }

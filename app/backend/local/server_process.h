@@ -1,5 +1,5 @@
-// One quorumscope-replica as a child process. The child does not outlive this process: the kernel kills it when the
-// thread that started it ends, and it ends by itself when its control channel closes. To be used from one thread only.
+// A quorumscope-replica child process. The child never outlives this process: the kernel kills it when the thread that
+// started it exits, and it also exits when its control channel closes. Not thread-safe.
 #pragma once
 
 #include <QDeadlineTimer>
@@ -17,44 +17,44 @@ namespace qs::app {
 class ServerProcess : public QObject {
     Q_OBJECT
 public:
-    /// `log`: the file to which the child's standard error is appended.
+    /// The child's standard error is appended to the file `log`.
     ServerProcess(const QString& program, const QString& config, const QString& log, QObject* parent = nullptr);
     ~ServerProcess() override;
 
     bool alive() const { return m_process.state() != QProcess::NotRunning; }
     bool frozen() const { return m_frozen; }
-    /// The last status that the child reported. While the child is dead, its role is Down.
+    /// The last status that the child reported. The role is Down while the child is not running.
     const control::Status& status() const { return m_status; }
     qint64 pid() const { return m_process.processId(); }
 
-    /// Starts the child. `orders`: the faults in force from its first moment on. Returns an empty string, or why the
-    /// child could not be started. Requires: !alive().
+    /// Starts the child with the faults in `commands` already active. Returns an error message, or an empty string on
+    /// success. Requires !alive().
     QString start(const std::vector<control::ControlCommand>& commands);
-    /// Empties a log that has become too long, after copying it to a second file. To be called regularly.
+    /// Rotates the log if it is too large. Call this periodically.
     void rotateLog();
-    /// False: leaves the child's reports unread. The child waits once too many are unread.
+    /// Enables or disables reading from the control channel. The child blocks once too many reports are unread.
     void setReadEnabled(bool on);
-    /// Sends an order; a frozen child obeys once it is thawed. The order is lost if the channel is full. Returns the
-    /// number of orders sent since the child's start. Requires: alive().
+    /// Sends a control command and returns the number of commands sent since the child started. A frozen child executes
+    /// the command when it is thawed. The command is dropped if the channel is full. Requires alive().
     std::uint64_t sendCommand(const control::ControlCommand& controlCommand);
-    /// Sends SIGKILL. The child is dead when this returns.
+    /// Sends SIGKILL and waits for the child to exit.
     void kill();
     /// Requires: alive().
     void freeze();
     void thaw();
     /// Sends SIGTERM, unless the child is frozen.
     void terminate();
-    /// Waits until the child has ended or `deadline` has expired; does not wait for a frozen one.
+    /// Waits until the child exits or `deadline` expires. Does not wait for a frozen child.
     void waitForExit(const QDeadlineTimer& deadline);
 
 signals:
     void statusChanged();
-    /// The child has carried out its first `orders` orders.
+    /// The child has executed its first `count` control commands.
     void commandsAcknowledged(std::uint64_t count);
-    /// The child has reported sections of its trace (engine/server/control/channel.h). All of them come before
-    /// statusChanged reports its death.
+    /// The child has sent trace sections (engine/server/control/channel.h). All sections are delivered before
+    /// statusChanged reports that the child has exited.
     void traceReceived(const std::string& sections);
-    /// The child has ended, and not by kill() or terminate(). `why` says how.
+    /// The child has exited without kill() or terminate() being called.
     void exitedUnexpectedly(const qs::Text& reason);
 
 private:
@@ -70,8 +70,8 @@ private:
     std::unique_ptr<Channel> m_channel;
     control::ChannelReader m_reader;
     control::Status m_status;
-    std::uint64_t m_commandsSent = 0;  ///< number of orders sent since the child's start
-    bool m_channelBroken = false;      ///< the channel is closed, or cannot be decoded any further
+    std::uint64_t m_commandsSent = 0;  ///< since the child started
+    bool m_channelBroken = false;      ///< the channel is closed or contained undecodable data
     bool m_frozen = false;
     bool m_killing = false;
 };

@@ -19,14 +19,14 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int MaxDepth = 3;
-/// Bounds the search, because the user may name a folder that holds half of the disk.
+/// Bounds the search, because the user may choose a very large directory tree.
 constexpr int MaxDirectories = 300;
 
 Result<std::string> readConfigFile(const QString& path) {
     return io::readFile(path.toStdString(), io::MaxConfigBytes);
 }
 
-/// True: the file configures a server of ZooKeeper. Other programs use *.cfg files, too.
+/// Returns true if the file is a ZooKeeper server configuration. Other programs also use *.cfg files.
 bool isZooConfig(const QString& path) {
     if (QFileInfo(path).fileName().startsWith(u"zoo"_s)) return true;
     static const QRegularExpression dataDir(u"^[ \\t]*dataDir[ \\t]*[=:]"_s, QRegularExpression::MultilineOption);
@@ -54,7 +54,7 @@ QStringList findConfigFiles(const QString& directory) {
     return out;
 }
 
-/// True: a server that listens for clients at `host` can be reached at 127.0.0.1.
+/// Returns true if a server that listens on `host` is reachable at 127.0.0.1.
 bool listensOnLoopback(const std::string& host) {
     const QString name = QString::fromStdString(host);
     if (name == u"localhost") return true;
@@ -109,7 +109,7 @@ Result<ParsedServer> parseServer(const QString& path) {
     return out;
 }
 
-/// The reason for which two servers cannot belong to one ensemble; none: they can.
+/// Returns an error if the two servers cannot belong to the same ensemble.
 std::optional<Error> findConflict(const ParsedServer& one, const ParsedServer& other) {
     const config::ZooConfig& a = one.config;
     const config::ZooConfig& b = other.config;

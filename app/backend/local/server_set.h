@@ -1,5 +1,5 @@
-// The servers of one ensemble on this machine, each with its own zoo.cfg. Finds such servers and checks that they can
-// run together.
+// The servers of one ensemble on this machine, each with its own zoo.cfg. Finds such servers and validates that they
+// can run together.
 #pragma once
 
 #include <QString>
@@ -21,29 +21,31 @@ struct ServerPorts {
 
 struct ServerEntry {
     QString config;  ///< path of the server's zoo.cfg
-    QString data;    ///< path of the server's data folder (dataDir)
-    QString log;     ///< path of the file to which the server's standard error is appended
+    QString data;    ///< path of the server's dataDir
+    QString log;     ///< path of the file that receives the server's standard error
     ServerPorts ports;
 };
 
 using ServerEntries = std::map<NodeId, ServerEntry>;
 
 struct ServerSet {
-    QString directory;  ///< folder that holds the configurations, perhaps in folders below it
+    QString directory;  ///< contains the configuration files, possibly in subdirectories
     ServerEntries servers;
-    Membership membership;  ///< members of the ensemble: exactly those in `servers`
-    TimeLimits limits;      ///< time limits; tickTime, initLimit and syncLimit are those of the zoo.cfg files
+    Membership membership;  ///< exactly the members in `servers`
+    TimeLimits limits;      ///< tickTime, initLimit and syncLimit come from the zoo.cfg files
 };
 
-/// An error that names `path`.
+/// Returns an error about `path`.
 Error fileError(const QString& path, const QString& what);
-/// The ensemble whose existing configurations lie in `folder` or at most three folders below. Configurations are
-/// zoo*.cfg except zoo_sample.cfg, and other *.cfg files that set dataDir. None: the first 300 folders hold no
-/// configuration. Errors name the file or folder: a file cannot be read, a server has no configuration or two,
-/// configurations contradict each other, a port is used twice, clients cannot reach a server at 127.0.0.1, or another
-/// user can change a configuration or a data directory.
+/// Finds the ensemble whose configuration files are in `directory` or up to three levels below it. These are the
+/// zoo*.cfg files except zoo_sample.cfg, and any other *.cfg file that sets dataDir. Returns nullopt if the first 300
+/// directories contain none.
+///
+/// Returns an error with the path if a file is unreadable, a server has no configuration or more than one, the
+/// configurations conflict, a port is used twice, a server is not reachable at 127.0.0.1, or another user can modify a
+/// configuration file or data directory.
 Result<std::optional<ServerSet>> findServerSet(const QString& directory);
-/// Same as findServerSet(), but it is an error if there are no configurations.
+/// Like findServerSet(), but returns an error if there are no configuration files.
 Result<ServerSet> openServerSet(const QString& directory);
 
 }  // namespace qs::app

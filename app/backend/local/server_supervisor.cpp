@@ -92,7 +92,7 @@ Text ServerSupervisor::start(NodeId server, const std::vector<control::ControlCo
     return makeText<Phrase::ServerFailedToStart>(server, error.toStdString());
 }
 
-/// The trace gets the time of the signal, because other servers notice the death before ServerProcess reports it.
+/// The trace records the time of the signal, because other servers notice the crash before ServerProcess reports it.
 void ServerSupervisor::kill(NodeId server) {
     m_killedAt = monotonicNow();
     m_servers.at(server).process->kill();

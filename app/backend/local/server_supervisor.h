@@ -32,9 +32,9 @@ public:
     const ServerProcess& process(NodeId server) const { return *m_servers.at(server).process; }
     quint16 clientPort(NodeId server) const { return m_entries.at(server).ports.client; }
     const std::optional<ServerFiles>& files() const { return m_files; }
-    /// Returns the serving leader with the highest epoch, even if it is frozen, or no node if no leader is serving.
+    /// Returns the serving leader with the highest epoch, even if it is frozen, or a null ID if no leader is serving.
     NodeId leader() const;
-    /// Whether no leader has ever served and the live voters are not a quorum.
+    /// Returns true if no leader has ever served and the live voters do not form a quorum.
     bool hasFailedToStart() const;
     /// The response to the `status` command, or an empty string if there are no servers.
     std::string status() const;

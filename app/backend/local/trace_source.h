@@ -18,19 +18,19 @@ public:
     using Sink = std::function<void(trace::BatchPtr)>;
     TraceSource(const trace::EnsembleSettings& setting, Sink sink, QObject* parent);
 
-    /// The command that is being executed, as write() returned it, or 0 between commands.
+    /// The command that is being executed, as returned by write(), or 0 between commands.
     std::uint64_t cause() const { return m_cause; }
     void setCause(std::uint64_t cause) { m_cause = cause; }
     /// Records an event that no server reports. Returns a value for setCause().
     std::uint64_t write(NodeId server, const trace::EmittedEvent& event);
-    /// For attributing the actions of clients to their names and commands.
+    /// Used to attribute client actions to client names and commands.
     control::Collector& collector() { return m_collector; }
 
     void onServerStarting(NodeId server);
     void onServerEnded(NodeId server, VirtualTime at) { m_collector.onProcessExited(at, server, m_cause); }
     /// Adds trace data from the server's control channel.
     void feed(NodeId server, const std::string& sections);
-    /// Whether so many records of the server are unpublished that its control channel should not be read.
+    /// Returns true if the server has so many unpublished records that reading its control channel should pause.
     bool isBacklogged(NodeId server) const;
     /// The last zxid in the server's history, according to the published records.
     Zxid lastZxid(NodeId server) { return m_servers[server].lastZxid; }

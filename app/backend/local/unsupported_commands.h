@@ -1,11 +1,11 @@
-// Tells which commands an ensemble of server processes cannot execute.
+// Identifies the commands that a local cluster does not support.
 #pragma once
 
 #include "engine/trace/command/command.h"
 
 namespace qs::app {
 
-/// The reason for which an ensemble of server processes never executes this command; empty: it may execute it.
+/// Returns why a local cluster cannot execute this command, or an empty text if the command is supported.
 Text localUnsupportedReason(const command::Command& command);
 
 }  // namespace qs::app

@@ -56,13 +56,13 @@ void ClientSocket::kill() {
     dropSocket();
 }
 
-/// Takes in an input of the connection with that number; 0: of the timer.
+/// Handles an input from the connection with this generation, or from the timer if `generation` is 0.
 void ClientSocket::handleInput(int generation, client::Input input) {
     if (m_state == trace::ClientProcessState::Frozen) {
         m_backlog.emplace_back(generation, std::move(input));
         return;
     }
-    if (generation != 0 && (generation != m_generation || !m_socket)) return;  // the client has left this connection
+    if (generation != 0 && (generation != m_generation || !m_socket)) return;  // stale input from an earlier connection
     if (std::holds_alternative<client::Disconnected>(input)) dropSocket();
     step(input);
 }
@@ -94,7 +94,7 @@ void ClientSocket::connectTo(NodeId server) {
     connect(socket, &QTcpSocket::readyRead, this, [this, generation, socket] {
         handleInput(generation, client::BytesReceived{socket->readAll().toStdString()});
     });
-    // Queued: the state may change while the client machine handles an input.
+    // Queued, because the state may change while the client is handling an input.
     connect(
         socket, &QTcpSocket::stateChanged, this,
         [this, generation, socket, server](QAbstractSocket::SocketState state) {

@@ -1,5 +1,5 @@
-// A client::Client with a real socket. Its process is only played: a frozen client takes in nothing, and a killed one
-// leaves its session behind. To be used from one thread only.
+// Runs a client::Client over a real socket. Process faults are emulated: a frozen client processes no input, and a
+// killed client abandons its session. Not thread-safe.
 #pragma once
 
 #include <QDeadlineTimer>
@@ -23,38 +23,38 @@ class ClientSocket : public QObject {
     Q_OBJECT
 public:
     using AddressLookup = std::function<ServerEndpoint(NodeId)>;
-    /// `from`: address of this computer from which the client connects; null: any.
+    /// `from` is the local address to bind to, or null for any.
     ClientSocket(client::ClientConfig config, AddressLookup addressOf, const QHostAddress& from = {},
                  QObject* parent = nullptr);
 
-    /// Encrypts all further connections. None: plain TCP.
+    /// Sets the TLS configuration for future connections. nullopt selects plain TCP.
     void setTls(const std::optional<Tls>& tls) { m_tls = tls; }
 
     void start();
     void submit(const client::Request& request) { step(client::Submit{request}); }
-    /// Ends the connection, as a broken network would. A frozen client hears of it when it goes on. Requires:
+    /// Aborts the connection, as a network failure would. A frozen client notices when it is thawed. Requires
     /// connected().
     void breakConnection();
     bool connected() const;
-    /// Waits until the client has ended its session, which it was asked to do. Gives up if the connection is lost, or
-    /// at the time `enough`.
+    /// Waits until a pending close request has ended the session. Returns early if the connection is lost or `deadline`
+    /// expires.
     void waitForClose(const QDeadlineTimer& deadline);
     const client::Client& machine() const { return m_machine; }
 
     trace::ClientProcessState state() const { return m_state; }
     void freeze() { m_state = trace::ClientProcessState::Frozen; }
     void thaw() { m_state = trace::ClientProcessState::Running; }
-    /// Takes in all that has arrived while the process was frozen.
+    /// Processes all input that arrived while the client was frozen.
     void catchUp();
     void kill();
 
 signals:
-    /// The client is about to connect from the local port `fromPort`, which is 0 if the system has yet to choose it.
+    /// The client is about to connect from the local port `fromPort`, which is 0 if no port has been assigned yet.
     void aboutToConnect(qs::NodeId server, quint16 fromPort);
-    /// An attempt to connect failed, or the connection ended. `why`: the words of the system.
+    /// A connection attempt failed or the connection was closed. `reason` is the system's error message.
     void connectionLost(qs::NodeId server, QAbstractSocket::SocketError error, const QString& reason);
-    /// The client has taken in an input, with these effects. This object has carried out those that concern the
-    /// connection and the timer.
+    /// The client has processed an input and produced these effects. The connection and timer effects have already been
+    /// applied.
     void stepped(const qs::client::Effects& effects);
 
 private:
@@ -71,10 +71,10 @@ private:
     const QHostAddress m_from;
     std::optional<Tls> m_tls;
     QTimer m_timer;
-    QTcpSocket* m_socket = nullptr;  ///< socket that is connected or connecting; null: none
-    int m_generation = 0;            ///< number of connections so far, that of m_socket included
+    QTcpSocket* m_socket = nullptr;  ///< connected or connecting, or null
+    int m_generation = 0;            ///< incremented for each new connection
     trace::ClientProcessState m_state = trace::ClientProcessState::Running;
-    /// Inputs that came while the process was frozen, each with the number of its connection.
+    /// Inputs that arrived while the client was frozen, each with the generation of its connection.
     std::deque<std::pair<int, client::Input>> m_backlog;
 };
 

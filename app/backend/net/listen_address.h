@@ -1,5 +1,5 @@
-// The address of this computer at which an ensemble accepts clients, and how it is reached. Usually 127.0.0.1: then
-// only programs on this computer can connect.
+// Helpers for the address on which an ensemble listens for clients. The default is 127.0.0.1, which allows only local
+// connections.
 #pragma once
 
 #include <QHostAddress>
@@ -7,12 +7,12 @@
 
 namespace qs::app {
 
-/// The address that clients on other computers use for a server that listens at `listen`. For 0.0.0.0 it is the first
-/// address of this computer in a network, if it is in one.
+/// Returns the address that remote clients use to reach a server listening on `listen`. For 0.0.0.0, this is the
+/// machine's first network address, if it has one.
 QString advertisedHost(const QHostAddress& listen);
-/// The address at which this program itself connects to that server.
+/// Returns the address that Quorumscope itself uses to connect to a server listening on `listen`.
 QHostAddress localConnectAddress(const QHostAddress& listen);
-/// A warning that other computers can connect, in the language of the program; empty: they cannot.
+/// Returns a translated warning if other computers can connect, or an empty string otherwise.
 QString exposureWarning(const QHostAddress& listen);
 
 }  // namespace qs::app

@@ -16,14 +16,14 @@ namespace {
 
 /// Columns of /proc/net/tcp.
 enum Column { Local = 1, Remote = 2, Inode = 9 };
-/// Number of bits of a process id, at most (PID_MAX_LIMIT of Linux).
+/// Maximum number of bits in a PID (Linux PID_MAX_LIMIT).
 constexpr int IdBits = 22;
 
 quint16 portOf(const QByteArray& address) {
     return address.mid(address.lastIndexOf(':') + 1).toUShort(nullptr, 16);
 }
 
-/// The inode of the socket that connects the two ports; empty: there is none.
+/// Returns the inode of the socket that connects the two ports, or an empty array if there is none.
 QByteArray inodeBetween(quint16 from, quint16 to) {
     for (const auto& name : {u"/proc/net/tcp"_s, u"/proc/net/tcp6"_s}) {
         QFile table(name);
@@ -50,15 +50,15 @@ QByteArray readProcFile(qint64 id, const char* name) {
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-/// The number for PeerProgram::process; 0: the process has ended.
+/// Returns the value for PeerProgram::process, or 0 if the process has exited.
 qint64 processKey(qint64 id) {
-    constexpr int StartTime = 19;  // counted from the state, which follows the name
+    constexpr int StartTime = 19;  // counted from the state field, which follows the name
     const QByteArray stat = readProcFile(id, "stat");
     const QList<QByteArray> fields = stat.mid(stat.lastIndexOf(')') + 2).split(' ');
     return fields.size() <= StartTime || fields[0] == "Z" ? 0 : fields[StartTime].toLongLong() << IdBits | id;
 }
 
-/// The name of the process, in the characters of a client's name.
+/// Returns the process name, sanitized for use as a client name.
 std::string nameOf(qint64 id) {
     std::string name = readProcFile(id, "comm").trimmed().toStdString();
     for (char& c : name)

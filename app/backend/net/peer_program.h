@@ -1,4 +1,4 @@
-// Finds the program at the other end of a connection on this machine.
+// Identifies the program at the other end of a local connection.
 #pragma once
 
 #include <QByteArray>
@@ -6,21 +6,22 @@
 
 namespace qs::app {
 
-/// Number of connections from outside above which no program is looked for, because of what findPeerProgram() costs.
+/// With more external connections than this, programs are not looked up, because findPeerProgram() is expensive.
 inline constexpr std::size_t MaxProgramLookups = 16;
 
 struct PeerProgram {
-    std::string name;  ///< of its process, in the characters of a client's name; empty: not known
-    /// Id and start time of its process in one number, because the system uses an id again; 0: not known.
+    std::string name;  ///< the process name, sanitized for use as a client name; empty if unknown
+    /// The PID combined with the process start time, because PIDs are reused. 0 if unknown.
     qint64 process = 0;
-    /// Digest of its command line and its working folder. The command line itself may hold a password, and is not kept.
+    /// Hash of the command line and working directory. The command line may contain a password, so it is not stored.
     QByteArray launchHash = {};
 };
 
-/// The program whose socket connects from the local port `from` to the local port `to`. Not known: there is none, or it
-/// belongs to another user. Reads the descriptors of all processes, which takes some milliseconds.
+/// Returns the program whose socket connects local port `from` to local port `to`. The result is empty if there is no
+/// such program or it belongs to another user. Scans the file descriptors of all processes, which takes a few
+/// milliseconds.
 PeerProgram findPeerProgram(quint16 from, quint16 to);
-/// Whether the process of a PeerProgram exists and has not ended.
+/// Returns true if the process identified by PeerProgram::process is still running.
 bool isProcessRunning(qint64 process);
 
 }  // namespace qs::app

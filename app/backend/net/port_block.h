@@ -1,4 +1,4 @@
-// Search for blocks of neighbouring TCP ports of 127.0.0.1 that are free.
+// Finds blocks of consecutive free TCP ports on 127.0.0.1.
 #pragma once
 
 #include <QtGlobal>
@@ -10,21 +10,22 @@ namespace qs::app {
 
 constexpr int MaxPort = 65535;
 
-/// The result of an attempt to open the ports of all replicas, or of a look whether they are free.
+/// The result of opening or probing the ports of all replicas.
 struct PortBlock {
-    quint16 first = 0;     ///< port of replica 1; 0: the ports are not open, or not all free
-    quint16 busyPort = 0;  ///< first port of the requested block that was in use; 0: none was
-    quint16 nextFree = 0;  ///< first port of the next free block, if busyPort is set; 0: there is none
+    quint16 first = 0;     ///< port of replica 1, or 0 if the ports are not all available
+    quint16 busyPort = 0;  ///< first requested port that was in use, or 0
+    quint16 nextFree = 0;  ///< if busyPort is set, the start of the next free block, or 0 if there is none
 };
 
-/// The first port of the lowest block of `count` free ports that begins at `from` or above; 0: there is none.
-/// `closing`: ports that count as free, because the run that holds them ends first.
+/// Returns the first port of the lowest block of `count` free ports at or above `from`, or 0 if there is none. Ports in
+/// `closing` count as free, because the run that uses them is about to end.
 quint16 findFreeBlock(int from, int count, const std::set<quint16>& closing = {});
-/// Looks whether the ports first .. first + count - 1 are free, and opens none. `closing`: as for findFreeBlock().
+/// Checks whether the `count` ports starting at `first` are free, without keeping them open. See findFreeBlock() for
+/// `closing`.
 PortBlock probeBlock(quint16 first, int count, const std::set<quint16>& closing = {});
-/// The problem with a block of `count` ports that begins at `first`: it ends above MaxPort. Empty: there is none.
+/// Returns an error message if `count` ports starting at `first` would exceed MaxPort, or an empty text otherwise.
 Text portRangeError(int first, int count);
-/// A line for the user: "port 2182 is in use; the next free block is ...". Requires: block.busyPort is not 0.
+/// Returns a message that names the busy port and the next free block. block.busyPort must not be 0.
 Text portInUseText(const PortBlock& block, int count);
 
 }  // namespace qs::app

@@ -39,7 +39,7 @@ void ProgramNames::rename(const std::string& before, const std::string& name) {
     holder->assignedAt = ++m_assignments;
 }
 
-/// The newest name of the process that is cut off, else the newest that no client has now.
+/// Prefers the process's latest isolated name, and then its latest unused name.
 std::string ProgramNames::earlierName(qint64 process, const UseOf& useOf) const {
     std::string out;
     std::pair<bool, std::uint64_t> best;

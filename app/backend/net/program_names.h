@@ -1,6 +1,6 @@
-// Chooses the names of programs that connect from outside, for the Lab and for server processes alike. A name stays
-// with its program for the whole run: beyond the end of a session, and beyond that of its process. So do the faults
-// that lie on the name. Programs are told apart by PeerProgram::start.
+// Assigns names to external client programs, for both the simulator and local clusters. A program keeps its name, and
+// any faults on that name, for the whole run, even after its session or process has ended. Programs are identified by
+// PeerProgram::launchHash.
 #pragma once
 
 #include <functional>
@@ -21,33 +21,33 @@ public:
 
     explicit ProgramNames(IsRunning isRunning = isProcessRunning) : m_isRunning(std::move(isRunning)) {}
 
-    /// The name for a new session of the program: the newest one that its process has had, else that of an ended
-    /// process that was started in the same way, else a new one like "python3-2". An older session loses its
-    /// name to the new one in two cases: its process has ended, or it is of the same process and cut off, so that a new
-    /// session is no way around a cut.
+    /// Returns the name for a new session of the program. In order of preference, this is the latest name of the same
+    /// process, the name of an exited process that was launched the same way, or a new name such as "python3-2". The
+    /// new session takes over the name of an older one if the older one's process has exited, or if it belongs to the
+    /// same process and is isolated. A client therefore cannot escape a partition by opening a new session.
     std::string choose(const PeerProgram& program, const UseOf& useOf);
-    /// Notes that the user has renamed a client. choose() gives neither name to another program.
+    /// Records that the user has renamed a client. choose() will not assign either name to another program.
     void rename(const std::string& before, const std::string& name);
-    /// The name that a new session of the process would get back; empty: there is none.
+    /// Returns the name that a new session of the process would reuse, or an empty string if there is none.
     std::string earlierName(qint64 process, const UseOf& useOf) const;
-    /// Whether the name belongs to a program, which may have ended.
+    /// Returns true if the name belongs to a program, even one that has exited.
     bool isReserved(const std::string& name) const;
 
 private:
     struct Holder {
         std::string name;
         QByteArray launchHash;         ///< as in PeerProgram
-        qint64 process = 0;            ///< the process that has had the name last
-        std::uint64_t assignedAt = 0;  ///< value of m_assignments when the name was given last
+        qint64 process = 0;            ///< the last process that used the name
+        std::uint64_t assignedAt = 0;  ///< value of m_assignments when the name was last assigned
     };
 
     std::string newName(const std::string& wanted, const UseOf& useOf);
 
     IsRunning m_isRunning;
-    std::vector<Holder> m_holders;        ///< names of the programs whose processes are known, the oldest first
-    std::set<std::string> m_used;         ///< names that m_holders has had, and those of all renamings
-    std::map<std::string, int> m_counts;  ///< by name of a program: the last number that was appended to it
-    std::uint64_t m_assignments = 0;      ///< number of names given so far
+    std::vector<Holder> m_holders;        ///< names of programs with a known process, oldest first
+    std::set<std::string> m_used;         ///< all names that were ever in m_holders or involved in a rename
+    std::map<std::string, int> m_counts;  ///< last numeric suffix used for each program name
+    std::uint64_t m_assignments = 0;      ///< number of names assigned so far
 };
 
 }  // namespace qs::app

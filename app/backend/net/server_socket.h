@@ -1,4 +1,4 @@
-// Connections to a ZooKeeper server at its clientPort or, with TLS, at its secureClientPort.
+// Connects to a ZooKeeper server on its clientPort or, with TLS, on its secureClientPort.
 #pragma once
 
 #include <QSslConfiguration>
@@ -8,21 +8,21 @@
 
 namespace qs::app {
 
-/// The place at which a server listens for clients.
+/// A server's client address.
 struct ServerEndpoint {
-    QString host;  ///< name or address
+    QString host;  ///< host name or IP address
     quint16 port = 0;
 };
 
 struct Tls {
-    QSslConfiguration configuration;  ///< authorities, and the certificate and key of this client
-    bool verifyHostname = true;       ///< refuses a server whose certificate has another host name
+    QSslConfiguration configuration;  ///< CA certificates, and the client's certificate and key
+    bool verifyHostname = true;       ///< reject certificates that do not match the host name
 };
 
-/// A socket that is not connected yet. None: plain TCP.
+/// Creates an unconnected socket, which uses plain TCP if `tls` is nullopt.
 QTcpSocket* makeSocket(const std::optional<Tls>& tls, QObject* parent);
-/// Connects the socket, which comes from makeSocket(). `ready`: called once it takes bytes, that is after a handshake
-/// of TLS. If that fails, errorString() says why, and the socket disconnects.
+/// Connects a socket created by makeSocket(). Calls `ready` once data can be sent, which is after the handshake if TLS
+/// is used. On failure, the socket disconnects and errorString() describes the error.
 void connectSocket(QTcpSocket& socket, const ServerEndpoint& endpoint, const std::function<void()>& ready);
 
 }  // namespace qs::app

@@ -1,5 +1,5 @@
-// The ensembles that the user has looked into, each with a name and a colour if he gave it them. They are kept in the
-// settings, without any password.
+// Saved connections to external ensembles, each with an optional name and color. They are stored in the settings,
+// without passwords.
 #pragma once
 
 #include <QColor>
@@ -17,26 +17,26 @@ struct Connection {
     static constexpr std::array Colors{Color::None,  Color::Red,  Color::Orange,
                                        Color::Green, Color::Blue, Color::Violet};
 
-    QString address;  ///< as parseConnectString() takes it
+    QString address;  ///< in the format that parseConnectString() accepts
     QString name = {};
     Color color = Color::None;
     TlsFiles tls = {};
 
-    /// The name, or else the address.
+    /// Returns the name, or the address if there is no name.
     QString title() const { return name.isEmpty() ? address : name; }
-    /// White text can be read on this colour. Invalid: Color::None.
+    /// Returns a background color that is dark enough for white text, or an invalid color for Color::None.
     QColor shade() const;
 };
 
-/// The server as "host:port".
+/// Formats the server as "host:port".
 QString nameOf(const client::ServerAddress& server);
 
-/// Latest first. At most ten of them have neither name nor colour.
+/// Returns the saved connections, most recent first. At most ten connections without a name or color are stored.
 QList<Connection> savedConnections();
-/// Puts the connection first, in place of the one with the same address.
+/// Moves the connection to the front of the list, replacing any connection with the same address.
 void saveConnection(const Connection& connection);
 void forgetConnection(const QString& address);
-/// The saved connection with this address, or one that has the address alone.
+/// Returns the saved connection with this address, or a new one with only the address set.
 Connection connectionTo(const QString& address);
 
 }  // namespace qs::app

@@ -21,7 +21,7 @@ void sendFourLetterWord(const ServerEndpoint& endpoint, const std::optional<Tls>
     QTcpSocket* socket = makeSocket(tls, context);
     socket->setReadBufferSize(maxBytes + 1);
     auto* timeout = new QTimer(socket);
-    // The server closes the connection after its answer.
+    // The server closes the connection after responding.
     const auto finish = [socket, timeout, maxBytes, done](const QString& error) {
         socket->disconnect();
         timeout->stop();

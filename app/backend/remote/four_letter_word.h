@@ -1,4 +1,4 @@
-// Asks a ZooKeeper server for one of its four-letter words.
+// Sends a four-letter word to a ZooKeeper server.
 #pragma once
 
 #include <QByteArray>
@@ -16,13 +16,13 @@ inline constexpr qint64 MaxStatusBytes = 64 << 10;
 /// Returns the error message for a response of more than `maxBytes`.
 QString responseTooLarge(qint64 maxBytes);
 
-/// Calls `done` once, unless `context` is deleted before. `problem`: the reason that there is no answer, in the words
-/// of the system; empty: there is one. A server that does not allow the word answers with a sentence that says so.
-/// A response of more than `maxBytes` is discarded, and `problem` is responseTooLarge().
+/// Calls `done` once, unless `context` is deleted first. `error` is the system's error message, or empty if a response
+/// was received. If the word is not whitelisted, the response says so. A response larger than `maxBytes` is discarded,
+/// and `error` is responseTooLarge().
 void sendFourLetterWord(const ServerEndpoint& endpoint, const std::optional<Tls>& tls, const QByteArray& word,
                         qint64 maxBytes, QObject* context,
                         const std::function<void(const QByteArray& response, const QString& error)>& done);
-/// Whether the answer says that zoo.cfg does not allow the word.
+/// Returns true if the response says that the word is not whitelisted in zoo.cfg.
 inline bool isForbidden(const QByteArray& response) {
     return response.contains("not in the whitelist");
 }

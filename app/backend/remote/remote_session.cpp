@@ -13,8 +13,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int CloseTimeoutMs = 5000;     ///< time for a session to end, before its connection is dropped
-constexpr int ShutdownTimeoutMs = 2000;  ///< the same for the last session, for which the end of the program may wait
+constexpr int CloseTimeoutMs = 5000;     ///< time allowed for a session to close before its connection is dropped
+constexpr int ShutdownTimeoutMs = 2000;  ///< the same for the last session, which may delay application exit
 
 const QString ClosingThreadName = u"leavingLine"_s;
 
@@ -30,7 +30,7 @@ client::ClientConfig configFor(const client::ConnectString& ensemble) {
     return out;
 }
 
-/// Sorts the names, and removes duplicates and those that cannot be the name of a child.
+/// Sorts the names and removes duplicates and invalid child names.
 void sanitizeChildren(std::vector<std::string>& names) {
     std::erase_if(names, [](const std::string& name) {
         return name.empty() || name == "." || name == ".." || name.find('/') != name.npos;
@@ -89,7 +89,7 @@ void RemoteSession::closeAndDelete() {
     qRemovePostRoutine(waitForClosingSessions);
     qAddPostRoutine(waitForClosingSessions);
     post([this] {
-        // A new connection would also send the writes that wait, which the user has given up.
+        // Reconnecting would also send the pending writes, which the user has abandoned.
         if (!m_socket->connected()) return thread()->quit();
         closeSession();
         connect(m_socket, &ClientSocket::stepped, this, [this] {

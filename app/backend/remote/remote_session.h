@@ -1,5 +1,5 @@
-// The socket of a RemoteClient on a thread of its own, since decoding a long list of names takes longer than a key may
-// take. It outlives its client by the time in which the session ends. The end of the program waits for that.
+// Runs a RemoteClient's socket on a separate thread, because decoding a long list of children would block the UI. The
+// object outlives its client until the session is closed, and the application waits for this at exit.
 #pragma once
 
 #include <functional>
@@ -12,13 +12,13 @@
 
 namespace qs::app {
 
-/// The public functions are for the GUI thread, and return at once.
+/// The public functions are called from the GUI thread and do not block.
 class RemoteSession : public QObject {
     Q_OBJECT
 public:
-    /// The effects of one input of the client, and its state after them.
+    /// The effects of one client input, and the client's resulting state.
     struct Step {
-        client::Effects effects;  ///< The children in an answer are sorted, unique and valid names.
+        client::Effects effects;  ///< Children in responses are valid names, sorted and deduplicated.
         SessionId session;
         bool isConnected = false;
     };
@@ -26,11 +26,11 @@ public:
     /// The object deletes itself after closeAndDelete().
     RemoteSession(const client::ConnectString& ensemble, const std::optional<Tls>& tls);
 
-    /// Begins a session, and ends the one before. `opening`: the number with which the signals name the new one.
+    /// Closes the previous session and opens a new one. Signals identify the new session by `generation`.
     void open(int generation);
-    /// Requires: open() was called.
+    /// open() must have been called.
     void submit(const client::Request& request);
-    /// Ends the session if a server can be told so. To be called last. Requires: open() was called.
+    /// Closes the session if a server is connected. This must be the last call, and open() must have been called.
     void closeAndDelete();
 
 signals:

@@ -29,8 +29,8 @@ std::optional<ServerReport> parseReport(const QByteArray& response) {
 }
 
 std::optional<double> latencyBetween(const ServerReport& before, const ServerReport& now) {
-    constexpr double Rounding = 5e-5;  // greatest error of a mean with four decimals
-    constexpr double MaxErrorMs = 1;   // of the result
+    constexpr double Rounding = 5e-5;  // maximum rounding error of the reported mean
+    constexpr double MaxErrorMs = 1;   // maximum acceptable error of the result
     const auto requests = static_cast<double>(now.received - before.received);
     const auto all = static_cast<double>(now.received);
     if (requests <= 0 || 2 * Rounding * all / requests > MaxErrorMs) return std::nullopt;

@@ -1,5 +1,5 @@
-// The state of a ZooKeeper server as its four-letter word srvr tells it. Source: ZooKeeper 3.8.0, SrvrCommand and
-// ServerStats.toString(); Apache ZooKeeper before 3.5 answers in the same form.
+// A ZooKeeper server's status, as reported by the four-letter word srvr. Source: SrvrCommand and ServerStats.toString()
+// in ZooKeeper 3.8.0. Versions before 3.5 use the same format.
 #pragma once
 
 #include <QByteArray>
@@ -11,22 +11,23 @@
 namespace qs::app {
 
 struct ServerReport {
-    QString version;          ///< "3.8.0"
-    QString mode;             ///< "leader", "follower", "observer", "standalone" or "read-only"
-    Zxid zxid;                ///< last transaction that it knows
-    double latencyMs = 0;     ///< mean time to answer a request since the server started
-    qint64 maxLatencyMs = 0;  ///< the greatest
-    qint64 received = 0;      ///< number of requests since the server started
+    QString version;       ///< "3.8.0"
+    QString mode;          ///< "leader", "follower", "observer", "standalone" or "read-only"
+    Zxid zxid;             ///< the server's last zxid
+    double latencyMs = 0;  ///< mean request latency since the server started
+    qint64 maxLatencyMs = 0;
+    qint64 received = 0;  ///< number of requests since the server started
     int connections = 0;
-    int outstanding = 0;  ///< requests that wait for an answer
+    int outstanding = 0;  ///< requests that are awaiting a response
     qint64 znodes = 0;
 };
 
-/// nullopt: the answer is not that of srvr, which is so if the server does not allow the word or does not serve.
+/// Returns nullopt if this is not a srvr response, for example because srvr is not whitelisted or the server is not
+/// serving requests.
 std::optional<ServerReport> parseReport(const QByteArray& response);
 
-/// The mean time to answer a request between two reports of a server, in ms. A server tells the mean since its start
-/// with four decimals. nullopt: it has started anew, or answered too few requests for that.
+/// Returns the mean request latency between two reports, in ms. A server reports only its lifetime mean, to four
+/// decimal places. Returns nullopt if the server has restarted or has handled too few requests for an accurate result.
 std::optional<double> latencyBetween(const ServerReport& before, const ServerReport& now);
 
 }  // namespace qs::app

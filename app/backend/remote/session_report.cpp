@@ -28,7 +28,7 @@ void forEachPart(const QByteArray& text, char separator, Visit visit) {
     }
 }
 
-/// The object of an answer to `command`. An admin server names the command in its answer.
+/// Returns the JSON object if it is a successful response to `command`. The AdminServer echoes the command name.
 std::optional<QJsonObject> parseAdminResponse(QLatin1StringView command, const QByteArray& json) {
     const QJsonObject out = QJsonDocument::fromJson(json).object();
     if (out["command"_L1].toString() != command || !out["error"_L1].isNull()) return std::nullopt;
@@ -37,7 +37,7 @@ std::optional<QJsonObject> parseAdminResponse(QLatin1StringView command, const Q
 
 }  // namespace
 
-/// A line is " /127.0.0.1:39326[1](queued=0,recved=24,sent=24,sid=0x100019db9f00000,lop=SETD,...)".
+/// Example line: " /127.0.0.1:39326[1](queued=0,recved=24,sent=24,sid=0x100019db9f00000,lop=SETD,...)".
 QList<ConnectedClient> parseConnections(const QByteArray& cons) {
     QList<ConnectedClient> out;
     forEachPart(cons, '\n', [&out](const QByteArray& line) {
@@ -63,8 +63,8 @@ QList<ConnectedClient> parseConnections(const QByteArray& cons) {
     return out;
 }
 
-/// After "Sessions with Ephemerals (2):" a line "0x100019db9f00000:" begins the list of a session, with a tab before
-/// each path.
+/// After "Sessions with Ephemerals (2):", each session starts with a line such as "0x100019db9f00000:", followed by its
+/// tab-indented paths.
 Owners parseOwners(const QByteArray& dump) {
     Owners out;
     SessionId owner;

@@ -1,6 +1,6 @@
-// The clients of a ZooKeeper server and what their sessions own, as its four-letter words cons and dump or the commands
-// connections and dump of its admin server tell it. Source: ZooKeeper 3.8.0 NIOServerCnxn.dumpConnectionInfo(),
-// DataTree.dumpEphemerals(), Commands.ConsCommand and DumpCommand; tried with the answers of that release.
+// Parses a ZooKeeper server's clients and their ephemeral znodes from the four-letter words cons and dump, or from the
+// AdminServer commands connections and dump. Source: NIOServerCnxn.dumpConnectionInfo(), DataTree.dumpEphemerals(),
+// Commands.ConsCommand and DumpCommand in ZooKeeper 3.8.0. Tested against that release.
 #pragma once
 
 #include <QByteArray>
@@ -17,20 +17,20 @@ namespace qs::app {
 struct ConnectedClient {
     QString address;  ///< "127.0.0.1:39326"
     SessionId session;
-    int timeoutMs = 0;      ///< of the session
-    qint64 requests = 0;    ///< number received on this connection
-    QString lastOperation;  ///< the last one, in the server's word: "SETD", "PING"
-    double latencyMs = 0;   ///< mean time to answer on this connection
-    qint64 sinceMs = 0;     ///< begin of the connection by the server's clock, in ms since 1970
+    int timeoutMs = 0;      ///< session timeout
+    qint64 requests = 0;    ///< requests received on this connection
+    QString lastOperation;  ///< as the server abbreviates it: "SETD", "PING"
+    double latencyMs = 0;   ///< mean request latency on this connection
+    qint64 sinceMs = 0;     ///< when the connection was established, in Unix milliseconds on the server's clock
 };
-/// Paths of the ephemeral znodes of each session that has one.
+/// The ephemeral znode paths of each session that owns any.
 using Owners = std::map<SessionId, QStringList>;
 
-/// Connections without a session, such as that of the question itself, are left out.
+/// Skips connections without a session, such as the one that sent the query.
 QList<ConnectedClient> parseConnections(const QByteArray& cons);
 Owners parseOwners(const QByteArray& dump);
 
-/// The same for the answers of an admin server, which are JSON. nullopt: it is not such an answer.
+/// The equivalents for the AdminServer's JSON responses. They return nullopt if the input is not such a response.
 std::optional<QList<ConnectedClient>> parseAdminConnections(const QByteArray& json);
 std::optional<Owners> parseAdminOwners(const QByteArray& json);
 

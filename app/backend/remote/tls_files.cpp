@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Reads one file after the other, and remembers the first problem.
+/// Reads the files one by one and stores the first error.
 class TlsReader {
     Q_DECLARE_TR_FUNCTIONS(TlsReader)
 public:
@@ -28,7 +28,7 @@ public:
     }
 
     void addClientCertificate(const TlsFiles& files, QSslConfiguration& out) {
-        // A PKCS #12 file is a structure in DER. A PEM file is text.
+        // A PKCS #12 file is DER-encoded, whereas a PEM file is text.
         if (contentOf(files.certificate).startsWith('\x30')) return addPkcs12(files.certificate, out);
         out.setLocalCertificateChain(certificates(files.certificate));
         out.setPrivateKey(key(files.key.isEmpty() ? files.certificate : files.key));
@@ -61,7 +61,7 @@ private:
         out.setPrivateKey(key);
     }
 
-    /// The private key in the file, of whatever kind it is.
+    /// Returns the private key in the file, trying each supported algorithm.
     QSslKey key(const QString& name) {
         const QByteArray pem = contentOf(name);
         for (const auto kind : {QSsl::Rsa, QSsl::Ec, QSsl::Dsa}) {

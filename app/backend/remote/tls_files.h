@@ -1,4 +1,4 @@
-// The files by which a client and the servers of an ensemble prove who they are over TLS.
+// The certificate and key files for mutual TLS authentication with an ensemble.
 #pragma once
 
 #include <QString>
@@ -8,20 +8,20 @@
 namespace qs::app {
 
 struct TlsFiles {
-    bool enabled = false;        ///< the servers speak TLS: the address names their secureClientPort
-    QString caCertificates;      ///< certificates that the client trusts, as PEM; empty: those of the system
-    QString certificate;         ///< of this client, as PEM, or with its key as PKCS #12; empty: none
-    QString key;                 ///< of that certificate, as PEM; empty: it stands in the same file
+    bool enabled = false;        ///< the address refers to the servers' secureClientPort
+    QString caCertificates;      ///< trusted CA certificates (PEM); empty to use the system's
+    QString certificate;         ///< optional client certificate (PEM, or PKCS #12 with its key)
+    QString key;                 ///< private key (PEM); empty if it is in the certificate file
     bool verifyHostname = true;  ///< as in Tls
     bool operator==(const TlsFiles&) const = default;
 };
 
 struct LoadedTls {
     Tls tls;
-    /// Why a file is of no use, with its name, as the beginning of a sentence; empty: all were read.
+    /// An error message that starts with the file name, or empty if all files were loaded.
     QString error;
 };
-/// Reads the files. `passphrase`: of the key; empty: it has none. Requires: `files.enabled`.
+/// Loads the files. `passphrase` is empty if the key is not encrypted. Requires `files.enabled`.
 LoadedTls loadTls(const TlsFiles& files, const QString& passphrase);
 
 }  // namespace qs::app

@@ -17,9 +17,9 @@ std::string oneLine(std::string text) {
     return text;
 }
 
-/// Leads from one place in a run to the next, as a step of a scenario; empty if there is nothing between them. A step
-/// `at` handles every event that is due by its time. If a command came before some of the events due at the same
-/// instant, its place is written as `step` with a count of events instead.
+/// Returns the scenario step that advances from one position in a run to the next, or an empty string if they are the
+/// same. An `at` step executes every event that is due by its time. If a command ran between events of the same
+/// instant, `step` with an event count is used instead.
 std::string stepTo(const scenario::ExecutedCommand& next, VirtualTime at, std::uint64_t events) {
     const std::uint64_t passed = next.events - events;
     if (next.hasSimultaneousEvents)

@@ -1,7 +1,7 @@
-// The log of all commands that an ensemble of the Lab executed, each with its place in the run. With the configuration,
-// the log determines the run: text() writes a scenario that yields the same trace when it is played. The log serves to
-// save a run, and to report a failed internal check. The pings that the gateway sends for outside clients (keep-alive)
-// are marked, because a replay needs them and a reader does not.
+// Logs every command that the simulator executed, with its position in the run. The log and the configuration fully
+// determine the run: text() returns a scenario that reproduces the same trace. The log is used to save a run and to
+// report a failed internal check. The keep-alive pings that the gateway sends for external clients are marked, because
+// a replay needs them but a human reader can ignore them.
 #pragma once
 
 #include <QString>
@@ -15,25 +15,25 @@ namespace qs::app {
 
 class CommandLog {
 public:
-    /// `question`: the question that the run answers; may be empty.
+    /// `question` is the question that the run answers, and may be empty.
     explicit CommandLog(const sim::SimulatorConfig& config, const BilingualText& question = {});
 
     void add(const scenario::ExecutedCommand& executed, bool keepAlive = false);
-    /// Removes the command added last, because the Lab refused it. To be called once for a command.
+    /// Removes the last command, which the simulator rejected. Call this at most once per add().
     void dropLast();
-    /// `on`: text() writes a comment before the first command that follows this call and is not an outside client's.
-    /// Off: it writes no such comment.
+    /// While recording is on, text() inserts a comment before the first command after this call that did not come from
+    /// an external client.
     void setRecording(bool on);
 
-    /// The run as a scenario called `name`, or without a name if that is empty. The scenario plays up to the place of
-    /// `end`; the command in `end` is ignored.
+    /// Returns the run as a scenario called `name`, which may be empty. The scenario runs up to the position of `end`;
+    /// the command in `end` is ignored.
     std::string text(const BilingualText& name, const scenario::ExecutedCommand& end) const;
-    /// Writes the run so far to a new file in the temporary folder, with `headline` as a comment above it. Returns the
-    /// name of the file, or an empty string if it cannot be written.
+    /// Writes the run so far to a new file in the temporary directory, with `headline` as a leading comment. Returns
+    /// the file name, or an empty string on failure.
     QString writeReport(const std::string& headline) const;
 
 private:
-    /// Place and source of the last command.
+    /// The position and source of the last command.
     struct Position {
         VirtualTime at;
         std::uint64_t events = 0;
@@ -47,12 +47,13 @@ private:
     };
     std::string textWithEnd(const BilingualText& name, const std::string& end) const;
 
-    std::string m_header;  ///< the lines of the question and the ensemble
+    std::string m_header;  ///< the scenario's `question` and `ensemble` lines
     SpooledText m_steps;
     Position m_last;
     UndoState m_undo;
     bool m_recording = false;
-    std::optional<std::size_t> m_recorded;  ///< place of the comment in m_steps; none: no command has followed yet
+    /// Offset of the comment in m_steps, or nullopt if no command has been recorded yet.
+    std::optional<std::size_t> m_recorded;
 };
 
 }  // namespace qs::app

@@ -33,8 +33,9 @@ std::string pingReply(Zxid zxid) {
                               static_cast<std::int32_t>(codec::Opcode::Ping), {});
 }
 
-/// The request with nothing in it that may be a password. The replica answers it as it answers the original, with one
-/// exception: a hash is no proof when a program sends it, for files hold such hashes.
+/// Returns the request with any possible password removed. The replica responds as it would to the original, with one
+/// exception: a hash sent by an external client is not accepted as a credential, because saved runs contain such
+/// hashes.
 codec::AuthRequest withoutPassword(codec::AuthRequest auth) {
     if (auth.scheme == "ip" || (auth.scheme == "digest" && !auth.auth)) return auth;
     if (auth.scheme == "digest")
@@ -42,7 +43,7 @@ codec::AuthRequest withoutPassword(codec::AuthRequest auth) {
     return {auth.type, auth.scheme == tree::HashedScheme ? "unknown" : auth.scheme, tree::Data("")};
 }
 
-/// The frame of a request without a password: a run keeps the bytes of programs outside, and files keep the run.
+/// Returns the request's frame with any password removed, because the bytes of external clients are saved with the run.
 std::string withoutPassword(const std::string& payload) {
     const auto opcode = static_cast<codec::Opcode>(lengthField(payload.substr(codec::LengthSize, codec::LengthSize)));
     if (opcode != codec::Opcode::Auth && opcode != codec::Opcode::Sasl) return frameOf(payload);
@@ -50,15 +51,15 @@ std::string withoutPassword(const std::string& payload) {
         if (const auto* auth = std::get_if<codec::AuthRequest>(&frame->request))
             return codec::encodeRequest(frame->xid, withoutPassword(*auth));
         if (const auto* sasl = std::get_if<codec::SaslRequest>(&frame->request))
-            return codec::encodeRequest(frame->xid, *sasl);  // the codec keeps no token
+            return codec::encodeRequest(frame->xid, *sasl);  // The codec drops the token.
     }
-    return frameOf(payload.substr(0, RequestHeaderBytes));  // as unreadable as the whole
+    return frameOf(payload.substr(0, RequestHeaderBytes));  // Still malformed, like the original.
 }
 
 }  // namespace
 
 void ExternalConnection::fromClient(std::string_view bytes, WallMs now) {
-    if (m_finished || m_phase == Phase::FourLetterWord) return;  // a four-letter word takes no further input
+    if (m_finished || m_phase == Phase::FourLetterWord) return;  // A four-letter word takes no further input.
     m_lastReceived = now;
     if (!isWaiting()) m_waitingSince = now;
     m_input.feed(bytes);
@@ -97,8 +98,8 @@ void ExternalConnection::tick(WallMs now, VirtualTime virtualNow) {
         return;
     }
     if (m_phase != Phase::Established) return;
-    if (!canForward() || !wantsInput())
-        m_lastReceived = now;  // its input is held back here, so its silence means nothing
+    // The client's input is being deferred, so it does not count as silent.
+    if (!canForward() || !wantsInput()) m_lastReceived = now;
     if (now - m_lastReceived > m_timeoutMs) {
         end(makeText<Phrase::IdleTimeout>(m_timeoutMs), true);
         return;
@@ -169,8 +170,8 @@ void ExternalConnection::detectProtocol() {
         m_input = {};
         return;
     }
-    // The length is judged before the rest has arrived: a client without a session must not make this process keep a
-    // long frame.
+    // Validate the length before the rest arrives, so that a client without a session cannot make this process buffer a
+    // large frame.
     const std::uint32_t length = lengthField(bytes);
     if (length < RequestHeaderBytes || length > MaxConnectRequest) {
         end(makeText<Phrase::NotAConnectRequest>(static_cast<std::int32_t>(length)), true);
@@ -178,7 +179,8 @@ void ExternalConnection::detectProtocol() {
 }
 
 void ExternalConnection::forward(std::string bytes, bool keepAlive) {
-    // The Lab learns of a connection with its four-letter word or connect request, and never of one that ends before.
+    // The simulator first sees a connection with its four-letter word or connect request. It never sees one that closes
+    // earlier.
     if (!m_openTaken && m_commands.empty()) m_commands.push_back({command::ConnectionOpen{m_id, m_node}});
     m_commandBytes += bytes.size();
     m_commands.push_back({command::ConnectionSend{m_id, std::move(bytes)}, keepAlive});
@@ -211,7 +213,7 @@ void ExternalConnection::handleReply(const std::string& payload, WallMs now, Vir
     QS_CHECK(header.ok());
     const bool realZxid = static_cast<std::int64_t>(header->zxid.value) > 0;  // notifications carry -1
     if (realZxid) m_lastZxid = std::max(m_lastZxid, header->zxid);
-    if (header->xid == codec::XidPing) return;  // the answer to a keep-alive ping, which the client did not send
+    if (header->xid == codec::XidPing) return;  // response to one of our own keep-alive pings
     if (header->xid != codec::XidNotification) {
         if (m_outstanding > 0) --m_outstanding;
         m_responseBytes = std::max(payload.size(), m_responseBytes - m_responseBytes / 8);
@@ -222,11 +224,11 @@ void ExternalConnection::handleReply(const std::string& payload, WallMs now, Vir
 void ExternalConnection::establish(const std::string& payload, WallMs now, VirtualTime virtualNow) {
     const auto response = codec::decodeConnectResponse(payload);
     QS_CHECK(response.ok());
-    if (response->timeoutMs <= 0) return;  // the session is refused: the replica closes after this
+    if (response->timeoutMs <= 0) return;  // The session was rejected, and the replica will close the connection.
     m_timeoutMs = response->timeoutMs;
     m_session = response->session;
-    m_nextPing = virtualNow;  // at once: the reply carries the server's zxid, which answers to the client's pings need
-    m_lastReceived = now;     // until here the client waited for the reply
+    m_nextPing = virtualNow;  // Ping immediately to get the server's zxid, which ping responses must include.
+    m_lastReceived = now;     // The client has been waiting for this response.
     m_phase = Phase::Established;
 }
 

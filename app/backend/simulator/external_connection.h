@@ -1,7 +1,7 @@
-// One TCP connection of an outside client, as a pure state machine: bytes of the socket and of the replica in, commands
-// for the Lab and bytes for the socket out. The gateway owns the sockets and the clocks.
-// Source: zookeeper-protocol.md 2. Departs from it in the pings of a session, which lives on two clocks
-// (simulator_clock.h): this class answers the client's pings itself, and sends the replica pings of its own.
+// A pure state machine for one external client's TCP connection. It consumes bytes from the socket and the replica, and
+// produces simulator commands and bytes for the socket. The gateway owns the sockets and the clocks.
+// Source: zookeeper-protocol.md 2. Pings are handled differently, because a session depends on two clocks (see
+// SimulatorClock): this class answers the client's pings itself and sends its own pings to the replica.
 #pragma once
 
 #include <cstddef>
@@ -16,11 +16,11 @@
 
 namespace qs::app {
 
-/// Milliseconds of a monotonic wall clock.
+/// Milliseconds on a monotonic real-time clock.
 using WallMs = std::int64_t;
 
-/// A command of an outside client for the Lab. `keepAlive`: the command sends a ping that ExternalConnection made, not
-/// the client. A saved run contains these pings, because its repetition needs them, and marks them for its reader.
+/// A simulator command on behalf of an external client. `keepAlive` marks a ping that ExternalConnection generated.
+/// Saved runs include these pings, marked with a comment, because a replay needs them.
 struct ExternalCommand {
     command::Command command;
     bool keepAlive = false;
@@ -28,77 +28,80 @@ struct ExternalCommand {
 
 class ExternalConnection {
 public:
-    /// Greatest length of the first frame, a connect request. Most have 44 or 45 bytes; a longer password needs more.
+    /// Maximum size of the first frame, the connect request. It is usually 44 or 45 bytes, but a longer password needs
+    /// more.
     static constexpr std::size_t MaxConnectRequest = 1024;
-    /// Time for the first whole frame to arrive.
+    /// Time limit for receiving the complete first frame.
     static constexpr WallMs HandshakeTimeoutMs = 10'000;
-    /// Reading from the client stops while this much of its input waits for the Lab.
+    /// Reading from the client pauses while this much input is queued for the simulator.
     static constexpr std::size_t MaxWaitingBytes = 2u << 20;
-    /// Highest number of requests without a reply; later ones are held back.
+    /// Maximum number of outstanding requests. Further requests are deferred.
     static constexpr int MaxOutstanding = 64;
-    /// Highest number of bytes that the replies to all unanswered requests may have together, if each reply is as long
-    /// as the recent ones. A request of a few bytes may ask for a megabyte, and the Lab handles all waiting requests of
-    /// one client before it turns to the next.
+    /// Limit on the total size of the responses to all outstanding requests, estimated from recent responses. A tiny
+    /// request can fetch a megabyte, and the simulator handles all queued requests of one client before moving on to
+    /// the next.
     static constexpr std::size_t ResponseBudget = 1u << 20;
-    /// Assumed length of a reply before the first one has come.
+    /// Estimated response size until the first response arrives.
     static constexpr std::size_t InitialResponseEstimate = ResponseBudget / 16;
 
     ExternalConnection(ConnectionId id, NodeId node, WallMs now)
         : m_id(id), m_node(node), m_opened(now), m_lastReceived(now) {}
 
     NodeId node() const { return m_node; }
-    /// The client's session; 0 until the replica has granted one.
+    /// The client's session, or 0 until the replica has granted one.
     SessionId session() const { return m_session; }
     std::int32_t timeoutMs() const { return m_timeoutMs; }
-    /// Whether the client waits for a reply, and since when: its request, or the last reply if others came before.
+    /// Whether the client is waiting for a response, and since when. The wait starts at its request or at the previous
+    /// response, whichever is later.
     bool isWaiting() const { return !m_finished && (m_phase == Phase::Connecting || m_outstanding > 0); }
     WallMs waitingSince() const { return m_waitingSince; }
 
     // --- inputs
     void fromClient(std::string_view bytes, WallMs now);
-    /// `closed`: the replica closed the connection after these bytes.
+    /// `closed` means that the replica closed the connection after these bytes.
     void fromReplica(std::string_view bytes, bool closed, WallMs now, VirtualTime virtualNow);
-    /// The socket ended: the client closed it or is dead.
+    /// The client closed the socket or exited.
     void tcpClosed();
-    /// Ends the connection without a command to the Lab, because the replica died, the Lab refused a command of the
-    /// client, or the Lab has ended. `why`: the closeReason().
+    /// Closes the connection without notifying the simulator. Used when the replica has crashed, the simulator has
+    /// rejected one of the client's commands, or the simulator has stopped. `reason` becomes the closeReason().
     void abort(const Text& reason);
-    /// Ends the connection if the client was silent for too long in wall time; pings the replica if that is due in
-    /// virtual time.
+    /// Closes the connection if the client has been silent for too long in real time. Pings the replica if a ping is
+    /// due in virtual time.
     void tick(WallMs now, VirtualTime virtualNow);
-    /// Does not count `span` as silence of the client, because this process did not run then.
+    /// Extends the client's timeout by `span`, during which this process was suspended.
     void extendTimeout(WallMs span);
-    /// While the replica is frozen, the client's pings wait for an answer. They are answered when the replica thaws.
+    /// While the replica is frozen, the client's pings go unanswered. They are answered when it thaws.
     void setFrozen(bool frozen);
-    /// `full`: the client does not read its replies. Its requests are held back until it does.
+    /// Set while the client is not reading its responses. Its requests are deferred in the meantime.
     void setOutputFull(bool full);
 
     // --- outputs
     std::vector<ExternalCommand> takeCommands();
     bool hasCommands() const { return !m_commands.empty(); }
     std::string takeOutput();
-    /// True: the socket is to be closed, after the bytes to the client were written, or at once if `abortive()`.
+    /// Returns true if the socket should be closed: after the pending output is written, or immediately if abortive().
     bool finished() const { return m_finished; }
     bool abortive() const { return m_abortive; }
-    /// The reason for which the connection ended, for the log; empty if it ended in an ordinary way.
+    /// Returns why the connection was closed, for the log, or an empty text after a normal close.
     const Text& closeReason() const { return m_closeReason; }
-    /// False: too much input waits for the Lab. Further bytes stay in the socket, and TCP holds the client back.
+    /// Returns false if too much input is queued. Further bytes stay in the socket, so TCP flow control slows the
+    /// client.
     bool wantsInput() const { return waitingBytes() < MaxWaitingBytes; }
-    /// Virtual time at which the next ping to the replica is due; never() without a session.
+    /// Returns the virtual time of the next ping to the replica, or never() if there is no session.
     VirtualTime nextPing() const { return m_finished ? VirtualTime::never() : m_nextPing; }
 
 private:
     enum class Phase : std::uint8_t {
-        Handshake,       ///< neither a four-letter word nor a whole frame has arrived yet
-        FourLetterWord,  ///< a four-letter word was passed on; its reply goes to the client as it is
-        Connecting,      ///< the connect request was passed on; further frames wait
+        Handshake,       ///< waiting for a four-letter word or the first complete frame
+        FourLetterWord,  ///< a four-letter word was forwarded; its response is relayed unchanged
+        Connecting,      ///< the connect request was forwarded; further frames are deferred
         Established,     ///< the session exists
     };
 
     std::size_t waitingBytes() const { return m_input.buffered().size() + m_commandBytes; }
     void readFrames();
     bool canForward() const;
-    /// Tells a four-letter word, a possible connect request and garbage apart by the first four bytes.
+    /// Uses the first four bytes to distinguish a four-letter word, a possible connect request and invalid data.
     void detectProtocol();
     void forward(std::string bytes, bool keepAlive);
     void handleRequest(const std::string& payload);
@@ -112,13 +115,13 @@ private:
     const WallMs m_opened;
     Phase m_phase = Phase::Handshake;
     WallMs m_lastReceived;
-    codec::FrameReader m_input;                    ///< bytes from the client that are not handled yet
-    codec::FrameReader m_output{codec::MaxReply};  ///< bytes from the replica that are not a whole frame yet
+    codec::FrameReader m_input;                    ///< unprocessed bytes from the client
+    codec::FrameReader m_output{codec::MaxReply};  ///< incomplete frame from the replica
     std::string m_toClient;                        ///< bytes for the socket
     std::vector<ExternalCommand> m_commands;
-    std::size_t m_commandBytes = 0;  ///< number of bytes that m_commands sends
-    bool m_openTaken = false;        ///< the Lab knows of this connection
-    bool m_replicaClosed = false;    ///< the Lab has closed this connection, or needs no command to close it
+    std::size_t m_commandBytes = 0;  ///< total payload size of m_commands
+    bool m_openTaken = false;        ///< the simulator knows about this connection
+    bool m_replicaClosed = false;    ///< the simulator has closed this connection, or does not need a close command
     bool m_frozen = false;
     bool m_outputFull = false;
     bool m_finished = false;
@@ -126,13 +129,12 @@ private:
     Text m_closeReason;
     SessionId m_session;
     std::int32_t m_timeoutMs = 0;
-    Zxid m_lastZxid;         ///< largest zxid of the replies; the answers to the client's pings carry it
-    int m_pendingPings = 0;  ///< number of the client's pings without an answer yet
+    Zxid m_lastZxid;         ///< highest zxid in any response; included in ping responses
+    int m_pendingPings = 0;  ///< unanswered pings from the client
     WallMs m_waitingSince = 0;
-    int m_outstanding = 0;  ///< number of requests passed on minus number of replies
-    std::size_t m_responseBytes =
-        InitialResponseEstimate;  ///< length of the longest recent reply; decays with shorter ones
-    bool m_sentRequest = false;   ///< the client sent a request since m_nextPing was set
+    int m_outstanding = 0;                                  ///< requests forwarded minus responses received
+    std::size_t m_responseBytes = InitialResponseEstimate;  ///< decaying maximum of recent response sizes
+    bool m_sentRequest = false;                             ///< the client sent a request since m_nextPing was set
     VirtualTime m_nextPing = VirtualTime::never();
 };
 

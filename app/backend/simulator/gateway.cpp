@@ -16,12 +16,12 @@ namespace {
 
 constexpr qint64 ReadBuffer = 256 << 10;
 constexpr qint64 ReadChunk = 64 << 10;
-constexpr qint64 MaxUnsentBytes = 1 << 20;  ///< bytes of unwritten output above which a client's requests are held back
+constexpr qint64 MaxUnsentBytes = 1 << 20;  ///< with more unsent output than this, a client's requests are deferred
 constexpr int LingerMs = 5'000;             ///< a closing socket may take this long to drain
 constexpr WallMs ReopenMs = 500;
-constexpr WallMs StallMs = 500;  ///< a longer gap between ticks means this process did not run
+constexpr WallMs StallMs = 500;  ///< a longer gap between ticks means that this process was suspended
 
-/// Lets the socket reset its connection when it closes, as the kernel does for a process that dies with unread input.
+/// Makes the socket send a reset when it closes, as the kernel does when a process dies with unread input.
 void resetOnClose(const QTcpSocket& socket) {
     const linger noLinger{1, 0};
     ::setsockopt(static_cast<int>(socket.socketDescriptor()), SOL_SOCKET, SO_LINGER, &noLinger, sizeof noLinger);
@@ -80,7 +80,7 @@ void Gateway::reopenPorts() {
     for (Port& port : m_ports) {
         if (!port.server || !port.alive) continue;
         if (port.server->isListening()) {
-            port.server->resumeAccepting();  // QTcpServer pauses itself when the process is short of descriptors
+            port.server->resumeAccepting();  // QTcpServer pauses when the process runs out of descriptors.
         } else {
             changed = port.server->listen(m_address, port.number) || changed;
         }
@@ -188,7 +188,7 @@ void Gateway::accept(NodeId node) {
                              .first->second;
         client.logic.setFrozen(port.silent);
         connect(socket, &QTcpSocket::readyRead, this, [this, id] { read(id, false); });
-        // Queued: a failing write emits this signal in the middle of flushClient().
+        // Queued, because a failed write emits this signal inside flushClient().
         connect(
             socket, &QTcpSocket::disconnected, this, [this, id] { read(id, true); }, Qt::QueuedConnection);
         m_clientsChanged = true;
@@ -323,8 +323,8 @@ void Gateway::removeClosedClients() {
     std::erase_if(m_clients, [](const auto& each) { return !each.second.socket && !each.second.logic.hasCommands(); });
 }
 
-/// Emits the signals that are due. A slot may call back and change the connections, so callers touch no connection
-/// after this call.
+/// Emits any pending signals. A slot may reenter the gateway and modify the connections, so callers must not access a
+/// connection after this call.
 void Gateway::emitPendingSignals() {
     removeClosedClients();
     if (std::exchange(m_clientsChanged, false)) emit clientsChanged(clients());

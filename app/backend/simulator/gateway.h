@@ -1,7 +1,8 @@
-// The sockets of the Lab's outside clients. Every replica has its own port. The gateway collects the requests
-// of all connections as commands until the ensemble takes them.
-// The port of a dead replica refuses connections, and the connections of its clients are reset, so that client
-// libraries move on to another replica by themselves.
+// The sockets through which external clients connect to the simulator. Each replica has its own port. The gateway
+// queues the requests of all connections as commands until the backend collects them.
+//
+// A crashed replica's port refuses connections and its existing connections are reset, so that client libraries fail
+// over to another replica.
 #pragma once
 
 #include <QElapsedTimer>
@@ -22,51 +23,51 @@ class QTcpSocket;
 
 namespace qs::app {
 
-/// The reaction of Gateway::listen() to a port that is in use: it takes the next free block, or opens no port.
+/// What Gateway::listen() does if a port is in use: use the next free block, or open no ports.
 enum class BusyPortPolicy : std::uint8_t { NextBlock, Fail };
 
 class Gateway : public QObject {
     Q_OBJECT
 public:
-    static constexpr int MaxClientsPerReplica = 60;  ///< most clients of one replica, like ZooKeeper's maxClientCnxns
+    static constexpr int MaxClientsPerReplica = 60;  ///< like ZooKeeper's maxClientCnxns
 
-    /// `address`: the address of this computer at which the ports are opened.
+    /// `address` is the listen address.
     explicit Gateway(int replicas, const QHostAddress& address = QHostAddress(QHostAddress::LocalHost),
                      QObject* parent = nullptr);
     ~Gateway() override;
 
-    /// Opens the ports first .. first + replicas - 1. `busyPortPolicy`: the reaction if one of them is in use.
+    /// Opens one port per replica, starting at `first`.
     PortBlock listen(quint16 first, BusyPortPolicy busyPortPolicy);
-    /// Closes every port and resets every connection, without commands to the Lab.
+    /// Closes all ports and resets all connections without notifying the simulator.
     void closeAll();
-    /// Keeps connection numbers up to `upTo` free for the connections of a scenario.
+    /// Reserves the connection IDs up to `upTo` for a scenario's connections.
     void reserve(ConnectionId upTo);
     QList<Endpoint> endpoints() const;
     QList<ExternalClient> clients() const;
-    /// The program that has the connection; not known if there are more than MaxProgramLookups connections.
+    /// Returns the program that owns the connection. The result is empty if there are more than MaxProgramLookups
+    /// connections.
     PeerProgram programOf(ConnectionId connection) const;
-    /// Number of connections whose commands have not been taken yet.
+    /// Returns the number of connections with queued commands.
     int pendingCount() const;
-    /// Wall time for which a client has been waiting for its next reply, of all clients the longest; 0: none waits.
+    /// Returns the longest real time that any client has been waiting for a response, or 0 if none is waiting.
     WallMs longestWaitMs() const;
 
-    /// Opens the port of a replica that is alive. Closes the port of a dead one, and resets its clients. `silent`: the
-    /// replica is frozen, or its computer is off. The pings of its clients stay unanswered then, and the clients of a
-    /// computer that is off are reset only when it is on again.
+    /// Opens the port of a live replica, or closes the port of a crashed replica and resets its connections. `silent`
+    /// means that the replica is frozen or powered off, so its clients' pings go unanswered. The connections of a
+    /// powered-off replica are reset only when it is powered on again.
     void setNode(NodeId node, bool alive, bool silent);
-    /// While the client of a connection is cut off, its pings stay unanswered, too. `isIsolated`: tells it for each
-    /// connection.
+    /// Stops answering the pings of each connection for which `isIsolated` returns true.
     void applyIsolation(const std::function<bool(ConnectionId)>& isIsolated);
     void deliver(const std::vector<sim::ClientOutput>& outputs, VirtualTime virtualNow);
-    /// Removes and returns the waiting commands of all connections. The commands of one connection are in order.
+    /// Removes and returns the queued commands of all connections, preserving the order within each connection.
     std::vector<ExternalCommand> takeCommands();
-    /// Resets a connection, because the Lab refused one of its commands. `why`: the reason, for the log.
+    /// Resets a connection because the simulator rejected one of its commands. `reason` is logged.
     void rejectConnection(ConnectionId connection, const Text& reason);
-    /// Breaks the connection of a client, as a network does. The Lab learns it like any other end of a connection.
-    /// Returns false if there is no such connection.
+    /// Aborts a client's connection, as a network failure would. The simulator sees an ordinary disconnect. Returns
+    /// false if there is no such connection.
     bool abortConnection(ConnectionId connection);
-    /// Handles timeouts and pings that are due, reads input that was held back, and tries again to open ports that
-    /// another program has taken. To be called every few milliseconds, and when virtual time reaches nextPing().
+    /// Handles due timeouts and pings, reads deferred input, and retries ports that another program had taken. Call
+    /// this every few milliseconds and whenever virtual time reaches nextPing().
     void tick(VirtualTime virtualNow);
     VirtualTime nextPing() const;
 
@@ -85,22 +86,23 @@ private:
     };
     struct Client {
         ExternalConnection logic;
-        QTcpSocket* socket;  ///< socket of the client; null once closed
+        QTcpSocket* socket;  ///< null once closed
         QString address;
         bool isIsolated = false;  ///< see applyIsolation()
     };
 
     NodeId nodeAt(std::size_t index) const { return NodeId{static_cast<std::uint8_t>(index + 1)}; }
     Port& portOf(NodeId node) { return m_ports.at(static_cast<std::size_t>(node.value) - 1); }
-    /// Opens the port of every replica. Returns 0, or the first port that cannot be opened; then none is open.
+    /// Opens the ports of all replicas. Returns 0 on success. On failure, closes all ports and returns the first one
+    /// that could not be opened.
     quint16 openBlock(quint16 first);
     void reopenPorts();
     void accept(NodeId node);
     int countAt(NodeId node) const;
-    /// Reads the available input. If `disconnected`, this is the last input of the connection.
+    /// Reads the available input. If `disconnected` is set, this is the connection's final input.
     void read(ConnectionId id, bool disconnected);
     void readFrom(Client& client);
-    /// Writes the waiting output of a connection to its socket, and closes the socket if the connection has finished.
+    /// Writes the connection's pending output to its socket, and closes the socket if the connection has finished.
     void flushClient(Client& client);
     void closeSocket(Client& client);
     void log(const Client& client, const Text& what);
@@ -110,7 +112,7 @@ private:
     const QHostAddress m_address;
     std::vector<Port> m_ports;
     std::map<ConnectionId, Client> m_clients;
-    /// Number of the next connection. It is odd, because simulated clients have the even numbers.
+    /// The next connection ID. IDs are odd, because simulated clients use the even ones.
     std::uint32_t m_nextConnection = 1;
     QElapsedTimer m_clock;
     WallMs m_lastTick = 0;

@@ -6,7 +6,7 @@ namespace qs::app {
 
 namespace {
 
-/// Returns the external connection that a command concerns, or a null id.
+/// Returns the external connection that a command refers to, or a null ID.
 ConnectionId connectionOf(const command::Command& command) {
     if (const auto* open = std::get_if<command::ConnectionOpen>(&command)) return open->connection;
     if (const auto* send = std::get_if<command::ConnectionSend>(&command)) return send->connection;

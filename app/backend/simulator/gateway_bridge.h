@@ -15,7 +15,7 @@ public:
     /// `gateway` and `run` must outlive the bridge.
     GatewayBridge(Gateway& gateway, SimulatorRun& run) : m_gateway(gateway), m_run(run) {}
 
-    /// Handles a command that concerns a socket or a name of an external client. Returns its result, or nullopt if the
+    /// Handles a command that affects an external client's socket or name. Returns the result, or nullopt if the
     /// simulation should execute the command.
     std::optional<Result<Text>> intercept(const command::Command& command, trace::CommandSource source);
     /// Executes the pending requests of external clients. Returns false if there were none.

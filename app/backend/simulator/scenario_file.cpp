@@ -58,7 +58,7 @@ std::optional<Error> writeScenario(const QString& file, const QString& text) {
 std::optional<scenario::Scenario> withoutLastMove(scenario::Scenario run) {
     std::vector<scenario::Step>& steps = run.steps.detach();
     trace::CommandSource source = trace::CommandSource::Scenario;
-    VirtualTime lastMoveTime;  // time of the last move
+    VirtualTime lastMoveTime;
     auto last = steps.end();
     for (auto step = steps.begin(); step != steps.end(); ++step) {
         if (const auto* by = std::get_if<scenario::By>(&step->action)) source = by->source;

@@ -1,4 +1,4 @@
-// Reads, writes and plays scenario files. Saved runs are scenario files, too.
+// Reads, writes and plays scenario files, including saved runs.
 #pragma once
 
 #include <QString>
@@ -15,34 +15,32 @@
 
 namespace qs::app {
 
-/// A scenario that comes with the program.
+/// A scenario that ships with Quorumscope.
 struct BuiltInScenario {
     QString file;
     BilingualText name;
-    BilingualText question;  ///< question that its run answers
-    std::size_t pages = 0;   ///< number of its pages as a lesson; 0: it is none
+    BilingualText question;  ///< the question that the scenario answers
+    std::size_t pages = 0;   ///< number of lesson pages, or 0 if it is not a lesson
 };
-/// The scenarios in the folder builtInScenarioDirectory(), in the order of its file order.txt. Leaves out what cannot
-/// be read.
+/// Returns the built-in scenarios in the order given by order.txt. Skips unreadable files.
 std::vector<BuiltInScenario> listBuiltInScenarios();
 
-/// Whether the scenario asks questions.
+/// Returns true if the scenario has questions for a student.
 bool isLesson(const scenario::Scenario& scenario);
 
-/// Reads a scenario. Errors: "FILE:LINE:COLUMN" and what was expected there, or why the file cannot be read.
-/// `onProgress` is called now and then with the part of the file that is read, in percent; if it returns false, the
-/// reading ends with some error.
+/// Reads a scenario. Returns a syntax error with its FILE:LINE:COLUMN location, or an I/O error. `onProgress` is called
+/// periodically with the percentage read. If it returns false, reading is canceled and an error is returned.
 Result<scenario::Scenario> readScenario(const QString& file, io::Pipes pipes = io::Pipes::Refuse,
                                         const std::function<bool(int percent)>& onProgress = {});
-/// Reads a scenario that is named on the command line, so the file may be a pipe. Returns one scenario for each of its
-/// branches, or the scenario if it has none.
+/// Reads a scenario given on the command line, which may be a pipe. Returns one scenario per branch, or just the
+/// scenario if it has no branches.
 Result<std::vector<scenario::Scenario>> readBranches(const QString& file);
-/// Writes the file. An existing file is replaced only if all of `text` could be written. Errors: why the file cannot be
-/// written.
+/// Writes the file. An existing file is replaced only if all of `text` was written. Returns an error, or nullopt on
+/// success.
 std::optional<Error> writeScenario(const QString& file, const QString& text);
 
-/// The saved run up to the last command of the user or, if time has run since, up to the moment when it began to run.
-/// Nullopt: there is neither.
+/// Undoes the last move of a saved run. Removes the user's last command or, if time has advanced since then, the last
+/// advance. Returns nullopt if there is nothing to undo.
 std::optional<scenario::Scenario> withoutLastMove(scenario::Scenario run);
 
 struct PlayedScenario {
@@ -51,14 +49,15 @@ struct PlayedScenario {
     std::uint64_t seed = 0;
     trace::EnsembleSettings setting;
     trace::Batch batch;
-    std::vector<LessonPage> pages = {};  ///< pages of a lesson that was followed
+    std::vector<LessonPage> pages = {};  ///< the lesson's pages, if it was played as a lesson
     LessonPosition position = {};
 };
-/// Plays a scenario, or the first of its futures, up to `until` in the calling thread, as fast as it can; screenshots
-/// use this. If the last step is done earlier, the Lab goes on until then; a step that fails ends the run. Fails like
-/// readScenario(), and if the run exceeds a limit.
+/// Plays a scenario, or its first branch, up to `until` at full speed on the calling thread. Used for screenshots. The
+/// simulation continues to `until` after the last step, but a failed step ends the run. Returns the same errors as
+/// readScenario(), or an error if the run exceeds a limit.
 Result<PlayedScenario> playScenario(const QString& file, VirtualTime until);
-/// Follows a lesson to this place, in the same way. Requires: it has such a page, and waits there at such a stage.
+/// Plays a lesson up to the given page and stage in the same way. The page must exist, and the lesson must wait at that
+/// stage.
 Result<PlayedScenario> playLesson(const QString& file, std::size_t page, LessonPosition::Stage stage);
 
 }  // namespace qs::app

@@ -11,7 +11,7 @@ namespace qs::app {
 
 namespace {
 
-// Intervals of the timer. The simulation is quiet while it has only heartbeats and timers, and animates neither.
+// Timer intervals. The simulation is quiet while it has only heartbeats and timers, and is not animating them.
 constexpr int TickMs = 5;
 constexpr int QuietTickMs = 20;
 constexpr int PausedTickMs = 50;
@@ -203,7 +203,7 @@ void SimulatorBackend::setSpeed(const Speed& speed) {
     guarded([&] {
         if (!replaying()) m_goal.reset();
         pump();
-        m_run->setPauseAtCaptions(false);  // A user who changes the pace does not want to wait for a caption.
+        m_run->setPauseAtCaptions(false);  // A user who changes the speed does not want to wait for a caption.
         if (!m_goal) m_clock.setSpeed(speed);
         m_unread = 0;
         m_loggedWaiting = 0;
@@ -327,7 +327,8 @@ void SimulatorBackend::pump() {
     bool hasMore = true;
     while (hasMore && !deadline.hasExpired())
         hasMore = advanceOnce(deadline);
-    if (hasMore) m_clock.discardBudget();  // The simulation is too slow for this pace, and does not try to catch up.
+    if (hasMore)
+        m_clock.discardBudget();  // The simulation cannot keep up with this speed, and does not try to catch up.
     // A response can release a request that the gateway held back, so serving takes several rounds. Any remaining
     // requests wait for the next call.
     constexpr int MaxRounds = 8;
@@ -414,7 +415,7 @@ void SimulatorBackend::propagate() {
     m_reporter->reportChanges();
     if (m_goal) return checkGoal();
     if (!m_clock.speed().pausesAtCaptions || m_clock.speed().paused) return;
-    // Time stops until the UI has seen records that may produce a caption, so that the UI can pause there.
+    // Wait until the UI has processed records that may produce a caption, so that it can pause there.
     const auto records = collect().records;
     if (std::ranges::all_of(records, slow_motion::isRoutine)) return;
     m_unread = records.back().seq;

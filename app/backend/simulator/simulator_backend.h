@@ -1,6 +1,6 @@
-// The simulator backend. It drives a SimulatorRun from a real-time timer at the pace that SimulatorClock sets.
-// GatewayBridge serves external clients, and SimulatorReporter emits the trace. A failed internal check (QS_CHECK) ends
-// only this backend.
+// The simulator backend. It drives a SimulatorRun from a real-time timer at the speed that SimulatorClock sets.
+// GatewayBridge serves external clients, and SimulatorReporter emits the trace. A failed internal check (QS_CHECK)
+// stops only this backend.
 #pragma once
 
 #include <QDeadlineTimer>
@@ -19,24 +19,24 @@
 namespace qs::app {
 
 struct SimulatorBackendOptions {
-    sim::SimulatorConfig simulator;  ///< configuration of the Lab; ignored if there is a scenario, which has its own
-    std::optional<scenario::Scenario> scenario = {};  ///< scenario to play, without branches; none: plays none
-    std::size_t branchCount = 1;                      ///< futures that the file of the scenario has
-    /// The scenario is a saved run. The Lab repeats it at full speed, refuses other commands until its end, and pauses
-    /// there.
+    sim::SimulatorConfig simulator;  ///< ignored if there is a scenario, which has its own configuration
+    std::optional<scenario::Scenario> scenario = {};  ///< optional scenario to play; must have no branches
+    std::size_t branchCount = 1;                      ///< number of branches in the scenario's file
+    /// The scenario is a saved run. The simulator replays it at full speed, rejects other commands in the meantime, and
+    /// pauses at the end.
     bool replay = false;
-    std::size_t page = 0;  ///< the scenario is a lesson, and begins with this page; 0: it is played without a pupil
-    quint16 clientPort = 2181;                     ///< client port of replica 1; 0: no outside clients
-    QHostAddress listen{QHostAddress::LocalHost};  ///< address of this computer at which outside clients connect
+    std::size_t page = 0;       ///< starts the scenario as a lesson at this page; 0 plays it without a student
+    quint16 clientPort = 2181;  ///< client port of replica 1; 0 disables external clients
+    QHostAddress listen{QHostAddress::LocalHost};  ///< listen address for external clients
     BusyPortPolicy busyPortPolicy = BusyPortPolicy::NextBlock;
-    /// The pace at the start. A saved run is repeated at full speed, and then stands; its speed and manualDelivery
-    /// count from there on.
+    /// The initial speed. A saved run is replayed at full speed and then paused, and the speed and manualDelivery
+    /// settings apply from then on.
     Speed speed;
-    Challenge challenge = {};  ///< game that the user plays with the ensemble, of which the Lab knows nothing
+    Challenge challenge = {};  ///< the challenge that the user is playing; the simulator ignores it
 };
 
 const sim::SimulatorConfig& configOf(const SimulatorBackendOptions& options);
-/// The members and time limits of an ensemble with these options. Checks and views need them to read its trace.
+/// Returns the membership and timeouts that checkers and views need to interpret the trace.
 trace::EnsembleSettings settingOf(const SimulatorBackendOptions& options);
 inline Capabilities capabilitiesOf(const SimulatorBackendOptions&) {
     return SimulatorCapabilities;
@@ -67,33 +67,33 @@ public:
 
 private:
     void createRun();
-    /// Returns false if the backend has ended because it must serve external clients and cannot.
+    /// Returns false if the backend has stopped because the ports are required but unavailable.
     bool openPorts();
     /// Runs `work` if the backend is running. A failed internal check in `work` ends the backend.
     template <class Work>
     void guarded(Work&& work);
     void fail(const Text& reason);
-    /// Catches up with the clock, runs `action`, and passes on its effects.
+    /// Catches up with the clock, runs `action` and propagates its effects.
     void intervene(const std::function<void()>& action);
     /// If paused, executes the requests that arrived during the pause, runs `step`, and publishes the trace.
     void stepWhilePaused(const std::function<void()>& step);
 
     void tick();
     void onRequestsPending();
-    /// Advances virtual time as far as the pace or the goal allows, then serves external clients. Does nothing while
+    /// Advances virtual time as far as the speed or the goal allows, then serves external clients. Does nothing while
     /// paused or while the consumer is behind.
     void pump();
     /// Advances virtual time by one stride. Returns false if the clock grants no more time or the goal is met.
     bool advanceOnce(const QDeadlineTimer& deadline);
-    /// Executes the events up to `until`. Stops early at the deadline, because one instant can hold a lot of work.
+    /// Executes the events up to `until`. Stops early at the deadline, because a single instant can have many events.
     void workUntil(VirtualTime until, const QDeadlineTimer& deadline);
-    /// Executes the pending requests of external clients and the events that they make due.
+    /// Executes the pending requests of external clients and any events that become due as a result.
     void serveRequests(const QDeadlineTimer& deadline);
-    /// Returns true while time is stopped so that the user can read the scenario's last caption.
+    /// Returns true while the simulation is paused so that the user can read the scenario's last caption.
     bool waitsForReader();
     /// With manual delivery, completes everything except messages and timers. No virtual time passes.
     void settle();
-    /// Passes on the effects of the simulation, and pauses if the goal is met. Must follow every simulation step.
+    /// Propagates the simulation's effects, and pauses if the goal is met. Must be called after every simulation step.
     void propagate();
     void checkGoal();
     void stopAtGoal(quint64 record);

@@ -18,7 +18,7 @@ void SimulatorClock::setSpeed(const Speed& speed) {
 }
 
 double SimulatorClock::slowMotionSpeed() const {
-    static constexpr double MinSpeed = 1e-5;  // in a Lab without latency, time must not stand
+    static constexpr double MinSpeed = 1e-5;  // keeps time advancing when the latency is zero
     const auto within = [](VirtualTime latency, double wallUs) {
         return std::clamp(static_cast<double>(latency.us) / wallUs, MinSpeed, 1.0);
     };
@@ -54,7 +54,7 @@ void SimulatorClock::updateSpeed(const sim::Activity& activity, VirtualTime now)
 
 void SimulatorClock::observe(std::span<const trace::Record> records) {
     if (m_speed.paused || !m_speed.automatic || m_cooldownUs > 0) return;
-    // The opening of a session is no activity, so that time does not stand at its commit.
+    // Opening a session does not count as activity, so the clock does not hold at its commit.
     const bool isWriting = m_activity.kind == sim::Activity::Kind::Writing;
     const auto isEarly = [this](const trace::Record& r) { return slow_motion::isEarlyCommit(r, m_voters); };
     const qint64 holdUs = std::ranges::any_of(records, slow_motion::isValueAdopted) ? slow_motion::ValueAdoptedUs

@@ -22,7 +22,7 @@ SimulatorReporter::Collected SimulatorReporter::collect() {
 }
 
 /// Logs why the scenario ended early, and removes that message from the captions. A lesson shows its failure next to
-/// the question, so only the author of a lesson that is not built in needs the log line.
+/// the question, so the log line is needed only by authors of custom lessons.
 void SimulatorReporter::reportEarlyEnd() {
     const std::string message = m_run.failure().value_or(Error()).message();
     std::erase_if(m_pending.narrations, [&](const trace::Narration& saying) { return saying.message.text == message; });

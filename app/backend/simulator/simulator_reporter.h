@@ -1,5 +1,5 @@
-// Reports a simulation through the signals of its backend. It buffers the trace between batches, and remembers what it
-// has reported so that a signal is emitted only for a change. The caller supplies the real time.
+// Reports a simulation through its backend's signals. Buffers the trace between batches, and emits a signal only when
+// its value has changed. The caller supplies the real time.
 #pragma once
 
 #include <functional>
@@ -16,7 +16,7 @@ class SimulatorReporter {
 public:
     using SendBatch = std::function<void(trace::BatchPtr)>;
 
-    /// `backend` and `run` must outlive the reporter. `scenarioFile` is empty if the run plays no file.
+    /// `backend` and `run` must outlive the reporter. `scenarioFile` is empty if no scenario file is being played.
     SimulatorReporter(Backend& backend, SimulatorRun& run, QString scenarioFile, SendBatch send)
         : m_backend(backend), m_run(run), m_scenarioFile(std::move(scenarioFile)), m_send(std::move(send)) {}
 
@@ -58,7 +58,7 @@ private:
     std::optional<SimulatorClock::Report> m_speed;
     bool m_clientWaits = false;
     qint64 m_lastLongWaitUs = 0;  ///< when a request was last overdue, or 0
-    // The current measurement of the rate: its start in real and virtual time, and the records since.
+    // The current rate measurement: its start in real and virtual time, and the number of records since then.
     qint64 m_rateSinceUs = 0;
     VirtualTime m_rateSince;
     std::uint64_t m_rateRecords = 0;

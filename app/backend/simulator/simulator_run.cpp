@@ -42,7 +42,7 @@ SimulatorRun::SimulatorRun(const scenario::Scenario& scenario)
 }
 
 void SimulatorRun::limitReplay() {
-    // A run with many commands may have a long trace. A small file must not have one.
+    // A run with many commands may have a long trace, but a small file must not produce one.
     constexpr std::uint64_t MaxIdleRecords = 10'000'000;
     constexpr std::uint64_t MaxRecordsPerStep = 100;
     m_runner->limitTrace(MaxIdleRecords + MaxRecordsPerStep * m_runner->scenario().steps.size(), "for this saved run");
@@ -71,7 +71,8 @@ CommandLog& SimulatorRun::log() {
     return m_log;
 }
 
-/// Takes over the commands and answers of the scenario and, once it has ended, its Lab and checks.
+/// Collects the scenario's commands and responses. Once the scenario has ended, takes ownership of its simulator and
+/// checkers.
 void SimulatorRun::checkScenarioEnd() {
     if (!m_runner) return;
     takeCommands();
@@ -161,7 +162,7 @@ bool SimulatorRun::step() {
 
 namespace {
 
-/// Whether a client gives the command. The others change nodes, links or timers.
+/// Returns true for client commands, as opposed to commands that affect nodes, links or timers.
 bool isClientCommand(const command::Command& command) {
     const auto isOne = [&]<class... Of>() { return (std::holds_alternative<Of>(command) || ...); };
     return isOne.operator()<command::ClientStart, command::ClientRequest, command::ClientAction, command::NameClient,
@@ -172,7 +173,7 @@ bool isClientCommand(const command::Command& command) {
 
 Result<Text> SimulatorRun::execute(const command::Command& command, trace::CommandSource source, bool keepAlive) {
     takeCommands();
-    // The command is logged before it runs: if it breaks the engine, the report must end with it.
+    // Log the command before executing it, so that a failure report ends with the command that caused it.
     m_log.add(scenario::makeExecutedCommand(simulator(), command, source), keepAlive);
     const command::Command resolved = m_runner ? scenario::resolveSelectors(command, simulator()) : command::Command();
     auto response = simulator().execute(command, source);

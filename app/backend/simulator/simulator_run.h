@@ -1,5 +1,5 @@
-// The Lab that an ensemble drives, with its checks and the log of every command it executed. A scenario may play in the
-// Lab, which goes on after the scenario has ended. The class knows no wall clock.
+// A simulation together with its invariant checkers and its command log. It can play a scenario, and keeps running
+// after the scenario ends. It never reads a real-time clock.
 #pragma once
 
 #include <optional>
@@ -13,68 +13,69 @@ namespace qs::app {
 class SimulatorRun {
 public:
     explicit SimulatorRun(const sim::SimulatorConfig& config);
-    /// Requires: the scenario has no branches (scenario::futures). QThread::requestInterruption() on the calling
-    /// thread cancels the scenario.
+    /// The scenario must have no branches. Calling QThread::requestInterruption() on the current thread cancels the
+    /// scenario.
     explicit SimulatorRun(const scenario::Scenario& scenario);
     SimulatorRun(SimulatorRun&&) = default;
 
     sim::Simulator& simulator() { return m_runner ? m_runner->simulator() : *m_simulator; }
     const sim::Simulator& simulator() const { return m_runner ? std::as_const(*m_runner).simulator() : *m_simulator; }
-    /// True: the scenario has steps left, and none has failed.
+    /// Returns true if the scenario has steps left and no step has failed.
     bool playing() const { return m_runner.has_value(); }
 
-    /// The same as in scenario::Runner: the scenario stands after each of its texts until it is read.
+    /// See scenario::Runner. The scenario pauses after each caption until markRead() is called.
     void setPauseAtCaptions(bool on);
     const BilingualText* unreadCaption() const { return m_runner ? m_runner->unreadNarration() : nullptr; }
     void markRead();
     bool isPausedAtCaption() const { return m_runner && m_runner->isPaused(); }
-    /// Plays the scenario at once up to its first leader or its first text, whatever comes first. An election at the
-    /// beginning is news only to a scenario that says something before it.
+    /// Fast-forwards the scenario to its first leader or its first caption, whichever comes first. The initial election
+    /// is of interest only if a caption precedes it.
     void skipFirstElection();
-    /// Limits the trace of a saved run that is replayed at full speed, because the window keeps all of it. Requires:
-    /// playing().
+    /// Limits the trace size of a saved run that is replayed at full speed, because the GUI keeps the whole trace in
+    /// memory. Requires playing().
     void limitReplay();
-    /// The reason for which a step of the scenario failed, which ended it; none: no step has failed.
+    /// Returns the error of the step that ended the scenario, or nullopt if no step has failed.
     const std::optional<Error>& failure() const { return m_failure; }
-    /// How the scenario has ended; none: it still plays, or there is none.
+    /// Returns the scenario's result, or nullopt if it is still playing or there is no scenario.
     const std::optional<scenario::Report>& report() const { return m_report; }
-    /// Whether the scenario ended early because the user has taken over. It ends with the first command of the user to
-    /// nodes, links or timers, and with a step that fails after the user's clients have asked for something. A lesson
-    /// has its own rules.
+    /// Returns true if the scenario ended early because the user intervened. This happens at the user's first command
+    /// that affects nodes, links or timers, or when a step fails after the user's clients have sent a request. Lessons
+    /// have their own rules.
     bool isInterrupted() const { return m_isInterrupted; }
 
-    /// The same as in scenario::Runner, for a scenario that is a lesson.
+    /// Starts the scenario as a lesson. See scenario::Runner.
     void startLesson(std::size_t page);
     const LessonPosition& lessonPosition() const { return m_runner ? m_runner->lessonPosition() : m_lessonPosition; }
     void continueLesson();
     void performTask();
 
-    /// Virtual time of the Lab's next event or of the scenario's next step; none: nothing is pending.
+    /// Returns the virtual time of the next event or scenario step, or nullopt if nothing is pending.
     std::optional<VirtualTime> nextAt() const;
-    /// Handles everything up to and including `until`. Requires: until >= simulator().now().
+    /// Executes everything up to and including `until`, which must not be in the past.
     void runUntil(VirtualTime until);
-    /// Handles one event; while a scenario plays, does what scenario::Runner::step() does. False: nothing is pending.
+    /// Executes one event, or calls scenario::Runner::step() while a scenario is playing. Returns false if nothing is
+    /// pending.
     bool step();
-    /// Whether a replica will receive a message by `latest`, without routine ones (sim::Activity). Looks ahead in a
-    /// copy, which costs more while a scenario plays.
+    /// Returns true if a replica will receive a non-routine message (see sim::Activity) by `latest`. Runs ahead on a
+    /// copy of the simulation, which is more expensive while a scenario is playing.
     bool deliversBy(VirtualTime latest) const;
-    /// Executes and logs a command that is not the scenario's.
+    /// Executes and logs a command that does not come from the scenario.
     Result<Text> execute(const command::Command& command, trace::CommandSource source, bool keepAlive);
 
-    /// Logs a sentence for the audience, as `say` in a scenario is logged.
+    /// Logs a caption, like the scenario step `say`.
     void logCaption(const std::string& caption);
-    /// Lets the Lab settle, and logs it. Returns false if nothing was to be finished.
+    /// Lets the simulator settle and logs the step. Returns false if there was no pending work.
     bool settle();
 
-    /// The trace since the last call, with the findings of the checks.
+    /// Returns the trace since the previous call, including any violations.
     trace::Batch takeBatch();
     std::vector<client::NamedResponse> takeResponses();
-    /// The names that the user or the scenario has given to outside clients since the last call.
+    /// Returns the names that the user or the scenario has assigned to external clients since the previous call.
     std::vector<command::NameClient> takeRenames();
 
     /// All commands executed so far, including those of the scenario.
     CommandLog& log();
-    /// The present place in the run, to be passed to CommandLog::text() as `end`.
+    /// Returns the current position in the run, for use as `end` in CommandLog::text().
     scenario::ExecutedCommand end() const { return scenario::makeExecutedCommand(simulator(), command::HealAll{}, {}); }
 
 private:
@@ -83,26 +84,25 @@ private:
     void checkScenarioEnd();
     void releaseRunner();
 
-    /// Plays the scenario. Set until the scenario has ended; after that, or without a scenario, m_simulator and m_suite
-    /// are set instead.
+    /// Plays the scenario. Once it has ended, or if there is no scenario, m_simulator and m_suite are set instead.
     std::optional<scenario::Runner> m_runner;
     std::optional<sim::Simulator> m_simulator;
     std::optional<check::Suite> m_suite;
     CommandLog m_log;
-    LessonPosition m_lessonPosition;  ///< place of the lesson at its end
-    trace::Batch m_batch;             ///< last batch of m_runner, not taken yet
+    LessonPosition m_lessonPosition;  ///< position at which the lesson ended
+    trace::Batch m_batch;             ///< the last batch of m_runner, until it is taken
     std::vector<client::NamedResponse> m_responses;
     std::vector<command::NameClient> m_renames;
     std::optional<Error> m_failure;
     std::optional<scenario::Report> m_report;
     bool m_isLesson = false;        ///< startLesson() was called
-    bool m_hasUserCommand = false;  ///< the user has given a command while the scenario played
+    bool m_hasUserCommand = false;  ///< the user issued a command while the scenario was playing
     bool m_isInterrupted = false;
 };
 
-/// The highest number of an outside connection in the scenario's commands; none: no such connection.
+/// Returns the highest external connection ID in the scenario's commands, or a null ID if there is none.
 ConnectionId lastExternalConnection(const scenario::Scenario& scenario);
-/// Appends `from` to `to`. Requires: `from` is the part of the trace that follows `to`.
+/// Appends `from` to `to`. `from` must immediately follow `to` in the trace.
 void append(trace::Batch& to, trace::Batch from);
 
 }  // namespace qs::app

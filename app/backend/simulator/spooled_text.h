@@ -1,4 +1,5 @@
-// A text that may grow for days: all but its end lies in a file without a name, which disappears with this process.
+// A text buffer that can grow for days. Everything but the tail is stored in an unlinked temporary file, which is
+// deleted when this process exits.
 #pragma once
 
 #include <QTemporaryFile>
@@ -11,21 +12,21 @@ namespace qs::app {
 
 class SpooledText {
 public:
-    /// Length in bytes from which on the text in memory moves to the file. If the file cannot be written, the text
-    /// stays in memory.
+    /// The tail is moved to the file once it reaches this size. If the file cannot be written, the text stays in
+    /// memory.
     static constexpr std::size_t MaxInMemoryBytes = std::size_t{256} << 10U;
 
     std::size_t size() const { return m_spooled + m_tail.size(); }
     void append(std::string_view text);
-    /// Removes everything behind the first `size` bytes. Requires: the last append() began there.
+    /// Truncates the text to `size` bytes, which must be its size before the last append().
     void truncate(std::size_t size);
-    /// The whole text; if the file cannot be read, only the part in memory.
+    /// Returns the whole text, or only the in-memory tail if the file cannot be read.
     std::string read() const;
 
 private:
     void spool();
 
-    std::unique_ptr<QTemporaryFile> m_file;  ///< null: there is none yet
+    std::unique_ptr<QTemporaryFile> m_file;  ///< created on first use
     std::size_t m_spooled = 0;               ///< number of bytes in the file
     std::string m_tail;
     bool m_failed = false;  ///< the file could not be written

@@ -45,8 +45,8 @@ void CallList::add(const trace::Record& record) {
     m_calls.push_back({seqOf(record), 0, m_index.clientIndex().applied(record.node), 0, 0});
 }
 
-/// A client that finds no session tries again and again. It is listed only if it is told that its session has expired
-/// or, once, if it has seen more than the node.
+/// A client that cannot establish a session keeps retrying. To avoid flooding the list, a failed attempt is listed only
+/// if the session has expired, or the first time the client is rejected for having seen a newer zxid than the node.
 void CallList::onDisconnected(const trace::Record& record, const trace::ClientDisconnected& disconnected) {
     const Text& reason = m_index.tables().translatableText(disconnected.reason);
     abortPending(record, [&disconnected](const auto& open) { return open.first.first == disconnected.connection; });
@@ -78,7 +78,7 @@ void CallList::onReturn(const trace::Record& record, const trace::ClientReturn& 
     m_pending.erase(open);
 }
 
-/// Answers that a cut has held back arrive when it is healed.
+/// Delivers the responses that a cut link was blocking once the link is healed.
 void CallList::onFault(const trace::Record& record, const std::string& client) {
     const ClientLinkFault fault = m_index.intervals().clientFault(client, record.seq);
     const bool hasChanged = fault != m_index.intervals().clientFault(client, record.seq - 1);
@@ -94,7 +94,7 @@ void CallList::onFault(const trace::Record& record, const std::string& client) {
     });
 }
 
-/// Ends the open requests for which `ends` is true without an answer.
+/// Aborts the pending requests that match the predicate.
 template <class Predicate>
 void CallList::abortPending(const trace::Record& record, Predicate shouldAbort) {
     std::erase_if(m_pending, [&](const auto& each) {

@@ -1,6 +1,6 @@
-// List of what passed between clients and nodes during the whole run: each request with its answer, each event of a
-// watch, each begin and end of a connection, and each fault of a client. An entry has 20 bytes and no text, because a
-// run may have millions of them; the records that it names have the rest.
+// Lists all client activity in a run: requests and their responses, watch events, connects, disconnects and client
+// faults. A run can have millions of entries, so each entry is small and holds no text. The details are in the trace
+// records that it references.
 #pragma once
 
 #include <map>
@@ -14,16 +14,16 @@
 namespace qs::app {
 
 struct Call {
-    /// Seq of the record that began it: ClientCall, WatchFired, SessionOpened, SessionExpired, ClientDisconnected or
-    /// ClientLinkChanged.
+    /// Sequence number of the record that started the call: ClientCall, WatchFired, SessionOpened, SessionExpired,
+    /// ClientDisconnected or ClientLinkChanged.
     std::uint32_t begin = 0;
-    /// For a ClientCall, seq of its ClientReturn, or of the record with which the connection ended before the client
-    /// had the answer. 0: the client has none yet. For a ClientDisconnected, seq of the command that broke the
-    /// connection; 0: there was none.
+    /// For a ClientCall, the sequence number of its ClientReturn or of the record that closed the connection first, or
+    /// 0 while the call is pending. For a ClientDisconnected, the sequence number of the command that reset the
+    /// connection, or 0 if no command did.
     std::uint32_t end = 0;
-    trace::TxnRef lastApplied;          ///< last transaction that the node had applied when it answered
-    std::uint32_t requestDelayMs = 0;   ///< time by which a fault delayed the request, before `begin`
-    std::uint32_t responseDelayMs = 0;  ///< the same for the answer, after `end`
+    trace::TxnRef lastApplied;          ///< The last transaction that the node had applied when it responded.
+    std::uint32_t requestDelayMs = 0;   ///< Injected request delay, which precedes `begin`.
+    std::uint32_t responseDelayMs = 0;  ///< Injected response delay, which follows `end`.
 };
 
 class CallList final : public Projection {
@@ -32,16 +32,16 @@ public:
     CallList(const TraceIndex& index, const RequestTracker& requests) : m_index(index), m_requests(requests) {}
 
     void apply(const trace::Record& record) override;
-    /// In the order of `begin`.
+    /// Returns all calls, ordered by `begin`.
     const std::vector<Call>& all() const { return m_calls; }
 
 private:
-    /// A request without an answer.
+    /// A request that is waiting for its response.
     struct PendingCall {
         std::size_t call = 0;  ///< index in m_calls
         NodeId node;
         SessionId session;
-        std::uint32_t returned = 0;  ///< seq of the answer, which a cut keeps from the client; 0: the node gave none
+        std::uint32_t returned = 0;  ///< Sequence number of a response blocked by a cut link, or 0.
         VirtualTime returnedAt;
     };
 
@@ -56,10 +56,11 @@ private:
     const TraceIndex& m_index;
     const RequestTracker& m_requests;
     std::vector<Call> m_calls;
-    std::map<RequestKey, PendingCall> m_pending;  ///< Includes answered requests while a cut holds back the response.
-    std::map<std::string, std::uint32_t> m_resetCommands;   ///< newest command that breaks a client's connection
-    std::map<ConnectionId, std::uint32_t> m_closeCommands;  ///< the same for clients without a name
-    std::set<std::string> m_refused;  ///< reasons for which clients were refused that had seen more than a node
+    std::map<RequestKey, PendingCall> m_pending;  ///< Includes requests whose response is blocked by a cut link.
+    std::map<std::string, std::uint32_t> m_resetCommands;  ///< The latest connection reset command, by client name.
+    /// The latest close command for each unnamed client's connection.
+    std::map<ConnectionId, std::uint32_t> m_closeCommands;
+    std::set<std::string> m_refused;  ///< The "client is ahead of the server" rejections already listed.
 };
 
 }  // namespace qs::app

@@ -17,13 +17,13 @@ struct SessionText {
     Q_DECLARE_TR_FUNCTIONS(SessionLifetime)
 };
 
-/// The time since which the connection is closed, or one of its ends stands still; never(): neither is the case.
+/// Returns the time at which the connection was closed or either end was frozen, or never() if it is still active.
 VirtualTime inactiveSince(const ConnectionSpan& span, const TraceIndex& index, const ClientIndex& clientIndex) {
     const VirtualTime now = index.now();
     if (!span.at(now)) return span.to;
     const auto server = index.nodes().find(span.node);
     const bool isServed = server == index.nodes().end() || !server->second.frozen;
-    // A frozen client of this program keeps its connection, and renews nothing.
+    // A frozen built-in client keeps its connection but stops sending pings.
     const RecipeClient* client = index.shown().recipes().clientOf(span.session);
     const bool isClientFrozen = client && client->state == trace::ClientProcessState::Frozen;
     if (isServed && !isClientFrozen) return VirtualTime::never();

@@ -1,6 +1,5 @@
-// Facts about the clients of a run that its records tell and TraceIndex does not keep: answers to requests, and
-// sessions with their watches over time. A Run holds them from its first record on, so that a view that is made late
-// finds them.
+// Client information that TraceIndex does not store: responses to requests, and the history of sessions and their
+// watches. A Run tracks it from the first record, so views that are created later see the full history.
 #pragma once
 
 #include <QObject>
@@ -16,10 +15,10 @@ namespace qs::app {
 class ClientInfo : public QObject, private Projection {
     Q_OBJECT
 public:
-    /// Attaches the client projections to `index`, which from then on applies each record to them.
+    /// Attaches the client projections to `index`, which then applies every record to them.
     explicit ClientInfo(TraceIndex& index);
 
-    /// Emits the signals for the batch that the index has just taken. Call it once after each batch.
+    /// Emits the signals for the batch that the index has just applied. Call this once after each batch.
     void finishBatch();
 
     const ClientIndex& sessions;
@@ -29,56 +28,56 @@ public:
     CallList calls;
 
 signals:
-    /// A request of one of the program's own clients has its answer, or has lost it with its connection.
+    /// Emitted when a request from a built-in client gets a response or fails with connection loss.
     void responseReceived(const qs::app::RequestOutcome& response);
-    /// Watches have fired: those in ClientIndex::fired() from index `first` on.
+    /// Emitted when watches fire. The new entries in ClientIndex::fired() start at index `first`.
     void watchesFired(std::size_t first);
 
 private:
     void apply(const trace::Record& record) override;
 
     const TraceIndex& m_index;
-    std::vector<RequestOutcome> m_responses;  ///< The answers that finishBatch() has yet to emit.
+    std::vector<RequestOutcome> m_responses;  ///< Responses that finishBatch() has not emitted yet.
     std::size_t m_reportedWatches = 0;
 };
 
-/// The node whose tree tells of the sessions and znodes: the leader; without one, that of `last`, which was shown
-/// before, or if its process is dead, the one that has applied most.
+/// Returns the node whose data tree the session and znode lists should show. This is the leader if there is one.
+/// Otherwise it is `last`, the node shown previously, or the most up-to-date node if `last` has crashed.
 NodeId replicaToShow(const TraceIndex& index, NodeId last);
 
-/// Remaining time of a session.
+/// The time remaining until a session expires.
 struct SessionLifetime {
     enum class State {
-        Renewed,   ///< the session has a connection, so pings renew it
-        Expiring,  ///< nothing renews the session: it has no connection, is cut off, or its server is frozen
-        NoLeader,  ///< no leader counts the session's timeout; the next leader starts it anew
-        Expired,   ///< a leader found the session silent for too long; the transaction that closes it is under way
+        Renewed,   ///< The session is connected, so pings keep it alive.
+        Expiring,  ///< The client is disconnected or partitioned, or its server is frozen.
+        NoLeader,  ///< There is no leader to track the timeout. The next leader restarts it.
+        Expired,   ///< The session has timed out and its closeSession transaction is in flight.
     };
     State state = State::Renewed;
-    /// Time until the session expires. Expiring: a leader expires sessions at its ticks, so it can take up to one
-    /// tick longer. Renewed and NoLeader: the whole timeout. Expired: 0.
+    /// Time until the session expires. It is the full timeout for Renewed and NoLeader, and 0 for Expired. The leader
+    /// checks for expiry once per tick, so an Expiring session can last up to one tick longer.
     VirtualTime remaining;
-    bool isPartitioned = false;  ///< a cut between the client and its node has made the session silent
-    /// The client is another program, whose pings the trace does not hold. It may have been silent for longer than
-    /// `left` tells, even in the state Renewed.
+    bool isPartitioned = false;  ///< Whether the link between the client and its node is cut.
+    /// Whether the client is external. The trace does not record its pings, so it may have been idle for longer than
+    /// `remaining` suggests, even in the Renewed state.
     bool isExternal = false;
 };
 SessionLifetime sessionLifetime(SessionId session, std::int32_t timeoutMs, const TraceIndex& index,
                                 const ClientInfo& clients);
 QString lifetimeText(const SessionLifetime& lifetime);
 
-/// Name of the session: "client ada (0x1000...)", for an outside client "python3 (0x1000...)", or "0x1000..." if the
-/// client has no name.
+/// Returns the session's display name: "client ada (0x1000...)", "python3 (0x1000...)" for an external client, or
+/// "0x1000..." for an unnamed client.
 QString sessionName(SessionId session, const RequestTracker& requests);
-/// Name of the session for narrow columns: that of its client, or the session's id if the client has no name.
+/// Returns a session name for narrow columns: the client name, or the session ID if the client is unnamed.
 QString shortSessionName(SessionId session, const RequestTracker& requests);
-/// The name that the session's client has everywhere in the window: "client ada", or "python3" for a program outside.
-/// Empty: it has none.
+/// Returns the display name of the session's client, such as "client ada", or "python3" for an external client. Returns
+/// an empty string if the client is unnamed.
 QString clientName(SessionId session, const RequestTracker& requests);
-/// The client's name in a list of clients: "ada", "python3", or "you" for the client through which the window writes. A
-/// client without a name has the id of its session.
+/// Returns the name to show in a list of clients, such as "ada", "python3", or "you" for the GUI's client. Returns the
+/// session ID if the client is unnamed.
 QString clientListName(SessionId session, const RequestTracker& requests);
-/// The same for a client that commands know by that name.
+/// Overload that takes the client name used in commands.
 QString clientListName(const std::string& client);
 
 }  // namespace qs::app

@@ -8,7 +8,7 @@ namespace qs::app {
 
 namespace {
 
-/// Longest time from a refusal to the new session of the same client, and from that session to its name.
+/// Maximum delay between a rejection and the same client's new session, and between that session and its naming.
 constexpr VirtualTime MaxMatchDelay = VirtualTime::ofMs(5000);
 
 bool isExternal(const ConnectionSpan* span) {
@@ -52,7 +52,7 @@ void ExpiryTracker::onExpired(const trace::Record& record, SessionId session) {
     if (last && last->isClosedByClient && last->to <= record.at && !isFaulty) onClientExited(session, last->to);
 }
 
-/// The end of a program counts for all of its sessions that have expired.
+/// Records the exit time for all of the client's expired sessions.
 void ExpiryTracker::onClientExited(SessionId session, VirtualTime at) {
     const std::string& name = m_requests.nameOf(session);
     std::erase_if(m_running, [&](const Event& each) {
@@ -62,8 +62,8 @@ void ExpiryTracker::onClientExited(SessionId session, VirtualTime at) {
     });
 }
 
-/// A client that was cut off is refused for each of its attempts that have waited. A program that seems to have ended
-/// counts only if no other one can have asked.
+/// A client that was partitioned gets one rejection for each queued connection attempt. A client that appears to have
+/// exited is considered only if there is no other candidate.
 void ExpiryTracker::onRejected(Event rejection) {
     std::vector<SessionId> running;
     std::vector<SessionId> ended;
@@ -82,7 +82,7 @@ void ExpiryTracker::onRejected(Event rejection) {
     m_rejections.push_back(rejection);
 }
 
-/// A client that opens a new session has had the last refusal before it that belongs to nobody.
+/// Attributes the latest unattributed rejection to the client that opened a new session after it.
 void ExpiryTracker::onNewSession(const Event& opened) {
     const auto expired = std::ranges::find_if(m_unnotified, [&](const Event& each) {
         return each.seq < opened.seq && m_requests.nameOf(each.session) == m_requests.nameOf(opened.session);
@@ -99,7 +99,8 @@ void ExpiryTracker::onNewSession(const Event& opened) {
 
 void ExpiryTracker::recordNotice(SessionId session, ExpiryNotice notice) {
     m_notices.emplace(session, notice);
-    if (notice.kind == ExpiryNotice::Kind::Notified && m_exitTimes.erase(session) != 0)  // it has asked, so it runs
+    if (notice.kind == ExpiryNotice::Kind::Notified &&
+        m_exitTimes.erase(session) != 0)  // it reconnected, so it is running
         m_running.push_back(*std::ranges::find(m_unnotified, session, &Event::session));
     std::erase_if(m_unnotified, [session](const Event& each) { return each.session == session; });
 }

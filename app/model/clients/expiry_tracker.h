@@ -1,6 +1,7 @@
-// Ledger of the sessions that expired, and of the moment at which each client learned of it. A server cannot send that
-// news: it answers "expired" when the client connects again. The record of this refusal names no session, so the ledger
-// deduces it: from the only client that can have asked, or from the new session that the client opens next.
+// Tracks expired sessions and when each client learned of the expiry. A server cannot notify the client; it can only
+// reject the session when the client reconnects. The record of that rejection has no session ID, so the tracker infers
+// the session, either because only one client could have reconnected or from the new session that the client opens
+// next.
 #pragma once
 
 #include <map>
@@ -11,45 +12,46 @@
 
 namespace qs::app {
 
-/// The news that a client has of the end of its session.
+/// What a client knows about the expiry of its session.
 struct ExpiryNotice {
     enum class Kind {
-        None,     ///< no server has told it
-        Unknown,  ///< a server has told some client since, and the trace does not show which one
+        None,     ///< The client has not been notified.
+        Unknown,  ///< A server has notified some client, but the trace does not show which one.
         Notified,
-        NewSession,  ///< the client has opened a new session without asking for the old one, or was started anew
+        NewSession,  ///< The client restarted, or opened a new session without trying to resume the old one.
     };
     Kind kind = Kind::None;
-    VirtualTime at = VirtualTime::never();  ///< time of Told or Back; never() for the others
+    VirtualTime at = VirtualTime::never();  ///< The time of a Notified or NewSession notice, otherwise never().
 };
 
 class ExpiryTracker final : public Projection {
 public:
-    /// Time for which a client is expected to come back. A program may work on for long.
+    /// How long to wait for a client to reconnect. An application can keep running long after its session expires.
     static constexpr VirtualTime ReconnectTimeout = VirtualTime::ofMs(600'000);
 
     /// Requires: `index` and `requests` receive each record before this projection.
     ExpiryTracker(const TraceIndex& index, const RequestTracker& requests) : m_index(index), m_requests(requests) {}
 
     void apply(const trace::Record& r) override;
-    /// Matches new sessions whose names have arrived to their expired ones, and stops waiting for overdue clients.
+    /// Matches newly named sessions to the expired sessions they replace, and stops waiting for overdue clients.
     void advance(VirtualTime now);
-    /// The news that the client of the expired session has at `t`.
+    /// Returns what the client of an expired session knows at time `t`.
     ExpiryNotice noticeFor(SessionId session, VirtualTime t) const;
-    /// The time at which the program of the expired session seems to have ended: it closed a later session, or it
-    /// closed its connection and did not come back, though no fault kept it away. never(): there is no such sign.
+    /// Returns when the client of an expired session appears to have exited, or never() if it appears to be running. A
+    /// client is assumed to have exited if it closed a later session, or if it disconnected and did not reconnect even
+    /// though no fault prevented it.
     VirtualTime exitTime(SessionId session) const;
-    /// The session that the record `seq` refused as expired; none: not known.
+    /// Returns the session that record `seq` rejected as expired, or a null ID if the session is unknown.
     SessionId rejectedSession(std::uint64_t seq) const;
-    /// Number of clients that have their news.
+    /// Returns the number of clients that have an expiry notice.
     std::size_t noticeCount() const { return m_notices.size(); }
 
 private:
-    /// The moment at which a session expired, was refused or was opened.
+    /// A session expiry, a rejected reconnect, or a new session.
     struct Event {
         std::uint64_t seq = 0;
         VirtualTime at;
-        SessionId session;  ///< none: a refusal whose session is not known
+        SessionId session;  ///< Null for a rejection whose session is unknown.
         bool external = false;
     };
 
@@ -61,12 +63,12 @@ private:
 
     const TraceIndex& m_index;
     const RequestTracker& m_requests;
-    std::vector<Event> m_unnotified;  ///< expiries whose clients have no news, in order
-    std::vector<Event> m_rejections;  ///< in order
-    std::vector<Event> m_unnamed;     ///< new sessions that wait for their names
-    std::vector<Event> m_running;     ///< expiries whose programs have not ended
+    std::vector<Event> m_unnotified;  ///< Expiries whose clients have not been notified, oldest first.
+    std::vector<Event> m_rejections;  ///< Oldest first.
+    std::vector<Event> m_unnamed;     ///< New sessions whose client name is not known yet.
+    std::vector<Event> m_running;     ///< Expiries whose clients are still running.
     std::map<SessionId, ExpiryNotice> m_notices;
-    std::map<SessionId, VirtualTime> m_exitTimes;  ///< see exitTime()
+    std::map<SessionId, VirtualTime> m_exitTimes;
 };
 
 }  // namespace qs::app

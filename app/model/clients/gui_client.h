@@ -1,6 +1,5 @@
-// The window's own client of the ensemble, named "window"; once its session was closed, another one named "window-2"
-// takes its place, and so on. What the user does to znodes in the window becomes an ordinary request of this client,
-// and is committed and traced like any other.
+// The GUI's own client, named "you". If its session is closed, it is replaced by "you-2", and so on. Every znode
+// operation in the GUI is an ordinary request from this client and is committed and traced like any other.
 #pragma once
 
 #include <QString>
@@ -23,11 +22,12 @@ enum class CreateMode {
     TtlSequential,
 };
 
-/// `ttlMs` counts for the TTL modes alone; `acl`: text as in tree/acl_text.h; empty: the open ACL.
+/// Builds a create request. `ttlMs` applies only to the TTL modes. `acl` uses the format in tree/acl_text.h and
+/// defaults to the open ACL.
 command::ClientRequest createRequest(const std::string& path, const std::string& data, CreateMode mode,
                                      std::int64_t ttlMs = 0, const std::string& acl = {});
-/// setRequest(), deleteRequest() and setAclRequest(): the server refuses the request unless `version` is the version of
-/// the znode, or `aversion` that of its ACL; -1: any version.
+/// The server rejects these requests unless `version` matches the znode's data version or `aversion` matches its ACL
+/// version. Pass -1 to match any version.
 command::ClientRequest setRequest(const std::string& path, const std::string& data, std::int32_t version);
 command::ClientRequest deleteRequest(const std::string& path, std::int32_t version);
 command::ClientRequest setAclRequest(const std::string& path, const std::string& acl, std::int32_t aversion);
@@ -35,37 +35,37 @@ command::ClientRequest setAclRequest(const std::string& path, const std::string&
 command::ClientRequest authRequest(const std::string& userAndPassword);
 command::ClientRequest watchRequest(const std::string& path, tree::WatchKind kind);
 command::ClientRequest unwatchRequest(const std::string& path);
-/// Closes the session of the client, so that its ephemeral znodes go.
+/// Closes the client's session, which deletes its ephemeral znodes.
 command::ClientRequest closeRequest(const std::string& client);
-/// Breaks the connection of a client. `outside`: the connection, if a program outside has it. It is needed only if the
-/// client has no name that commands know.
+/// Returns a command that resets a client's connection. The connection ID is needed only for an external client that
+/// has no name usable in commands.
 command::Command resetConnectionCommand(const std::string& client, ConnectionId external);
 
-/// Whether the window writes, or has written, through the client of this name.
+/// Returns whether `name` is the GUI's current client or one of its earlier clients.
 bool isGuiClient(const std::string& name);
-/// The name of the client through which the window writes next.
+/// Returns the name of the client that the GUI will use for its next request.
 std::string guiClientName(const RequestTracker& requests);
 
 class GuiClient {
 public:
     static constexpr const char* ClientName = "you";
 
-    /// `requests`: ledger of the run, in which an earlier window may have started the client.
+    /// `requests` is the run's tracker. It shows whether an earlier GUI instance has already started the client.
     GuiClient(CommandSink& sink, const RequestTracker& requests) : m_sink(sink), m_requests(requests) {}
 
-    /// Submits the request as the window's client. The first request of the run also starts the client.
+    /// Sends the request from the GUI's client, starting the client first if necessary.
     void send(command::ClientRequest request);
-    /// Whether this object has submitted a request. Answers that come before are those to somebody else.
+    /// Returns whether this object has sent a request. Any earlier responses belong to other senders.
     bool hasSentRequest() const { return !m_started.empty(); }
     /// Submits any other command unchanged.
     void submit(const command::Command& command) { m_sink.submit(command); }
-    /// The command that send() would submit, as a briefCommand(): for tooltips and cards.
+    /// Returns the command that send() would submit, shortened by briefCommand() for tooltips and cards.
     static QString text(command::ClientRequest request);
 
 private:
     CommandSink& m_sink;
     const RequestTracker& m_requests;
-    std::string m_started;  ///< client whose start this object has submitted, which the ledger may not know yet
+    std::string m_started;  ///< The client that this object has started. The tracker may not know about it yet.
 };
 
 }  // namespace qs::app

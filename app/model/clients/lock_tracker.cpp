@@ -8,7 +8,7 @@
 
 namespace qs::app {
 
-/// A node that gets a snapshot applies several transactions without a record for each.
+/// A node that installs a snapshot applies several transactions with a single record.
 void LockTracker::apply(const trace::Record& record) {
     m_seq = record.seq;
     m_now = record.at;
@@ -49,7 +49,8 @@ void LockTracker::enqueue(const tree::CreateTxn& create, const tree::Txn& txn) {
     Queue& queue = m_queues[{lockHold.path, static_cast<int>(contender->family)}];
     const auto [entry, isNew] = queue.emplace(EntryKey{contender->number, create.path}, lockHold);
     if (!isNew || entry != queue.begin()) return;
-    if (queue.size() > 1) endHold(std::next(entry)->second, false);  // a number has overflowed, or was given by hand
+    // The sequence number overflowed or was set manually.
+    if (queue.size() > 1) endHold(std::next(entry)->second, false);
     beginHold(std::move(lockHold));
 }
 

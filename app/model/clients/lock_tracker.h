@@ -1,5 +1,5 @@
-// Ledger of the holders of locks over the whole run, from transactions alone, so that it knows the locks of any
-// program. A holder is the ephemeral sequential znode with the lowest number among those that wait for each other.
+// Tracks lock holders over the whole run. It uses only transactions, so it also detects the locks of external clients.
+// The holder is the ephemeral sequential znode with the lowest sequence number in its queue.
 #pragma once
 
 #include <map>
@@ -11,42 +11,42 @@
 
 namespace qs::app {
 
-/// The time in which a znode was the first one of its queue.
+/// The interval during which a znode was at the head of its lock queue.
 struct LockHold {
-    std::string path;  ///< parent of the znode
+    std::string path;  ///< The parent of the znode.
     SessionId session;
-    Zxid token;       ///< czxid of the znode
-    tree::Data data;  ///< data with which the znode was created
+    Zxid token;       ///< The czxid of the znode, used as the fencing token.
+    tree::Data data;  ///< The initial data of the znode.
     VirtualTime from;
-    VirtualTime until = VirtualTime::never();  ///< time at which the znode went; never(): it is still there
-    bool isLost = false;                       ///< the znode went because its session expired
-    bool isLock = false;                       ///< the znode has a name that only locks give
-    /// Time at which a client asked to delete the znode after it was lost, as a library does when the program gives the
-    /// lock back. never(): none has.
+    VirtualTime until = VirtualTime::never();  ///< When the znode was deleted, or never() if it still exists.
+    bool isLost = false;                       ///< Whether the znode was deleted because its session expired.
+    bool isLock = false;                       ///< Whether the znode's name is specific to a lock recipe.
+    /// When a client tried to delete the znode after it was lost, as client libraries do on unlock, or never() if no
+    /// client has.
     VirtualTime releasedAt = VirtualTime::never();
-    std::uint64_t seq = 0;  ///< The record that began the tenure.
+    std::uint64_t seq = 0;  ///< The record at which the lock was acquired.
 };
 
 class LockTracker final : public Projection {
 public:
-    /// At this number of tenures, those of the older half are forgotten that have ended, unless they were lost lately.
+    /// When this many holds are stored, the finished ones in the older half are dropped unless they were lost recently.
     static constexpr std::size_t MaxLockHolds = 4096;
 
     /// Requires: `clients` receives each record before this projection.
     LockTracker(const ClientIndex& clients, const trace::Tables& tables) : m_clients(clients), m_tables(tables) {}
 
     void apply(const trace::Record& record) override;
-    /// Drops the ended tenures that began before `seq`, except those whose holder may still be unaware of its loss.
+    /// Drops finished holds that began before `seq`, unless the holder may not know yet that it lost the lock.
     void dropBefore(std::uint64_t seq) override;
-    /// In the order in which they began.
+    /// Returns the holds in order of acquisition.
     const std::vector<LockHold>& lockHolds() const { return m_lockHolds; }
 
 private:
-    /// The parent of a queue, and the recipe::Contender::Family of its znodes.
+    /// A queue's parent path and the recipe::Contender::Family of its znodes.
     using QueueKey = std::pair<std::string, int>;
-    /// The sequence number of a znode, and its path.
+    /// A znode's sequence number and path.
     using EntryKey = std::pair<std::int64_t, std::string>;
-    /// The tenures that the znodes will have. Invariant: not empty, and that of the first one is in m_lockHolds.
+    /// The current and future holds of one lock. A queue is never empty, and its first entry is also in m_lockHolds.
     using Queue = std::map<EntryKey, LockHold>;
 
     void applyTxn(const tree::Txn& txn);
@@ -60,11 +60,11 @@ private:
     const trace::Tables& m_tables;
     std::uint64_t m_seq = 0;  ///< The last record.
     VirtualTime m_now;        ///< The time of the last record.
-    trace::TxnRef m_applied;  ///< newest transaction that any node has applied
+    trace::TxnRef m_applied;  ///< The latest transaction that any node has applied.
     std::map<QueueKey, Queue> m_queues;
-    std::map<SessionId, std::set<std::string>> m_owned;  ///< paths of the znodes in m_queues
+    std::map<SessionId, std::set<std::string>> m_owned;  ///< The paths of the queued znodes, by owner.
     std::vector<LockHold> m_lockHolds;
-    std::map<std::string, LockHold> m_lost;  ///< tenures that were lost lately and not given back, by their znodes
+    std::map<std::string, LockHold> m_lost;  ///< Recently lost holds that were not released, by znode path.
 };
 
 }  // namespace qs::app

@@ -14,7 +14,7 @@ bool isActiveAt(const BuiltInClient& client, VirtualTime t) {
     return client.from <= t && t < client.to;
 }
 
-/// The time at which the client lost its session, if it was answered nothing since.
+/// Returns when the client lost its session, or nullopt if it has received a response since.
 std::optional<VirtualTime> lostAt(const BuiltInClient& client, const std::optional<RequestOutcome>& last,
                                   VirtualTime now) {
     const auto later = std::ranges::upper_bound(client.lost, now, {}, &LostSession::at);
@@ -24,7 +24,8 @@ std::optional<VirtualTime> lostAt(const BuiltInClient& client, const std::option
     return newest <= at ? std::optional(at) : std::nullopt;
 }
 
-/// The node at which a client without a connection is shown; none: it has asked nothing yet, or the node is not known.
+/// Returns the node at which to show a disconnected client, or a null ID if the client has sent no request or the node
+/// is unknown.
 NodeId lastNode(const std::string& name, const BuiltInClient& client, const ClusterState& state,
                 const RequestTracker& requests) {
     const auto last = requests.history().last(name, state.now());

@@ -1,6 +1,6 @@
-// The clients at the nodes at one moment, each once. A client that stays at its node is there even while the node does
-// not serve it. Any other client without a connection is shown at the node where its last request went; before its
-// first connection, at the node that it tries first.
+// Assigns each client to exactly one node at a given time. A pinned client is always shown at its node, even while that
+// node is not serving. Any other disconnected client is shown at the node that received its last request or, before its
+// first connection, at the node it tries first.
 #pragma once
 
 #include <vector>
@@ -10,39 +10,38 @@
 
 namespace qs::app {
 
-/// A fault between a client and a node.
+/// The state of the link between a client and a node.
 enum class ClientLink : std::uint8_t { Good, Delayed, Cut };
-/// `client`: its name in commands.
+/// Returns the state of a client's link to `node`. `client` is the name used in commands.
 ClientLink linkOf(const ClusterState& state, const std::string& client, NodeId node);
 
 struct PlacedClient {
     NodeId node;
-    std::string name;         ///< as in RequestHistory; empty: not known
-    ConnectionId connection;  ///< none: the client has no connection with a session
-    VirtualTime since = {};   ///< time at which the connection got its session
-    bool isPinned = false;    ///< the client connects to this node alone
+    std::string name;         ///< The name used in RequestHistory, or empty if unknown.
+    ConnectionId connection;  ///< Null if the client has no connection with a session.
+    VirtualTime since = {};   ///< When the session was established on this connection.
+    bool isPinned = false;    ///< Whether the client connects only to this node.
     bool external = false;
-    bool isFrozen = false;                    ///< the process of the client stands still
-    ClientLink link = ClientLink::Good;       ///< the fault between the client and `node`
-    std::optional<RequestOutcome> last = {};  ///< the last request and its answer
-    /// Time at which the client of this program lost its session. None: it has not, or was answered since.
+    bool isFrozen = false;                    ///< Whether the client process is frozen.
+    ClientLink link = ClientLink::Good;       ///< The state of the link to `node`.
+    std::optional<RequestOutcome> last = {};  ///< The last request and its response.
+    /// When a built-in client lost its session, or nullopt if it has not lost one or has received a response since.
     std::optional<VirtualTime> lostAt = {};
 };
 
-/// A client on which the user acts.
+/// The client that a user action applies to.
 struct SelectedClient {
     std::string name;
-    ConnectionId
-        externalConnection;  ///< its connection, if it is a program outside; none: it is a client of this program
+    ConnectionId externalConnection;  ///< Null for a built-in client.
 };
 
-/// All clients that have a session, and those of this program that wait for one, by node and name.
+/// Returns all clients that have a session and all built-in clients waiting for one, sorted by node and name.
 std::vector<PlacedClient> clientsAt(const ClusterState& state, const RequestTracker& requests);
 
-/// The node that serves a client of this program; none: no node does.
+/// Returns the node that serves a built-in client, or a null ID if no node does.
 NodeId nodeOf(const std::string& client, const ClusterState& state, const RequestTracker& requests);
 
-/// A client that stays at the node and has not ended; empty: there is none. Of several, the one that began last.
+/// Returns the most recently started active client that is pinned to `node`, or an empty string if there is none.
 std::string pinnedClientOf(NodeId node, const RequestTracker& requests);
 
 }  // namespace qs::app

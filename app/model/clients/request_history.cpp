@@ -9,10 +9,10 @@ namespace qs::app {
 
 namespace {
 
-/// The request with only as much of its data and parts as a briefCommand() can show. It is copied for each frame.
+/// Truncates the request's data and operations to what briefCommand() can show, because it is copied on every frame.
 RequestOutcome truncated(RequestOutcome outcome) {
-    constexpr std::size_t MaxBytes = 4 * MaxCommandLength;  // a character has at most four
-    constexpr std::size_t MaxParts = MaxCommandLength / 4;  // the text of a part has more characters than that
+    constexpr std::size_t MaxBytes = 4 * MaxCommandLength;  // up to four bytes per UTF-8 character
+    constexpr std::size_t MaxParts = MaxCommandLength / 4;  // each operation takes more than four characters
     const auto truncate = [](auto& all, std::size_t maxSize) {
         if (all.size() <= maxSize) return;
         all.resize(maxSize);

@@ -1,5 +1,5 @@
-// The latest requests of each client with their answers, as they stood at any moment; of long data only the beginning.
-// A client is known by its name: "ada" is a client of this program, "client 1" an outside one.
+// Stores each client's most recent requests and responses so that they can be queried at any point in time. Long data
+// is truncated. Clients are identified by name, such as "ada" for a built-in client or "client 1" for an external one.
 #pragma once
 
 #include <deque>
@@ -14,30 +14,30 @@ namespace qs::app {
 
 struct RequestOutcome {
     std::string client;
-    command::ClientRequest request;  ///< of an outside client, verb and path alone are known
-    bool isOutcomeKnown = true;      ///< false: the connection was lost, so whether the request took effect is unknown
-    tree::ErrorCode error = tree::ErrorCode::Ok;  ///< for a multi: error of the part that made it fail
-    /// The client withdrew the request before it was sent, for this reason. None: the request was sent.
+    command::ClientRequest request;  ///< For an external client, only the verb and path are known.
+    bool isOutcomeKnown = true;      ///< False after connection loss: the request may or may not have taken effect.
+    tree::ErrorCode error = tree::ErrorCode::Ok;  ///< For a multi, the error of the operation that failed.
+    /// Why the client canceled the request before sending it, or nullopt if the request was sent.
     std::optional<trace::AbandonReason> canceled = {};
-    std::optional<ReadResult> read = {};  ///< for a get without error
-    NodeId node = {};                     ///< node that received the request, or did not serve the client
+    std::optional<ReadResult> read = {};  ///< Set for a successful get.
+    NodeId node = {};                     ///< The node that received the request or failed to serve the client.
     VirtualTime requestedAt = {};
-    VirtualTime at = VirtualTime::never();  ///< time of the answer; never(): there is none yet
-    Zxid zxid = {};                         ///< zxid of the answer; for a write, that of its transaction
+    VirtualTime at = VirtualTime::never();  ///< The time of the response, or never() while the request is pending.
+    Zxid zxid = {};  ///< The zxid in the response. For a write, this is the zxid of its transaction.
 };
 
 class RequestHistory {
 public:
-    /// Greatest number of requests that are kept for a client, and of outside clients of which requests are kept.
+    /// The maximum number of requests stored per client, and the maximum number of external clients tracked.
     static constexpr std::size_t MaxRequests = 32;
     static constexpr std::size_t MaxExternalClients = 64;
 
-    /// Notes a request without an answer. `number`: greater than that of every earlier request of the client.
+    /// Records a pending request. `number` must be greater than that of the client's earlier requests.
     void begin(std::uint64_t number, RequestOutcome request);
-    /// Notes the answer to the request, or the node that has received it.
+    /// Records the response to a request, or the node that received it.
     void update(std::uint64_t number, const RequestOutcome& request);
     void rename(const std::string& client, const std::string& name);
-    /// The client's last request up to `t`, as it stood then; none: it had made none, or it is no longer kept.
+    /// Returns the client's last request as of time `t`, or nullopt if there was none or it has been evicted.
     std::optional<RequestOutcome> last(const std::string& client, VirtualTime t) const;
 
 private:
@@ -45,7 +45,7 @@ private:
         std::uint64_t number = 0;
         RequestOutcome request;
     };
-    std::map<std::string, std::deque<Entry>> m_entries;  ///< by client, oldest first
+    std::map<std::string, std::deque<Entry>> m_entries;  ///< Keyed by client name, oldest first.
 };
 
 }  // namespace qs::app

@@ -14,9 +14,9 @@ using command::ClientVerb;
 namespace {
 
 constexpr std::size_t MaxWaiting = 10'000;
-/// Error of a request that was withdrawn. No server sends it.
+/// The error reported for a request that was canceled before it was sent. Servers never return it.
 constexpr tree::ErrorCode OperationTimeout{-7};
-/// Number of newest transactions among which errorOfMulti() looks for the multi.
+/// The number of recent transactions that errorOfMulti() searches.
 constexpr std::uint32_t MaxSearchDepth = 4096;
 
 /// The opcodes that each verb can send. Check has none, because it occurs only as part of a multi.
@@ -41,7 +41,7 @@ constexpr std::pair<Opcode, ClientVerb> VerbsByOpcode[] = {
     {Opcode::RemoveWatches, ClientVerb::RemoveWatches},
 };
 
-/// The node with the lowest number, which a client tries first; none: the selection names nodes by their roles.
+/// Returns the lowest-numbered node, which a client tries first, or a null ID if the selection refers to nodes by role.
 NodeId firstOf(const command::Selection& nodes) {
     NodeId out;
     for (const command::NodeSelector& each : nodes.set) {
@@ -53,14 +53,14 @@ NodeId firstOf(const command::Selection& nodes) {
     return out;
 }
 
-/// Whether the history of an outside client keeps such a request.
+/// Returns whether this kind of request is stored in an external client's history.
 bool isTracked(ClientVerb verb) {
     using enum ClientVerb;
     return verb != Close && verb != Auth && verb != AddWatch && verb != RemoveWatches;
 }
 
-/// The error of the part that made a multi fail; Ok: the multi did not fail, or its transaction was not found. The
-/// error is read from that transaction, because the answer to a refused multi carries none.
+/// Returns the error of the operation that failed in a multi, or Ok if the multi succeeded or was not found. The error
+/// is read from the transaction because the response to a failed multi does not include it.
 tree::ErrorCode errorOfMulti(SessionId session, std::int32_t xid, const trace::Tables& tables) {
     const auto count = static_cast<std::uint32_t>(tables.txnCount());
     for (std::uint32_t back = 1; back < count && back <= MaxSearchDepth; ++back) {
@@ -167,18 +167,18 @@ void RequestTracker::nameBuiltIn(SessionId session, const std::string& client) {
     m_hadSession.insert(client);
 }
 
-/// A session of an own client without a name gets that of the first client that can have opened it here.
+/// Guesses the name of a built-in client's new session from the first client that could have opened it on this node.
 void RequestTracker::onOpened(const trace::Record& record, const trace::SessionOpened& opened) {
     const auto given = m_connectionNames.extract(opened.connection);
     if (const auto known = m_externalNames.find(opened.session); known != m_externalNames.end()) {
         const std::string program = programOf(known->second);
-        if (program != known->second) nameExternal(opened.session, program);  // its program has come back
+        if (program != known->second) nameExternal(opened.session, program);  // the client has reconnected
     } else if (given) {
         nameExternal(opened.session, given.mapped());
     }
     if (const ConnectionSpan* span = m_index->connection(opened.connection); span && span->external) return;
     if (const auto known = m_clients.find(clientOf(opened.session)); known != m_clients.end()) {
-        // The leader that found the session silent fell before it could end it.
+        // The leader that expired the session failed before it could close it.
         std::erase_if(known->second.lost, [&](const LostSession& lost) { return lost.session == opened.session; });
         return;
     }
@@ -226,7 +226,7 @@ void RequestTracker::onCommand(const trace::Record& record, const std::string& t
     }
 }
 
-/// A renaming holds for the earlier sessions of the client, too. The name that a program gets when it connects is none.
+/// A rename also applies to the client's earlier sessions. The name assigned on connect does not count as a rename.
 void RequestTracker::onNamed(const trace::Record& record, const command::NameClient& named) {
     const ConnectionSpan* span = m_index->connection(named.connection);
     const bool hasSession = span && span->session && span->to.isNever();
@@ -242,8 +242,8 @@ void RequestTracker::onNamed(const trace::Record& record, const command::NameCli
             renameExternal(session, named.name + name.substr(before.size()));
 }
 
-/// Gives the session the name that its client has in commands from now on. A program that was started anew has the name
-/// of the one before, whose session may live on: that session gets a number, so that the name means one session.
+/// Assigns the name that commands use for the session's client. A restarted program reuses the name of its previous
+/// instance, whose session may still be alive. That session gets a numeric suffix so that names stay unique.
 void RequestTracker::nameExternal(SessionId session, const std::string& name) {
     std::erase_if(m_named, [session](const auto& named) { return named.second == session; });
     const auto [holder, isFree] = m_named.try_emplace(name, session);
@@ -274,7 +274,7 @@ bool RequestTracker::matches(const TrackedRequest& tracked, const trace::ClientC
                                                            : prefix + relativePath);
 }
 
-/// The clients that can have made the call, in the order of rankOf().
+/// Returns the clients that could have made the call, sorted by rankOf().
 std::vector<std::string> RequestTracker::possibleCallers(const trace::Record& record, const trace::ClientCall& call,
                                                          const std::string& path) const {
     std::vector<std::string> out;
@@ -288,8 +288,9 @@ std::vector<std::string> RequestTracker::possibleCallers(const trace::Record& re
     return out;
 }
 
-/// Name of the client that made the call; nullopt: not known. A session without a name gets that of a client with a
-/// waiting request that fits the call. Of several clients, those that started earlier have the lower connections.
+/// Returns the name of the client that made the call, or nullopt if it is unknown. An unnamed session is attributed to
+/// a client with a matching unsent request. If several clients match, those that started earlier are assumed to have
+/// the lower connection IDs.
 std::optional<std::string> RequestTracker::callerOf(const trace::Record& record, const trace::ClientCall& call,
                                                     const std::string& path) {
     const auto known = m_names.find(call.session);
@@ -318,12 +319,12 @@ void RequestTracker::onCall(const trace::Record& record, const trace::ClientCall
     if (!m_index->openConnections().contains(call.connection)) return;
     if (m_index->connection(call.connection)->external) return onExternalCall(record, call, path);
     const auto caller = callerOf(record, call, path);
-    if (!caller || !m_clients.contains(*caller)) return;  // a client that shares a lock asks without a command
+    if (!caller || !m_clients.contains(*caller)) return;  // lock recipe clients send requests without a command
     std::deque<TrackedRequest>& waiting = m_waiting[*caller];
     const auto isMatch = [&](const TrackedRequest& tracked) { return matches(tracked, call, path); };
     const auto found = std::find_if(waiting.begin(), waiting.end(), isMatch);
     if (found == waiting.end()) return;  // sent by the client on its own, like setWatches after a reconnect
-    // A client's requests arrive in order, so the requests that were sent before `found` were lost on the way.
+    // A client's requests arrive in order, so those sent before `found` were lost in transit.
     for (auto lost = waiting.begin(); lost != found; ++lost)
         finishWithConnectionLoss(*lost, record.at);
     found->path = call.path;
@@ -386,7 +387,7 @@ void RequestTracker::finishWithConnectionLoss(TrackedRequest& tracked, VirtualTi
     finish(std::move(tracked), at);
 }
 
-/// A client says itself that it gave up a request. The trace of the server may have told of the lost connection before.
+/// Handles a client's report that it abandoned a request. The server may already have reported the connection loss.
 void RequestTracker::onAbandoned(const trace::Record& record, const trace::RequestAbandoned& abandoned) {
     const auto known = m_waiting.find(m_tables->text(abandoned.client));
     if (known == m_waiting.end()) return;

@@ -85,8 +85,8 @@ VirtualTime Activity::end() const {
     return m_recent.empty() ? VirtualTime{} : m_recent.back().end();
 }
 
-/// The bucket that holds the moment `at`. Missing buckets up to it are added with the present values. Requires: `at` is
-/// not before the last bucket.
+/// Returns the bucket that contains time `at`, adding buckets with the current values as needed. Requires: `at` is not
+/// before the last bucket.
 Bucket& Activity::ensureBucket(VirtualTime at) {
     while (m_recent.empty() || m_recent.back().end() <= at) {
         Bucket next;
@@ -185,8 +185,8 @@ void Activity::adjustInFlight(VirtualTime at, NodeId to, int delta) {
     highest = std::max(highest, level);
 }
 
-/// Sets the number of undecided proposals of `leader`; 0 for a former leader, because the next leader decides its
-/// proposals.
+/// Sets the number of outstanding proposals for `leader`. It is 0 for a former leader, because the next leader decides
+/// those proposals.
 void Activity::setOutstanding(VirtualTime at, NodeId leader, int open) {
     Bucket& bucket = ensureBucket(at);
     m_outstandingByLeader[leader] = open;
@@ -219,7 +219,7 @@ void Activity::applyToLags(const trace::Record& r) {
 void Activity::setLags(VirtualTime at) {
     Bucket& bucket = ensureBucket(at);
     for (std::size_t i = 0; i < m_nodes.size(); ++i) {
-        // A replica may have applied transactions of its log that no leader has committed yet.
+        // A replica may have applied transactions from its log that no leader has committed yet.
         const std::int64_t missing = m_decided.count - m_applied[i].count;
         m_levels[i].lag = static_cast<std::int32_t>(std::max<std::int64_t>(missing, 0));
         bucket.nodes[i].lag = std::max(bucket.nodes[i].lag, m_levels[i].lag);

@@ -1,5 +1,5 @@
-// The activity of a run over time, from its start to the present, for the charts. Every record is folded once.
-// Memory is bounded: the last minutes are kept in buckets of 250 ms, and earlier times in buckets that grow wider.
+// Aggregates a run's activity over time for the charts. Each record is processed once. To bound memory, the last few
+// minutes are stored in 250 ms buckets and older data in progressively wider ones.
 #pragma once
 
 #include <deque>
@@ -17,24 +17,23 @@ namespace qs::app {
 
 inline constexpr VirtualTime BucketWidth = VirtualTime::ofMs(250);
 
-/// The service that a node provides to clients. Serving means leading, following or observing in an established epoch.
+/// A node's availability to clients. Serving means leading, following or observing in an established epoch.
 enum class Service : std::uint8_t { Serving, ReadOnly, NotServing, Frozen, Down };
 
 struct NodeActivity {
-    std::int32_t lag = 0;       ///< number of transactions that a leader has committed and the node has not applied
-    std::int32_t inFlight = 0;  ///< number of messages on their way to the node, without heartbeats
+    std::int32_t lag = 0;       ///< The number of committed transactions that the node has not applied.
+    std::int32_t inFlight = 0;  ///< The number of messages in flight to the node, excluding heartbeats.
 };
 
-/// The activity within one span of virtual time. Lag, messages and open proposals are the highest values within the
-/// span.
+/// The activity in one interval of virtual time. Lag, in-flight messages and outstanding proposals are peak values.
 struct Bucket {
     VirtualTime begin;
     VirtualTime width;
     std::int64_t committed = 0;       ///< number of Committed records
     std::int32_t elections = 0;       ///< number of epochs established
-    LatencyHistogram writes;          ///< latency of writes, from the call at a replica to its answer
-    std::int32_t outstanding = 0;     ///< number of proposals that are not committed yet
-    std::vector<NodeActivity> nodes;  ///< values of each node, in the order of Activity::nodes()
+    LatencyHistogram writes;          ///< Write latency, from arrival at a replica to the response.
+    std::int32_t outstanding = 0;     ///< The number of uncommitted proposals.
+    std::vector<NodeActivity> nodes;  ///< Per-node values, in the order of Activity::nodes().
 
     VirtualTime end() const { return begin + width; }
     /// Extends this bucket by `later`. Requires: `later` begins where this bucket ends.
@@ -49,20 +48,20 @@ public:
              const ClientIndex& clients, const ClusterState& before);
 
     void apply(const trace::Record& r) override;
-    /// Extends the activity up to `moment`, without further records.
+    /// Extends the time range to `time` when there are no new records.
     void advance(VirtualTime time);
 
     const std::vector<NodeId>& nodes() const { return m_nodes; }
     const BandList<FaultKind>& faults() const { return m_faults; }
     /// Returns the intervals in which a node was in any state but Serving. A node is Down until it first starts.
     const BandList<Service>& outages() const { return m_outages; }
-    /// The end of the newest bucket, which is the only one that may still change.
+    /// Returns the end of the newest bucket, which is the only one that can still change.
     VirtualTime end() const;
-    /// The buckets that overlap the span, merged until each but the last is at least `narrowest` wide and there are no
-    /// more than `most` + 1. They begin at whole multiples of their width, so that a moving span does not make them
-    /// flicker. Requires: most > 0.
+    /// Returns the buckets that overlap the range. They are merged until all but the last are at least `minWidth` wide
+    /// and there are at most `maxCount` + 1 of them. Buckets are aligned to multiples of their width so that they do
+    /// not flicker as the range moves. Requires: maxCount > 0.
     std::vector<Bucket> between(VirtualTime from, VirtualTime to, VirtualTime minWidth, int maxCount) const;
-    /// Number of epochs established before `moment`, with the precision of a bucket.
+    /// Returns the number of epochs established before `time`, at bucket granularity.
     std::int64_t electionsBefore(VirtualTime time) const;
 
     static constexpr std::size_t MaxRecent = 1200;
@@ -87,13 +86,13 @@ private:
     BandList<FaultKind> m_faults;
     BandList<Service> m_outages;
     HistoryPositions m_positions;
-    std::vector<HistoryPosition> m_applied;       ///< last transaction applied by each node, in the order of m_nodes
-    HistoryPosition m_decided;                    ///< last transaction that a leader has committed
-    std::map<NodeId, int> m_outstandingByLeader;  ///< number of undecided proposals, by leader
-    std::vector<NodeActivity> m_levels;           ///< present values of each node, in the order of m_nodes
+    std::vector<HistoryPosition> m_applied;  ///< The last transaction applied by each node, in the order of m_nodes.
+    HistoryPosition m_decided;               ///< The last committed transaction.
+    std::map<NodeId, int> m_outstandingByLeader;
+    std::vector<NodeActivity> m_levels;  ///< The current values for each node, in the order of m_nodes.
     std::int32_t m_outstanding = 0;
 
-    std::vector<Bucket> m_old;  ///< buckets before m_recent, each m_oldWidth wide; the last one may be narrower
+    std::vector<Bucket> m_old;  ///< Buckets older than m_recent. All but the last are m_oldWidth wide.
     std::deque<Bucket> m_recent;
     VirtualTime m_oldWidth = BucketWidth;
 };

@@ -1,5 +1,5 @@
-// Bands: stretches of time in which a fault lasted or a replica did not serve. A key has at most one open band. Memory
-// is bounded: bands of one key that lie close together in the distant past are merged.
+// Stores bands, which are time intervals during which a fault was active or a replica was not serving. Each key has at
+// most one open band. To bound memory, old bands with the same key are merged when they are close together.
 #pragma once
 
 #include <algorithm>
@@ -11,7 +11,7 @@
 
 namespace qs::app {
 
-/// The kind of a band, and its place: the node `from`, or the link from `from` to `to`. `to` is none for a node.
+/// Identifies a band by its kind and location: the link from `from` to `to`, or the node `from` if `to` is null.
 template <class Kind>
 struct BandKey {
     Kind kind;
@@ -24,7 +24,7 @@ template <class Kind>
 struct Band {
     BandKey<Kind> key;
     VirtualTime begin;
-    VirtualTime end = VirtualTime::never();  ///< end of the band; never(): not known yet
+    VirtualTime end = VirtualTime::never();  ///< never() if the end is not known yet.
 };
 
 template <class Kind>
@@ -32,7 +32,7 @@ class BandList {
 public:
     using Key = BandKey<Kind>;
 
-    /// Begins a band, unless the key has an open one already. `end`: the band's end, if it is known beforehand.
+    /// Opens a band unless `key` already has an open one. Pass `end` if it is known in advance.
     void open(const Key& key, VirtualTime at, VirtualTime end = VirtualTime::never()) {
         m_open.try_emplace(key, Band<Kind>{key, at, end});
     }
@@ -47,7 +47,7 @@ public:
         if (m_closed.size() > MaxClosed) compact(at);
     }
 
-    /// The bands that overlap the span from `from` to `to`, ordered by `begin`.
+    /// Returns the bands that overlap the range from `from` to `to`, sorted by `begin`.
     std::vector<Band<Kind>> between(VirtualTime from, VirtualTime to) const {
         std::vector<Band<Kind>> out;
         const auto append = [&](const Band<Kind>& band) {
@@ -61,7 +61,7 @@ public:
     }
 
     static constexpr std::size_t MaxClosed = 2048;
-    /// Bands that ended less than this ago are not merged with earlier ones.
+    /// Bands that ended within this window are never merged with earlier ones.
     static constexpr VirtualTime RecentWindow = VirtualTime::ofMs(120'000);
 
 private:
@@ -88,10 +88,10 @@ private:
         m_closed = std::move(kept);
     }
 
-    /// Closed bands, in the order of close(). The bands of one key are ordered by `begin`, too.
+    /// Closed bands in the order they were closed. Bands with the same key are also sorted by `begin`.
     std::vector<Band<Kind>> m_closed;
     std::map<Key, Band<Kind>> m_open;
-    VirtualTime m_gap = VirtualTime::ofMs(250);  ///< bands of one key at most this far apart are merged
+    VirtualTime m_gap = VirtualTime::ofMs(250);  ///< The largest gap across which bands are merged.
 };
 
 }  // namespace qs::app

@@ -37,18 +37,18 @@ StepDownReason stepDownReason(const trace::Record& r, const NodeState& before, c
                closed->peer == before.zab.leader;
     };
     if (cause && closesLeaderConnection(*cause)) return StepDownReason::ConnectionLost;
-    // A refused connection leaves no record. The cause of `r` is then the record that led to the attempt, one round
-    // trip earlier.
+    // A refused connection leaves no record. In that case, the cause of `r` is the record that triggered the attempt
+    // one round trip earlier.
     const bool isImmediate = cause && cause->at == r.at;
     const auto* fired = isImmediate ? trace::as<trace::TimerFired>(*cause) : nullptr;
     if (fired) return reasonForTimeout(fired->timer, before.zab.role);
     if (before.zab.role == Role::Leading) {
-        // A leader steps down before it uses the last counter: the zxid after that would run over into the next epoch.
+        // A leader steps down before using the last counter value, because the next zxid would overflow into the epoch.
         const bool isExhausted = before.logged.counter() + 1 == std::numeric_limits<std::uint32_t>::max();
         return isExhausted ? StepDownReason::ZxidRollover : StepDownReason::Unknown;
     }
     if (isImmediate && !trace::as<trace::CommandIssued>(*cause)) return StepDownReason::Unknown;
-    // A command that breaks connections is the cause of their ConnectionClosed records and of `r`, shortly after them.
+    // A command that resets connections causes their ConnectionClosed records and then `r`.
     for (std::uint64_t seq = r.seq - 1; records.contains(seq); --seq) {
         const trace::Record& earlier = records.at(seq);
         if (earlier.at != r.at || earlier.cause != r.cause) break;
@@ -66,7 +66,7 @@ NodeSet reachableVoters(NodeId node, const ClusterState& state, const std::set<L
 
 namespace {
 
-/// `rival`: becomes the proposer whose client wants another value than the chosen one, if there is one.
+/// Sets `rival` to a proposer whose client requested a value other than the chosen one, if there is one.
 PaxosStepInfo paxosStepInfo(const trace::Record& r, const ClusterState& before, NodeId& rival) {
     const PaxosState& paxos = before.paxos();
     const PaxosNodeState& node = paxos.node(r.node);
@@ -173,7 +173,8 @@ public:
                 [&](const trace::ClientReturn& e) { return readServed(e); },
                 [&](const trace::RequestAbandoned&) { return abandoned(); },
                 [&](const trace::ValueSubmitted&) {
-                    return m_before.paxos().node(m_r.node).isBusy ? paxosStep() : none();  // else a ballot begins
+                    // Otherwise a ballot starts.
+                    return m_before.paxos().node(m_r.node).isBusy ? paxosStep() : none();
                 },
                 [&](const trace::VotesRead& e) { return e.isFaulty ? paxosStep() : none(); },
                 [&](const trace::InFamily<trace::PaxosEvents> auto&) { return paxosStep(); },
@@ -212,7 +213,7 @@ private:
         return out;
     }
 
-    /// Whether the client writes although it has lost the lock.
+    /// Returns whether the client is writing after it lost the lock.
     bool isLate(const trace::ResourceWritten& e) const {
         const auto client = m_before.recipes().clients().find(m_context.records.tables().text(e.client));
         return e.token < e.highest || (client != m_before.recipes().clients().end() && client->second.hasExpired);
@@ -224,7 +225,7 @@ private:
         return out;
     }
 
-    /// `cause`: seq of the record that caused the expiry.
+    /// `cause` is the sequence number of the record that caused the expiry.
     std::optional<Caption> expired(CaptionKind kind, SessionId session, std::uint64_t cause) const {
         std::optional<Caption> out = forSession(kind, session);
         out->expired = true;
@@ -253,7 +254,7 @@ private:
         return out;
     }
 
-    /// A caption if an acceptor of Paxos refuses the value in the message, because it has promised a higher ballot.
+    /// Returns a caption if a Paxos acceptor rejects the message's value because it has promised a higher ballot.
     std::optional<Caption> rejected(const trace::MessageReceived& e) const {
         if (e.kind != trace::MessageKind::Accept || !m_context.records.contains(e.sent)) return none();
         const auto& sent = std::get<trace::MessageSent>(m_context.records.at(e.sent).event);
@@ -261,7 +262,7 @@ private:
         return isLate ? paxosStep() : none();
     }
 
-    /// The caption for a node that stops running.
+    /// Returns the caption for a node that stops running.
     std::optional<Caption> stopped(CaptionKind kind) const {
         std::optional<Caption> out = make(kind);
         out->previousRole = m_before.node(m_r.node).zab.role;
@@ -281,15 +282,15 @@ private:
         return out;
     }
 
-    /// The command by which the user caused the record directly; null: it has another cause.
+    /// Returns the user command that directly caused the record, or nullptr.
     const trace::CommandIssued* userCommand() const {
         if (!m_context.records.contains(m_r.cause)) return nullptr;
         const auto* issued = trace::as<trace::CommandIssued>(m_context.records.at(m_r.cause));
         return issued && issued->source == trace::CommandSource::User ? issued : nullptr;
     }
 
-    /// A caption if the user has put a client at the node. A request that it was given at once has captions of its own,
-    /// and a client that was sent away comes back again and again.
+    /// Returns a caption if the user added a client at this node. There is none if the client was given a request right
+    /// away, because the request has its own captions, or if this is a retry after a rejected connection.
     std::optional<Caption> clientAdded() const {
         const trace::Tables& tables = m_context.records.tables();
         const trace::CommandIssued* userCommand = this->userCommand();
@@ -307,11 +308,11 @@ private:
         return out;
     }
 
-    /// A caption if the answer is that to a getData by a client of this program.
+    /// Returns a caption for a getData response to a built-in client.
     std::optional<Caption> readServed(const trace::ClientReturn& e) const {
         if (e.opcode != static_cast<std::int32_t>(codec::Opcode::GetData)) return none();
         if (m_before.recipes().clientOf(e.session)) return none();
-        if (m_before.isLeaderless()) return none();  // the picture has no data of an AP store, and would say so
+        if (m_before.isLeaderless()) return none();  // ClusterState does not track the data of an AP store
         const auto client = m_before.clients().find(e.connection);
         if (client == m_before.clients().end() || client->second.external) return none();
         constexpr std::uint64_t MaxSearchDepth = 256;
@@ -368,7 +369,7 @@ private:
         }
         std::optional<Caption> out = make(cut ? CaptionKind::LinksCut : CaptionKind::LinksHealed);
         out->links = {{e.from, e.to}};
-        // For LinksHealed, `quorum` means that no link is cut any more.
+        // For LinksHealed, `quorum` means that all links are healed.
         out->quorum = cuts.empty();
         return out;
     }
@@ -406,8 +407,8 @@ private:
         return out;
     }
 
-    /// A caption if the replica changes its vote to another replica. Its first vote and votes for itself get no
-    /// caption.
+    /// Returns a caption if the replica switches its vote to another replica. Its first vote and votes for itself have
+    /// no caption.
     std::optional<Caption> vote(const trace::VoteChanged& e) const {
         const VoteState& vote = m_before.node(m_r.node).zab.vote;
         if (!e.voteFor || e.voteFor == m_r.node || !vote.leader || vote.leader == e.voteFor) return none();
@@ -433,7 +434,7 @@ private:
         return out;
     }
 
-    /// Whether the transaction only records that a request was refused.
+    /// Returns whether the transaction only records a failed request.
     bool isErrorTxn(trace::TxnRef txn) const {
         const tree::TxnBody& body = m_context.records.tables().txn(txn)->body;
         const auto* multi = std::get_if<tree::MultiTxn>(&body);
@@ -467,12 +468,12 @@ private:
         return out;
     }
 
-    /// Whether a client asked for the transaction that runs a recipe. Its steps have captions of their own.
+    /// Returns whether a recipe client requested the transaction. Recipe steps have their own captions.
     bool isFromRecipe(trace::TxnRef txn) const {
         return m_before.recipes().clientOf(m_context.records.tables().txn(txn)->session) != nullptr;
     }
 
-    /// Whether a client of this program asked for the transaction.
+    /// Returns whether a built-in client requested the transaction.
     bool isFromBuiltInClient(trace::TxnRef txn) const {
         const SessionState* sessionState = m_context.clients.session(m_context.records.tables().txn(txn)->session);
         return sessionState && sessionState->isBuiltIn;

@@ -1,5 +1,5 @@
-// Captions: notable events of a run as facts, which caption_text.h puts into words. A caption is found from one record
-// and the picture before it.
+// A caption describes a notable event in a run as structured data, which captionText() formats for display. Each
+// caption is derived from one record and the cluster state before that record.
 #pragma once
 
 #include <optional>
@@ -14,116 +14,116 @@
 namespace qs::app {
 
 enum class CaptionKind : std::uint8_t {
-    ElectionStarted,  ///< `nodes` look for a leader; `was`: role of `node` before that
-    VotesChanged,     ///< `nodes` now vote for `about`
-    LeaderElected,    ///< `node` won; `nodes`: the voters whose votes for it have arrived
+    ElectionStarted,  ///< `nodes` entered LOOKING.
+    VotesChanged,     ///< `nodes` now vote for `otherNode`.
+    LeaderElected,    ///< `node` won the election with the votes of `nodes`.
     EpochEstablished,
-    SyncChosen,             ///< `node` synchronises `nodes`
-    Joined,                 ///< `nodes` serve as learners of `about`
-    FirstProposal,          ///< a proposal; CaptionLog keeps only the first one after a quiet time
-    ProposalWithoutQuorum,  ///< a proposal of a leader that has links to no quorum
+    SyncChosen,             ///< `node` synchronizes `nodes`.
+    Joined,                 ///< `nodes` started serving as learners of `otherNode`.
+    FirstProposal,          ///< A proposal. CaptionLog keeps only the first after an idle period.
+    ProposalWithoutQuorum,  ///< A proposal from a leader that cannot reach a quorum.
     Committed,
-    SessionClosed,  ///< a leader committed the end of a session and of its ephemeral znodes
+    SessionClosed,  ///< The leader closed a session and deleted its ephemeral znodes.
     SessionExpired,
-    SessionMoved,      ///< `node` serves a session that `about` served before, or that has lost answers
-    ReadServed,        ///< `node` answered a read by a client of this program
-    RequestAbandoned,  ///< a client of this program gave up a request to `node`
+    SessionMoved,      ///< A session moved from `otherNode` to `node`, or resumed after losing responses.
+    ReadServed,        ///< `node` responded to a read from a built-in client.
+    RequestAbandoned,  ///< A built-in client abandoned a request to `node`.
     WatchFired,
-    ResponsesLost,  ///< client connections to `node` end before their writes are answered
+    ResponsesLost,  ///< Client connections to `node` closed with writes still pending.
     Killed,
     Restarted,
     Frozen,
     Thawed,
     LinksCut,
     LinksHealed,
-    Held,  ///< messages on `links` wait until they are released
+    Held,  ///< Messages on `links` are held until released.
     HoldEnded,
     MessageLost,
     MessageDuplicated,
-    Slowed,  ///< a fault of a link, or of a node's speed, timers or clock
+    Slowed,  ///< A timing fault affects a link or a node's speed, timers or clock.
     FaultCleared,
-    DiskFault,    ///< a command makes a disk misbehave
-    DiskCrash,    ///< the process ended because of its disk
-    DiskAltered,  ///< durable data were lost, or were damaged while the replica was dead
+    DiskFault,    ///< A command injected a disk fault.
+    DiskCrash,    ///< The process exited because of a disk error.
+    DiskAltered,  ///< Durable data was lost, or was corrupted while the replica was down.
     ReadOnly,
-    PaxosStep,    ///< a step of Paxos; the event says which
-    RecipeStep,   ///< a step of a client that runs a recipe, or a fault of any client; the event says which
-    ClientAdded,  ///< a client that the user has started came to `node`, and was asked nothing yet
-    ClientReset,  ///< the user has broken the connection of a client to `node`
+    PaxosStep,    ///< A Paxos step, identified by the record's event.
+    RecipeStep,   ///< A recipe step or a client fault, identified by the record's event.
+    ClientAdded,  ///< A client started by the user connected to `node` and is still idle.
+    ClientReset,  ///< The user reset a client's connection to `node`.
 };
 
-/// The reason for which a replica gave up its role to look for a leader, as far as the trace tells.
+/// Why a replica left its role and entered LOOKING, as far as the trace shows.
 enum class StepDownReason : std::uint8_t {
     Unknown,
-    LeaderTimeout,      ///< a learner heard nothing from its leader for syncLimit
-    ConnectionLost,     ///< the connection to its leader broke
-    QuorumLost,         ///< a leader heard from no quorum within syncLimit
-    NoFollowers,        ///< an elected leader did not get a quorum of followers within initLimit
-    SyncTimeout,        ///< a learner was not synchronised within initLimit
-    ConnectionRefused,  ///< the elected leader accepts no connection
-    ZxidRollover,       ///< the leader's epoch has no zxid left
+    LeaderTimeout,      ///< A learner received nothing from its leader within syncLimit.
+    ConnectionLost,     ///< The connection to the leader was closed.
+    QuorumLost,         ///< The leader got no response from a quorum within syncLimit.
+    NoFollowers,        ///< The prospective leader did not sync with a quorum within initLimit.
+    SyncTimeout,        ///< A learner did not finish synchronizing within initLimit.
+    ConnectionRefused,  ///< The prospective leader refused the connection.
+    ZxidRollover,       ///< The leader ran out of zxids in its epoch.
 };
 
-/// The reason for which a leader ended a session as expired. Except for Ordered, it heard nothing from the session.
+/// Why the leader expired a session. In every case except Forced, the session timed out.
 enum class ExpiryCause : std::uint8_t {
-    Client,           ///< the client itself was silent, as far as the trace tells
-    NodeDown,         ///< the node that served it last has crashed
-    NodeFrozen,       ///< the node that served it last is frozen
-    NodePartitioned,  ///< the leader and that node do not hear each other
-    Forced,           ///< a command told the leader to end the session
+    Client,           ///< The client stopped sending, as far as the trace shows.
+    NodeDown,         ///< The session's last node crashed.
+    NodeFrozen,       ///< The session's last node is frozen.
+    NodePartitioned,  ///< The session's last node is partitioned from the leader.
+    Forced,           ///< A command forced the expiry.
 };
 
-using Link = std::pair<NodeId, NodeId>;  ///< sender, receiver
+using Link = std::pair<NodeId, NodeId>;  ///< Sender and receiver.
 
-/// Facts of a PaxosStep, as they were at the event.
+/// Details of a PaxosStep, captured at the time of the event.
 struct PaxosStepInfo {
-    /// BallotPromised: value that the acceptor has accepted. ValueProposed, BallotAbandoned: value that the proposer's
-    /// client wants. ValueChosen: another value, which Caption::about wants.
+    /// For BallotPromised, the value that the acceptor has accepted. For ValueProposed and BallotAbandoned, the value
+    /// that the proposer's client requested. For ValueChosen, a competing value that Caption::otherNode requested.
     trace::TextRef value;
-    Ballot ballot;                    ///< BallotPromised: ballot in which the acceptor has accepted `value`
-    trace::TextRef previouslyChosen;  ///< ValueChosen: a value that was chosen before; 0: none
-    int acceptorsNeeded = 0;          ///< number of acceptors that must do the same before it is a quorum
-    int failedBallots = 0;  ///< BallotAbandoned: number of ballots in a row that were abandoned, with this one
-    bool isFaulty = false;  ///< BallotPromised: the acceptor cannot read its vote, so the promise does not count
+    Ballot ballot;                    ///< BallotPromised: the ballot in which `value` was accepted.
+    trace::TextRef previouslyChosen;  ///< ValueChosen: a value chosen earlier, or 0.
+    int acceptorsNeeded = 0;          ///< The number of additional acceptors needed for a quorum.
+    int failedBallots = 0;            ///< BallotAbandoned: consecutive abandoned ballots, including this one.
+    bool isFaulty = false;  ///< BallotPromised: the acceptor cannot read its vote, so the promise does not count.
     bool isReportedByQuorum = false;  ///< ValueProposed: a quorum of promises reported the same ballot
     bool hasLearned = false;    ///< ValueProposed, BallotAbandoned: the proposer had already learned the chosen value
-    bool hasLostVotes = false;  ///< a disk has lost what an acceptor had promised or accepted
+    bool hasLostVotes = false;  ///< An acceptor lost a promise or an accepted value from its disk.
 };
 
 struct Caption {
     CaptionKind kind{};
-    trace::Record record;     ///< newest record that the caption covers; the caption is true right after it
-    std::uint64_t first = 0;  ///< seq of the first record that the caption covers
-    VirtualTime firstAt;      ///< time of the record `first`
-    /// The newest message that `record.node` sent in the step of `record`, or `record` itself if it sent none.
+    trace::Record record;     ///< The last record covered. The caption describes the state right after it.
+    std::uint64_t first = 0;  ///< Sequence number of the first record covered.
+    VirtualTime firstAt;      ///< The time of record `first`.
+    /// The last message that `record.node` sent in the same step as `record`, or `record` itself if it sent none.
     std::uint64_t last = 0;
-    VirtualTime lastAt;  ///< time of the record `last`
-    int count = 1;       ///< number of records that the caption covers
+    VirtualTime lastAt;  ///< The time of record `last`.
+    int count = 1;       ///< The number of records covered.
     NodeId node;
-    NodeId otherNode;  ///< the other node concerned: a candidate or leader, or the last node of an expired session
+    NodeId otherNode;  ///< A candidate, a leader, or the last node of an expired session.
     NodeSet nodes;
     std::vector<Link> links;
-    std::set<SessionId> clients;  ///< SessionMoved, ClientReset, WatchFired: the sessions concerned
-    /// ElectionStarted, Joined, Killed, Frozen, DiskCrash: role of `node` before the record.
+    std::set<SessionId> clients;  ///< SessionMoved, ClientReset, WatchFired: the affected sessions.
+    /// ElectionStarted, Joined, Killed, Frozen, DiskCrash: the role of `node` before the record.
     trace::Role previousRole = trace::Role::Down;
     StepDownReason reason = StepDownReason::Unknown;
-    bool expired = false;       ///< SessionExpired, SessionClosed: the leader ends the session, not the client
-    ExpiryCause expiryCause{};  ///< SessionExpired, SessionClosed: the reason for which the leader ended it
-    /// Number of uncommitted proposals of `node`. EpochEstablished: number of uncommitted proposals of older epochs
-    /// that the history of `node` contains.
+    bool expired = false;       ///< SessionExpired, SessionClosed: the leader expired the session.
+    ExpiryCause expiryCause{};  ///< SessionExpired, SessionClosed: why the session expired.
+    /// The number of uncommitted proposals on `node`. For EpochEstablished, the number of uncommitted proposals from
+    /// earlier epochs that are in the history of `node`.
     int uncommitted = 0;
-    int dropped = 0;        ///< EpochEstablished: number of uncommitted proposals that the history of `node` lacks
-    int pendingWrites = 0;  ///< number of writes that `node` has not answered; SessionMoved: that nobody answered
-    trace::MessageKind message{};  ///< MessageLost, MessageDuplicated: kind of the message
-    /// Whether a set of voters is a quorum: the voters that acked (Committed, SessionClosed, EpochEstablished), or that
-    /// voted for the leader (LeaderElected). For LinksHealed: whether no link is cut any more.
+    int dropped = 0;  ///< EpochEstablished: the number of uncommitted proposals missing from the history of `node`.
+    int pendingWrites = 0;         ///< Writes pending at `node`. For SessionMoved, writes that got no response.
+    trace::MessageKind message{};  ///< MessageLost, MessageDuplicated: the message type.
+    /// Whether `nodes` is a quorum. These are the voters that acked (Committed, SessionClosed, EpochEstablished) or
+    /// voted for the leader (LeaderElected). For LinksHealed, whether all links are now healed.
     bool quorum = false;
-    bool isBuiltIn = false;  ///< FirstProposal, Stranded, Committed: a client of this program asked for the write
+    bool isBuiltIn = false;  ///< FirstProposal, ProposalWithoutQuorum, Committed: a built-in client sent the write.
     PaxosStepInfo paxos = {};
-    trace::TextRef text;  ///< Answered: path of the znode; ClientAdded: the command that started the client
-    tree::Data data;      ///< Answered: the data that `node` gave
+    trace::TextRef text;  ///< ReadServed: the znode path. ClientAdded: the command that started the client.
+    tree::Data data;      ///< ReadServed: the data that `node` returned.
 
-    /// The event of the record. Requires: the event is an E.
+    /// Returns the record's event, which must be of type E.
     template <class E>
     const E& event() const {
         return std::get<E>(record.event);
@@ -131,20 +131,19 @@ struct Caption {
 };
 
 struct CaptionContext {
-    const ClusterState& before;  ///< the picture before the record
+    const ClusterState& before;  ///< The state before the record.
     const Membership& membership;
-    const RecordStore& records;           ///< all records up to the one that gets the caption; may hold later ones
-    const UndecidedProposals& undecided;  ///< the undecided proposals before the record
+    const RecordStore& records;           ///< All records up to the captioned one, and possibly later ones.
+    const UndecidedProposals& undecided;  ///< The undecided proposals before the record.
     const ClientIndex& clients;           ///< The sessions and pending requests before the record.
 };
 
-/// The caption for a record; none: the record is not notable.
+/// Returns the caption for a record, or nullopt if the record is not notable.
 std::optional<Caption> captionOf(const trace::Record& r, const CaptionContext& context);
-/// The reason for which a replica looks for a leader again. `r`: the RoleChanged record by which it begins to look.
-/// `before`: the replica before `r`.
+/// Returns why a replica entered LOOKING. `r` is the RoleChanged record, and `before` is the replica's state before it.
 StepDownReason stepDownReason(const trace::Record& r, const NodeState& before, const RecordStore& records);
 
-/// The running voters whose links to and from `node` are not cut, and `node` itself if it is a running voter.
+/// Returns the running voters that can communicate with `node` in both directions, including `node` itself.
 NodeSet reachableVoters(NodeId node, const ClusterState& state, const std::set<Link>& cuts);
 
 }  // namespace qs::app

@@ -6,10 +6,10 @@ namespace qs::app {
 
 namespace {
 
-/// Number of links of the trace that are followed at most.
+/// The maximum number of cause links to follow.
 constexpr int MaxChainLength = 4096;
 
-/// Whether the timer runs out because nothing was heard for too long.
+/// Returns whether the timer fires when no message has arrived for too long.
 bool isLivenessTimer(trace::TimerKind timer) {
     return timer == trace::TimerKind::LeaderTimeout || timer == trace::TimerKind::LeaderTick ||
            timer == trace::TimerKind::Init || timer == trace::TimerKind::SessionTick;
@@ -26,7 +26,7 @@ public:
         if (gaveUp && gaveUp->outcome != trace::AbandonReason::Unknown) return rejectionCause(gaveUp->outcome);
         const auto* proposed = trace::as<trace::ValueProposed>(m_caption.record);
         if (proposed && proposed->reporter) return reportingPromise(*proposed);
-        // Nodes may learn a value of several ballots. The sentence names the last one.
+        // Nodes may learn a value from several ballots. The caption names the last one.
         const bool isLearned = trace::as<trace::ValueLearned>(m_caption.record) != nullptr;
         const trace::Record& first = isLearned ? m_caption.record : m_records.at(m_caption.first);
         if (m_caption.kind == CaptionKind::PaxosStep) {
@@ -53,13 +53,13 @@ public:
 private:
     bool isEarlier(const Caption& other) const { return other.record.seq < m_caption.record.seq; }
 
-    /// The first caption whose newest record is `seq` or a later one.
+    /// Returns the first caption whose last record is `seq` or later.
     std::deque<Caption>::const_iterator firstFrom(std::uint64_t seq) const {
         return std::partition_point(m_log.captions().begin(), m_log.captions().end(),
                                     [seq](const Caption& each) { return each.record.seq < seq; });
     }
 
-    /// Record of the earlier caption that covers `r`; 0: there is none.
+    /// Returns the record of the earlier caption that covers `r`, or 0.
     std::uint64_t captionCovering(const trace::Record& r) const {
         for (auto it = firstFrom(r.seq);
              it != m_log.captions().end() && isEarlier(*it) && it->firstAt - r.at < CaptionLog::MaxCaptionDuration;
@@ -70,8 +70,8 @@ private:
         return 0;
     }
 
-    /// Record of the earlier caption on the step of Paxos in which the node came to `r`, such as the proposal for an
-    /// ACCEPT; 0: there is none. Records of one step have one cause, so none of them leads to another.
+    /// Returns the record of an earlier caption from the same Paxos step as `r`, such as the proposal for an ACCEPT, or
+    /// 0. The records of one step share a cause, so they are not linked to each other.
     std::uint64_t captionInSameStep(const trace::Record& r) const {
         for (std::uint64_t seq = r.seq - 1; m_records.contains(seq); --seq) {
             const trace::Record& other = m_records.at(seq);
@@ -81,7 +81,8 @@ private:
         return 0;
     }
 
-    /// The sentence on the promise that told the proposer of its value, or the message if there is no such sentence.
+    /// Returns the caption of the promise that reported the value to the proposer, or the message itself if it has no
+    /// caption.
     std::uint64_t reportingPromise(const trace::ValueProposed& proposed) const {
         std::uint64_t message = 0;
         std::uint64_t seq = m_caption.first;
@@ -100,11 +101,11 @@ private:
         return message;
     }
 
-    /// The newest fault in force that can have kept messages from the node of `timer`, the record of an expired timer
-    /// or of a refusal; 0: there is none.
+    /// Returns the latest active fault that could have blocked messages to the node of `timer`, or 0. `timer` is the
+    /// record of a timeout or a rejected request.
     std::uint64_t blockingFault(const trace::Record& timer) const {
-        NodeSet recovered;         // nodes that run again
-        std::set<Link> connected;  // links that are whole again
+        NodeSet recovered;         // nodes that are running again
+        std::set<Link> connected;  // links that have been healed
         const auto hasLink = [&](const Caption& each) {
             return std::ranges::any_of(each.links, [&](const Link& link) {
                 return (link.first == timer.node || link.second == timer.node) && !connected.contains(link);
@@ -139,7 +140,7 @@ private:
         return 0;
     }
 
-    /// The fault that kept the node from taking the request; 0: there is none in force.
+    /// Returns the active fault that prevented the node from accepting the request, or 0.
     std::uint64_t rejectionCause(trace::AbandonReason outcome) const {
         if (outcome != trace::AbandonReason::NoServer) return blockingFault(m_caption.record);
         return newestBefore([this](const Caption& each) {
@@ -149,7 +150,7 @@ private:
         });
     }
 
-    /// Record of the newest earlier caption for which `f` is true; 0: there is none.
+    /// Returns the record of the latest earlier caption that satisfies `f`, or 0.
     template <class F>
     std::uint64_t newestBefore(const F& f) const {
         for (auto it = firstFrom(m_caption.first); it != m_log.captions().begin();)
@@ -157,8 +158,8 @@ private:
         return 0;
     }
 
-    /// The fault that kept the caption's session from the leader, or the order to end it; 0: the client itself was
-    /// silent.
+    /// Returns the fault that separated the session from the leader, or the command that forced the expiry. Returns 0
+    /// if the client itself stopped sending.
     std::uint64_t sessionExpiryCause() const {
         if (m_caption.expiryCause == ExpiryCause::Forced && m_caption.kind == CaptionKind::SessionExpired)
             return m_caption.record.cause;
@@ -184,7 +185,7 @@ private:
         return newestBefore(causesExpiry);
     }
 
-    /// The healing that let a message go on; 0: the message did not wait at a cut link.
+    /// Returns the heal that unblocked a message, or 0 if the message did not wait on a cut link.
     std::uint64_t unblockingHeal(const trace::Record& r, const trace::MessageReceived& received) const {
         if (!m_records.contains(received.sent)) return 0;
         const VirtualTime sent = m_records.at(received.sent).at;
@@ -226,7 +227,7 @@ std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore&
     };
     if (!begun && !promised && !abandoned && !(proposed && proposed->reporter)) return {};
     std::vector<std::uint64_t> out;
-    // The answers to a ballot were sent before the event that they led to, all else at it or after it.
+    // Responses to a ballot are sent before the event that they trigger. All other messages are sent at or after it.
     const bool followsResponse = proposed || abandoned;
     std::uint64_t seq = followsResponse ? event.seq : upTo;
     for (int steps = 0; records.contains(seq) && steps < MaxChainLength && (followsResponse || seq >= caption.first);

@@ -1,18 +1,18 @@
-// Finds the cause of a caption: the event before it that led to it. The trace links each record to the one that caused
-// it. Some causes are not in these links. A timer that runs out in silence points to the fault that made the silence,
-// and a message that waited at a cut link points to the healing. A message of Paxos points to the step that sent it.
+// Finds the earlier event that caused a caption. The trace links each record to its cause, but some causes are
+// implicit. A timeout is attributed to the fault that blocked the messages, a message that waited on a cut link to the
+// heal, and a Paxos message to the step that sent it.
 #pragma once
 
 #include "app/model/history/caption_log.h"
 
 namespace qs::app {
 
-/// Seq of the record that caused the caption's event: a record that has a caption itself, or the command that began it
-/// all. 0: there is none.
+/// Returns the sequence number of the record that caused the caption's event, or 0 if there is none. The result is
+/// either a captioned record or the originating command.
 std::uint64_t causeOf(const Caption& caption, const CaptionLog& log, const RecordStore& records);
 
-/// Seqs of the MessageSent records of the messages of Paxos of which the caption tells: those that the step sent, or
-/// the answer that led to it. Those after the record `upTo` are left out. Empty: the caption tells of no such message.
+/// Returns the sequence numbers of the MessageSent records for the Paxos messages that the caption describes, up to
+/// record `upTo`. These are the messages that the step sent or the response that triggered it. The result may be empty.
 std::vector<std::uint64_t> messagesOf(const Caption& caption, const RecordStore& records, std::uint64_t upTo);
 
 }  // namespace qs::app

@@ -7,12 +7,10 @@ namespace qs::app {
 
 namespace {
 
-/// Number of latest captions that are searched for one to join with a new caption. Captions of other kinds may stand
-/// between the two.
+/// The number of recent captions to search for a merge candidate. Captions of other kinds may come in between.
 constexpr std::ptrdiff_t LookBack = 6;
 
-/// Two captions of one kind can be joined only if less time than this lies between them. 0: captions of the kind are
-/// never joined.
+/// Returns the maximum gap across which two captions of this kind are merged, or 0 if they are never merged.
 VirtualTime mergeWindow(CaptionKind kind) {
     switch (kind) {
         case CaptionKind::Committed:
@@ -32,7 +30,7 @@ VirtualTime mergeWindow(CaptionKind kind) {
             return VirtualTime::ofMs(200);
         case CaptionKind::LinksCut:
         case CaptionKind::LinksHealed:
-            return VirtualTime::ofMs(25);  // the commands of one click follow each other while time runs
+            return VirtualTime::ofMs(25);  // one click issues several commands while time is running
         case CaptionKind::Held:
         case CaptionKind::HoldEnded:
         case CaptionKind::Slowed:
@@ -43,8 +41,8 @@ VirtualTime mergeWindow(CaptionKind kind) {
     }
 }
 
-/// Several acceptors may do the same in one ballot, and several nodes learn the same value. Requires: both events are
-/// of one type.
+/// Returns whether two Paxos events can share a caption, such as several acceptors doing the same thing in one ballot
+/// or several nodes learning the same value. Requires: both events have the same type.
 bool sameStep(const Caption& a, const Caption& b) {
     if (const auto* promised = trace::as<trace::BallotPromised>(a.record))
         return promised->ballot == b.event<trace::BallotPromised>().ballot && a.paxos.value == b.paxos.value &&
@@ -68,7 +66,7 @@ bool canMerge(const Caption& a, const Caption& b, const trace::Tables& tables) {
             return a.otherNode == b.otherNode;
         case CaptionKind::Joined:
             return a.otherNode == b.otherNode &&
-                   a.previousRole == b.previousRole;  // followers and observers have a sentence each
+                   a.previousRole == b.previousRole;  // followers and observers get separate captions
         case CaptionKind::SyncChosen: {
             const auto isUpToDate = [](const Caption& c) {
                 const auto& e = c.event<trace::SyncChosen>();
@@ -102,7 +100,7 @@ bool canMerge(const Caption& a, const Caption& b, const trace::Tables& tables) {
     }
 }
 
-/// True: what `older` says of its nodes still holds, so that a newer caption may repeat it.
+/// Returns whether `older` still describes its nodes correctly, so that a newer caption can include them.
 bool stillHolds(const Caption& older, const ClusterState& before) {
     return std::ranges::all_of(older.nodes.nodes(), [&](NodeId id) {
         const NodeState& node = before.node(id);
@@ -123,17 +121,17 @@ bool stillHolds(const Caption& older, const ClusterState& before) {
     });
 }
 
-/// Makes `newer` cover the records of `older`, too.
+/// Extends `newer` to also cover the records of `older`.
 void absorb(Caption& newer, const Caption& older) {
     newer.first = older.first;
     newer.firstAt = older.firstAt;
     newer.count += older.count;
     newer.pendingWrites += older.pendingWrites;
-    if (newer.clients == older.clients) newer.otherNode = older.otherNode;  // one client has moved on
+    if (newer.clients == older.clients) newer.otherNode = older.otherNode;  // the same client moved again
     newer.clients.insert(older.clients.begin(), older.clients.end());
     newer.links.insert(newer.links.begin(), older.links.begin(), older.links.end());
-    // The `nodes` of Committed and SessionClosed are the voters that acked a proposal, those of Stranded the voters
-    // that its leader reaches. Voters of different proposals are not united: those of the newest proposal remain.
+    // In these captions, `nodes` are the voters that acked a proposal or that its leader can reach. These sets are
+    // specific to one proposal, so only the latest is kept.
     if (newer.kind == CaptionKind::Committed || newer.kind == CaptionKind::SessionClosed) return;
     if (newer.kind == CaptionKind::ProposalWithoutQuorum) return;
     newer.nodes = newer.nodes.unite(older.nodes);
@@ -144,13 +142,13 @@ void absorb(Caption& newer, const Caption& older) {
 bool CaptionLog::isNotable(const Caption& caption) const {
     if (caption.kind == CaptionKind::FirstProposal)
         return caption.isBuiltIn || caption.record.at - m_lastProposal > IdlePeriod;
-    // A node that starts again looks for a leader: its start has told it.
+    // A restarted node always enters LOOKING, and the restart caption already says so.
     if (caption.kind == CaptionKind::ElectionStarted && caption.previousRole == trace::Role::Down &&
         !m_captions.empty()) {
         const Caption& last = m_captions.back();
         if (last.kind == CaptionKind::Restarted && last.node == caption.node) return false;
     }
-    // A process that ends because of its disk has its caption already, from the DiskFailed record.
+    // A process that exits on a disk error already has a caption from the DiskFailed record.
     return caption.kind != CaptionKind::Killed || m_lastDiskFailure == 0 || caption.record.cause != m_lastDiskFailure;
 }
 
@@ -168,7 +166,7 @@ void CaptionLog::apply(const trace::Record& r) {
     if (trace::as<trace::MessageSent>(r)) extendToMessage(r);
 }
 
-/// Lets the newest caption cover the message `sent` if it is of the caption's step: records of one step have one cause.
+/// Extends the latest caption to the message `sent` if both belong to the same step, that is, they have the same cause.
 void CaptionLog::extendToMessage(const trace::Record& sent) {
     if (m_captions.empty()) return;
     Caption& newest = m_captions.back();
@@ -179,8 +177,7 @@ void CaptionLog::extendToMessage(const trace::Record& sent) {
     newest.lastAt = sent.at;
 }
 
-/// Adds `found`. If a recent caption tells the same story and is still true, `found` replaces it and covers its
-/// records, too.
+/// Appends `found`. If a recent caption describes the same thing and still holds, it is merged into `found`.
 void CaptionLog::mergeAndAppend(Caption found) {
     const VirtualTime maxGap = mergeWindow(found.kind);
     const VirtualTime now = found.record.at;
@@ -240,7 +237,7 @@ std::optional<Cursor> CaptionLog::lastStop(std::uint64_t seq) const {
 Cursor CaptionLog::cursorFor(const Caption& caption) const {
     const trace::Narration* narration = lastNarration(caption.last);
     const bool hasNarration =
-        narration && narration->after >= caption.record.seq;  // its text would stand over the caption
+        narration && narration->after >= caption.record.seq;  // the narration would hide the caption
     return hasNarration ? Cursor{caption.record.at, caption.record.seq} : Cursor{caption.lastAt, caption.last};
 }
 

@@ -1,6 +1,6 @@
-// The captions of a run, in the order of their records and few enough for a reader to follow: events of one kind in
-// quick succession share a caption. Each caption is true right after its newest record. The oldest ones are forgotten.
-// The log also keeps the texts that the run's scenario says.
+// Stores the captions of a run in record order. To keep them readable, events of the same kind that occur close
+// together are merged into one caption. Each caption describes the state right after its last record. The oldest
+// captions are dropped. The log also stores the scenario's narration.
 #pragma once
 
 #include <deque>
@@ -22,40 +22,40 @@ public:
     /// Drops the captions whose newest record precedes `seq`.
     void dropBefore(std::uint64_t seq) override;
 
-    /// Adds a text that the scenario says. Requires: the record `saying.after` was folded, and so were all earlier
-    /// texts.
+    /// Adds scenario narration. Requires: record `narration.after` has been applied, and all earlier narration has been
+    /// added.
     void addNarration(trace::Narration narration) { m_narrations.push_back(std::move(narration)); }
 
     const std::deque<Caption>& captions() const { return m_captions; }
-    /// The last caption at or before the record `seq`; null: there is none.
+    /// Returns the last caption at or before record `seq`, or nullptr.
     const Caption* at(std::uint64_t seq) const;
-    /// The last text of the scenario at or before the record `seq`. It stands until the user does something, or until
-    /// there is a caption of what the scenario did after it. Null: there is none.
+    /// Returns the narration to show at record `seq`, or nullptr. Narration stays visible until the user issues a
+    /// command or a later scenario command produces a caption.
     const trace::Narration* narration(std::uint64_t seq) const;
-    /// Whether the last command at or before the record `seq` was the user's, so that the scenario no longer tells.
+    /// Returns whether the last command at or before record `seq` came from the user rather than the scenario.
     bool isUserInControl(std::uint64_t seq) const;
-    /// A stop is a moment with a caption or a text of the scenario. before(): the stop before the one that is shown at
-    /// the record `seq`. after(): the next stop after that record. None: there is no such stop.
+    /// Return the previous and the next stop relative to record `seq`, or nullopt if there is none. A stop is a
+    /// position that has a caption or narration.
     std::optional<Cursor> before(std::uint64_t seq) const;
     std::optional<Cursor> after(std::uint64_t seq) const;
-    /// The moment that shows what the caption tells: the messages of its step have left.
+    /// Returns the position that best illustrates the caption: just after the messages of its step were sent.
     Cursor cursorFor(const Caption& caption) const;
 
     static constexpr std::size_t MaxCaptions = 20'000;
-    /// After this long without a proposal, the next one gets a caption again.
+    /// A proposal gets a caption if there was no other proposal for this long.
     static constexpr VirtualTime IdlePeriod = VirtualTime::ofMs(1000);
-    /// The longest time that one caption covers.
+    /// The maximum time that one caption can cover.
     static constexpr VirtualTime MaxCaptionDuration = VirtualTime::ofMs(5000);
-    /// The longest time from an event to the messages of its step. A write to a slow disk may come before them.
+    /// The maximum delay between an event and the messages of its step, which may have to wait for a slow disk write.
     static constexpr VirtualTime MaxStepDuration = VirtualTime::ofMs(100);
 
 private:
     bool isNotable(const Caption& caption) const;
     void mergeAndAppend(Caption found);
     void extendToMessage(const trace::Record& sent);
-    /// The last text of the scenario at or before the record `seq`, however long ago; null: there is none.
+    /// Returns the last narration at or before record `seq` regardless of its age, or nullptr.
     const trace::Narration* lastNarration(std::uint64_t seq) const;
-    /// The last moment with a caption or text at or before the record `seq`.
+    /// Returns the last position with a caption or narration at or before record `seq`.
     std::optional<Cursor> lastStop(std::uint64_t seq) const;
 
     Membership m_membership;
@@ -65,11 +65,11 @@ private:
     std::deque<Caption> m_captions;
     std::vector<trace::Narration> m_narrations;
     VirtualTime m_lastProposal = VirtualTime::ofMs(-1'000'000);
-    std::uint64_t m_lastDiskFailure = 0;  ///< seq of the last DiskFailed record; 0: none
+    std::uint64_t m_lastDiskFailure = 0;  ///< Sequence number of the last DiskFailed record, or 0.
     UndecidedProposals m_undecided;
     struct CommandEntry {
-        std::uint64_t seq = 0;    ///< the record of the command
-        bool isFromUser = false;  ///< the user's command, not the scenario's
+        std::uint64_t seq = 0;    ///< The command's record.
+        bool isFromUser = false;  ///< False for a scenario command.
     };
     std::vector<CommandEntry> m_commands;
 };

@@ -9,7 +9,7 @@ namespace qs::app {
 
 namespace {
 
-/// Number of bins from one power of two to the next. Values below Exact have a bin each.
+/// The number of bins between consecutive powers of two. Each value below Exact has its own bin.
 constexpr int BinsPerOctave = 8;
 constexpr int OctaveBits = 3;
 constexpr std::int64_t Exact = std::int64_t{2} * BinsPerOctave;

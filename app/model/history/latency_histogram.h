@@ -1,5 +1,5 @@
-// A histogram of durations, with bins whose width grows with the value. It gives quantiles of any number of samples in
-// bounded space, and can be merged with another one. A quantile is off by at most a sixteenth; maxUs() is exact.
+// A mergeable histogram of durations with logarithmic bins. It computes quantiles over any number of samples in bounded
+// space. Quantiles have a relative error of at most 1/16; maxUs() is exact.
 #pragma once
 
 #include <cstdint>
@@ -10,20 +10,19 @@ namespace qs::app {
 
 class LatencyHistogram {
 public:
-    /// Adds a duration in microseconds; a negative one counts as 0.
+    /// Adds a duration in microseconds. Negative values count as 0.
     void add(std::int64_t us);
     void merge(const LatencyHistogram& other);
 
     std::int64_t count() const { return m_count; }
     std::int64_t maxUs() const { return m_max; }
-    /// The duration that `percent` % of the samples do not exceed, in microseconds; off by at most a sixteenth.
-    /// Requires: count() > 0, percent 1 to 100.
+    /// Returns the given percentile in microseconds. Requires: count() > 0, and `percent` is between 1 and 100.
     std::int64_t quantileUs(int percent) const;
 
 private:
     void addToBin(std::uint16_t bin, std::uint32_t samples);
 
-    /// Pairs of a bin and its number of samples, ordered by bin. Empty bins are left out.
+    /// (bin, sample count) pairs, sorted by bin. Empty bins are omitted.
     std::vector<std::pair<std::uint16_t, std::uint32_t>> m_bins;
     std::int64_t m_count = 0;
     std::int64_t m_min = 0;

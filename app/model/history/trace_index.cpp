@@ -6,7 +6,7 @@ namespace qs::app {
 
 namespace {
 
-/// Records between two keyframes. A jump to the past folds fewer records than this, which takes some milliseconds.
+/// The number of records between keyframes. A seek replays fewer records than this, which takes a few milliseconds.
 constexpr std::uint64_t KeyframeInterval = 4096;
 constexpr std::uint64_t RecordsPerCopiedMessage = 4;
 
@@ -44,8 +44,7 @@ void TraceIndex::applyBatch(const trace::Batch& batch) {
 
 void TraceIndex::seek(std::uint64_t seq, VirtualTime time) {
     const ClusterState& keyframe = *std::prev(std::ranges::upper_bound(m_keyframes, seq, {}, &ClusterState::seq));
-    // m_past can go on to a later moment, but not back to an earlier one: advance() has removed proposals that the
-    // earlier one needs.
+    // m_past can only move forward, because advance() removes proposals that an earlier state needs.
     const bool canContinue = m_past && m_past->seq() <= seq && m_past->now() <= time && m_past->seq() >= keyframe.seq();
     if (!canContinue) m_past = keyframe;
     for (std::uint64_t next = m_past->seq() + 1; next <= seq; ++next)

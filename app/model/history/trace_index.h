@@ -1,5 +1,5 @@
-// The trace of a run in the window: all records, and the picture at the moment that the window shows, which is the
-// newest moment or one of the past. Lives on the GUI thread, and learns of the engine only through batches.
+// The GUI's view of a run's trace: all records, and the cluster state at the cursor, which is either live or in the
+// past. It lives on the GUI thread and receives data from the engine only in batches.
 #pragma once
 
 #include <QObject>
@@ -21,33 +21,33 @@ class TraceIndex : public QObject {
 public:
     explicit TraceIndex(const trace::EnsembleSettings& setting, QObject* parent = nullptr);
 
-    /// Applies all further records to `projection`, each after the projections of this index have received it.
-    /// Requires: `projection` exists whenever applyBatch() is called.
+    /// Applies all further records to `projection`, after the built-in projections. Requires: `projection` exists
+    /// whenever applyBatch() is called.
     void attach(Projection& projection) { m_projections.push_back(&projection); }
-    /// Takes in a batch. If the window shows a moment of the past, it stays there. To be followed by notifyUpdated().
+    /// Applies a batch. A cursor in the past does not move. Call notifyUpdated() afterward.
     void applyBatch(const trace::Batch& batch);
     /// Emits updated().
     void notifyUpdated() { emit updated(); }
-    /// Both, for an index that no other model goes with.
+    /// Calls applyBatch() and notifyUpdated(). Use this when no other model needs updating in between.
     void append(const trace::Batch& batch) {
         applyBatch(batch);
         notifyUpdated();
     }
 
-    /// Shows the past: everything up to `moment`. A moment at or after the newest one shows the newest.
+    /// Moves the cursor to `time`, or goes live if `time` is at or after the end of the trace.
     void seekToTime(VirtualTime time);
-    /// Shows the moment right after the record `seq`. Requires: records().contains(seq).
+    /// Moves the cursor to just after record `seq`. Requires: records().contains(seq).
     void seekToRecord(std::uint64_t seq);
-    /// Shows the newest moment, and follows it.
+    /// Moves the cursor to the end of the trace and keeps it there.
     void goLive();
-    /// True: the newest moment is shown.
+    /// Returns whether the cursor follows the end of the trace.
     bool isLive() const { return !m_past; }
 
     const trace::EnsembleSettings& setting() const { return m_setting; }
     const Membership& membership() const { return m_setting.membership; }
     const RecordStore& records() const { return m_records; }
     const trace::Tables& tables() const { return m_records.tables(); }
-    /// The picture at the moment shown; valid until the next call of append() or a show function.
+    /// Returns the state at the cursor. It is valid until the next batch or seek.
     const ClusterState& shown() const { return m_past ? *m_past : m_live; }
     const ClusterState& live() const { return m_live; }
 
@@ -63,10 +63,10 @@ public:
     const std::deque<ProposalState>& proposals() const { return shown().zab().proposals(); }
     const std::map<ConnectionId, ClientConnectionState>& clients() const { return shown().clients(); }
     NodeId leader() const { return shown().leader(); }
-    /// The tree at the end of that history.
+    /// Returns the data tree after transaction `txn`.
     tree::Tree treeAfter(trace::TxnRef txn) const { return m_histories.at(txn, tables()); }
 
-    /// Checks and findings at the newest moment, even while the past is shown.
+    /// Return the live invariant statuses and violations, even while the cursor is in the past.
     const std::vector<trace::CheckerStatus>& checks() const { return m_checks; }
     const std::vector<trace::Violation>& violations() const { return m_violations; }
     const IntervalIndex& intervals() const { return m_intervals; }
@@ -75,18 +75,19 @@ public:
     const CaptionLog& captions() const { return m_captions; }
 
 signals:
-    /// A batch was taken in.
+    /// Emitted after a batch has been applied.
     void updated();
-    /// Another moment is shown. Views must replace everything that they show.
+    /// Emitted when the cursor jumps. Views must refresh completely.
     void cursorChanged();
 
 private:
-    /// Shows `moment`, whose last record is `seq`. Folds from the nearest keyframe, or on from the picture shown.
+    /// Moves the cursor to `time`, where the last record is `seq`. Replays from the nearest keyframe or from the
+    /// current cursor.
     void seek(std::uint64_t seq, VirtualTime time);
 
     trace::EnsembleSettings m_setting;
     RecordStore m_records;
-    mutable TreeHistories m_histories;  ///< a cache: asking it changes nothing that can be seen
+    mutable TreeHistories m_histories;  ///< A cache with no observable side effects.
     ClusterState m_live;
     std::deque<ClusterState> m_keyframes;  ///< Copies of earlier states, ordered by seq().
     std::optional<ClusterState> m_past;

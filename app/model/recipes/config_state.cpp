@@ -10,7 +10,7 @@ namespace qs::app {
 
 namespace {
 
-/// The newest values, oldest first.
+/// Returns the latest values, oldest first.
 std::vector<ConfigValue> valuesOf(const std::string& path, const NodeState& node, const TraceIndex& index,
                                   const ClientInfo& clients) {
     std::vector<ConfigValue> out;
@@ -29,7 +29,7 @@ std::vector<ConfigValue> valuesOf(const std::string& path, const NodeState& node
     return out;
 }
 
-/// Index of the value that a server showed which had applied the history up to `seen`.
+/// Returns the index of the value that a server returns after applying transactions up to `seen`.
 std::optional<std::size_t> valueAt(trace::TxnRef seen, const std::vector<ConfigValue>& values,
                                    const trace::Tables& tables) {
     const auto after = std::ranges::upper_bound(values, tables.zxid(seen), {}, &ConfigValue::zxid);

@@ -1,5 +1,5 @@
-// The picture of a configuration centre, from one znode and the watches on it: its newest values, and which program has
-// which of them. A value can come and go without being seen by anybody.
+// The state of the configuration management recipe, derived from one znode and its watches: the latest values, and
+// which value each client has. A value can be overwritten before any client reads it.
 #pragma once
 
 #include <QString>
@@ -12,16 +12,16 @@
 namespace qs::app {
 
 struct ConfigValue {
-    std::int32_t version = 0;  ///< version of the znode with that value
+    std::int32_t version = 0;  ///< The znode's data version.
     Zxid zxid;
     QString text;
-    QString writer;       ///< client that has set it
-    bool isSeen = false;  ///< a client has read it with a watch
+    QString writer;       ///< The client that wrote the value.
+    bool isSeen = false;  ///< Whether any client read the value with a watch.
 };
 
 struct ConfigReader {
     QString clientLabel;
-    /// Index in ConfigState::values of the value that the client takes for true; none: an older one.
+    /// Index into ConfigState::values of the client's cached value, or nullopt if that value is older.
     std::optional<std::size_t> value;
     bool isFrozen = false;
 };
@@ -30,11 +30,11 @@ struct ConfigState {
     static constexpr std::size_t MaxValues = 8;
 
     std::string path;
-    std::vector<ConfigValue> values;  ///< the newest MaxValues ones, oldest first; the last one stands now
+    std::vector<ConfigValue> values;  ///< The latest MaxValues values, oldest first. The last is current.
     std::vector<ConfigReader> readers;
 };
 
-/// Empty: the znode does not exist.
+/// Returns an empty state if the znode does not exist.
 ConfigState configStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 
 }  // namespace qs::app

@@ -14,7 +14,7 @@ namespace qs::app {
 
 namespace {
 
-/// Number of newest watches of a client that are looked at. A client of a lock has one.
+/// The number of recent watches to examine per client. A lock client normally has one.
 constexpr std::ptrdiff_t MaxWatches = 32;
 constexpr std::size_t MaxLost = 8;
 
@@ -42,8 +42,8 @@ std::vector<ContenderZnode> contendersIn(const tree::Tree& tree, const std::stri
     return out;
 }
 
-/// Counts the events of the last znode that went from the lock. Looks at the newest events alone, as each client has
-/// few.
+/// Counts the watch events for the last znode deleted from the lock. Only recent events are examined, because each
+/// client gets few.
 int countNotified(const std::string& path, const TraceIndex& index, const ClientIndex& clientIndex) {
     constexpr VirtualTime ShownFor = VirtualTime::ofMs(15'000);
     constexpr std::ptrdiff_t MaxEvents = 1000;
@@ -63,7 +63,7 @@ int countNotified(const std::string& path, const TraceIndex& index, const Client
     return out;
 }
 
-/// Finds the place that the client at `place` watches, and notes whether the end of the first place wakes it.
+/// Finds the entry that the client at `position` watches, and counts the client if a release wakes it.
 void findWatch(LockState& state, std::size_t position, const std::map<std::string_view, std::size_t>& positions,
                const TraceIndex& index, const ClientIndex& clientIndex) {
     const VirtualTime now = index.now();
@@ -79,7 +79,7 @@ void findWatch(LockState& state, std::size_t position, const std::map<std::strin
         if (path == state.path) ofParent = ofParent || *tables != tree::WatcherType::DataWatches;
         if (tree::parentPath(path) != state.path) continue;
         const auto watched = positions.find(tree::baseName(path));
-        // One session can have several places, with a watch for each.
+        // A session can have several entries, each with its own watch.
         if (watched == positions.end() || watched->second >= position) continue;
         entry.watchedEntry = std::max(entry.watchedEntry.value_or(0), watched->second);
     }
@@ -92,7 +92,7 @@ QString secondsText(VirtualTime at) {
     return LossText::tr("%1 s").arg(static_cast<double>(at.ms()) / 1000, 0, 'f', 1);
 }
 
-/// The news that the client has of its loss, and how long it may have worked.
+/// Describes what the client knows about the loss and how long it may have kept working.
 QString noticeText(const LostLock& lost) {
     using enum ExpiryNotice::Kind;
     const bool mayWork = lost.activeUntil.isNever();
@@ -126,7 +126,7 @@ VirtualTime assumedHeldUntil(const LockHold& lost, const ClientInfo& clients) {
 std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index, const ClientInfo& clients) {
     const VirtualTime now = index.now();
     const std::vector<LockHold>& lockHolds = clients.locks.lockHolds();
-    // The session of an ended program moves up in the queue, too, but nobody takes the lock for theirs.
+    // The session of an exited client also advances in the queue, but nobody is using that lock.
     const auto isKnown = [&clients](const LockHold& each) {
         return each.from <= clients.expiries.exitTime(each.session);
     };
@@ -177,7 +177,7 @@ LockState lockStateOf(const std::string& path, const TraceIndex& index, const Cl
     const std::vector<ContenderZnode> contenders = contendersIn(*tree, path);
     out.length = contenders.size();
     std::map<std::string_view, std::size_t> positions;
-    /// The clients of one library that stand in the queue so far.
+    /// The entries queued so far by one client library.
     struct Predecessors {
         bool isEmpty = true;
         std::set<SessionId> writers = {};
@@ -189,7 +189,7 @@ LockState lockStateOf(const std::string& path, const TraceIndex& index, const Cl
         LockEntry entry{each.name, each.znode->owner, each.znode->czxid, clientLabel,
                         lockDataText(each.znode->data, clientLabel)};
         entry.isReader = each.kind == recipe::Contender::Kind::Reader;
-        // A client that holds the lock as a writer may read besides.
+        // A client that holds the write lock can also take the read lock.
         auto& [isEmpty, writers] = families[each.family];
         const bool isFree = writers.empty() || (writers.size() == 1 && writers.contains(entry.session));
         entry.isHolder = entry.isReader ? isFree : isEmpty;

@@ -1,5 +1,5 @@
-// The picture of a distributed lock, from znodes, sessions and watches alone, so that the lock of any program looks
-// like one: who holds it, who waits, who watches whom, and whom a release wakes.
+// The state of a distributed lock: the holder, the waiters, their watches, and the clients that a release wakes up. It
+// is derived only from znodes, sessions and watches, so it also works for external clients.
 #pragma once
 
 #include <QString>
@@ -11,75 +11,75 @@
 
 namespace qs::app {
 
-/// A place in the queue for a lock.
+/// An entry in a lock queue.
 struct LockEntry {
-    std::string znode;  ///< name of the znode
+    std::string znode;  ///< The znode name.
     SessionId session;
-    Zxid token;           ///< czxid of the znode, which can serve as a fencing token
-    QString clientLabel;  ///< name of the client
-    QString data;         ///< as lockDataText() has it
+    Zxid token;  ///< The znode's czxid, which can be used as a fencing token.
+    QString clientLabel;
+    QString data;  ///< Formatted by lockDataText().
     bool isHolder = false;
-    bool isReader = false;  ///< the place shares a read/write lock with other readers
-    /// Index of the nearest place before this one that the client watches; none: it watches none, as far as the trace
-    /// tells.
+    bool isReader = false;  ///< Whether the entry requests the shared side of a read/write lock.
+    /// Index of the closest preceding entry that the client watches, or nullopt if the trace shows no such watch.
     std::optional<std::size_t> watchedEntry = {};
-    std::int32_t timeoutMs = 0;  ///< timeout of the session
+    std::int32_t timeoutMs = 0;  ///< The session timeout.
     SessionLifetime lifetime = {};
 };
 
-/// A client of another program that lost the lock with its session.
+/// An external client that lost the lock when its session expired.
 struct LostLock {
-    std::string path;  ///< parent of its znode
+    std::string path;  ///< The parent of the client's znode.
     QString clientLabel;
     Zxid token;
-    VirtualTime at;  ///< time at which its znode went
+    VirtualTime at;  ///< When the znode was deleted.
     ExpiryNotice notice;
-    VirtualTime activeUntil;    ///< as assumedHeldUntil() has it; never(): there is no such sign up to the moment shown
-    QString next = {};          ///< the first client that held the lock while `who` may have worked; empty: none did
-    Zxid nextToken = {};        ///< token of `next`; 0: the lock did not pass to it at once
-    VirtualTime nextFrom = {};  ///< time at which `next` got the lock
-    bool isLock = false;        ///< its znode had a name that only locks give
+    VirtualTime activeUntil;  ///< The result of assumedHeldUntil(), or never() if that is after the cursor.
+    QString next = {};        ///< The first client to hold the lock while this one may still have been working, if any.
+    Zxid nextToken = {};      ///< The token of `next`, or 0 if the lock did not pass to it immediately.
+    VirtualTime nextFrom = {};  ///< When `next` acquired the lock.
+    bool isLock = false;        ///< Whether the znode's name is specific to a lock recipe.
 };
 
 struct LockState {
-    /// Number of places in the picture. A longer queue is cut off.
+    /// Longer queues are truncated to this many entries.
     static constexpr std::size_t MaxEntries = 200;
 
-    std::string path;              ///< parent of the znodes
-    std::vector<LockEntry> queue;  ///< places by their numbers; the first one holds the lock
-    std::size_t length = 0;        ///< length of the whole queue
-    /// Number of places whose clients get an event when the znode of the first one goes.
+    std::string path;              ///< The parent of the lock znodes.
+    std::vector<LockEntry> queue;  ///< Sorted by sequence number. The first entry holds the lock.
+    std::size_t length = 0;        ///< The queue length before truncation.
+    /// The number of waiters that are notified when the holder's znode is deleted.
     int wakeupCount = 0;
-    /// Whether several places are woken, though at most one of them can take the lock.
+    /// Whether a release wakes several waiters although only one can acquire the lock (the herd effect).
     bool isHerd = false;
-    /// Whether the znodes belong to a lock, by their names or because one client watches the znode of another.
+    /// Whether the znodes form a lock, based on their names or on one client watching another's znode.
     bool isLock = false;
-    /// Whether locks of kazoo and of Curator stand here. Neither waits for the other, so each of them has a holder.
+    /// Whether both kazoo and Curator use this path. The two libraries ignore each other's znodes, so each has its own
+    /// holder.
     bool isSplit = false;
-    /// Number of clients that got an event when the last znode of the queue went; 0: that is long ago.
+    /// The number of clients notified by the last deletion from the queue, or 0 if it was not recent.
     int notifiedCount = 0;
-    std::vector<LostLock> lost = {};  ///< as lostLocks() has them
+    std::vector<LostLock> lost = {};  ///< The result of lostLocks().
 };
 
-/// The queue below `path` at the moment that the index shows. Empty: no ephemeral sequential znode is there.
+/// Returns the lock queue under `path` at the cursor. It is empty if there are no ephemeral sequential znodes.
 LockState lockStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
 
-/// The holders that lost the lock at `path` in the last ten minutes before the moment shown, the newest first. Only
-/// clients of other programs count, and only the last few. An empty `path` stands for all locks.
+/// Returns the last few external clients that lost the lock at `path` in the ten minutes before the cursor, newest
+/// first. An empty `path` matches all locks.
 std::vector<LostLock> lostLocks(const std::string& path, const TraceIndex& index, const ClientInfo& clients);
-/// The story of the loss in short sentences: its time, when the client was told, who held the lock meanwhile, and for
-/// how long both may have worked.
+/// Describes the loss in a few sentences: when it happened, when the client was notified, who acquired the lock next,
+/// and how long the two may have overlapped.
 QString describeLoss(const LostLock& lost);
 
-/// The time until which a client that lost the lock may take it for its own: it is told, comes back with a new session,
-/// gives the lock back, or ends. never(): nothing of that has happened. No library stops the code of its program, so a
-/// program that ignores the news works longer.
+/// Returns when a client stops assuming that it holds a lost lock, or never() if it has not. That happens when it is
+/// notified, opens a new session, releases the lock or exits. Client libraries do not interrupt application code, so an
+/// application that ignores the notification keeps working for longer.
 VirtualTime assumedHeldUntil(const LockHold& lost, const ClientInfo& clients);
 
-/// The name of a tenure's client.
+/// Returns the name of the client that held the lock.
 QString holderOf(const LockHold& lockHold, const RequestTracker& requests);
-/// The text that the client `who` wrote into its znode, marked as data: `data "worker-a"`. Empty: the znode holds no
-/// text, or only that name.
+/// Formats the data that a client wrote to its znode, as in `data "worker-a"`. Returns an empty string if the data is
+/// not text or is just the client's name.
 QString lockDataText(const tree::Data& written, const QString& clientLabel);
 
 }  // namespace qs::app

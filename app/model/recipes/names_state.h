@@ -1,5 +1,5 @@
-// The picture of unique names, from sequential znodes that stay: which client got which number. Numbers are unique only
-// while their parent lives, and go on below zero after 2^31 - 1.
+// The state of the naming service recipe, derived from persistent sequential znodes: which client got which number.
+// Numbers are unique only for the lifetime of the parent znode, and they overflow to negative values after 2^31 - 1.
 #pragma once
 
 #include <QString>
@@ -13,18 +13,18 @@ namespace qs::app {
 struct AssignedName {
     std::int64_t number = 0;
     QString znode;
-    QString clientLabel;       ///< client that has got the name
-    bool isDuplicate = false;  ///< the number was given before, below an earlier parent of the same path
-    bool isDeleted = false;    ///< the znode was deleted
+    QString clientLabel;       ///< The client that created the znode.
+    bool isDuplicate = false;  ///< The number was also assigned under an earlier parent with the same path.
+    bool isDeleted = false;
 };
 
 struct NamesState {
     static constexpr std::size_t MaxNames = 200;
 
     std::string path;
-    std::vector<AssignedName> names;  ///< the newest MaxNames ones, newest first, those of deleted znodes included
-    std::int64_t next = 0;            ///< number of the next sequential znode, if no other child comes before it
-    bool parentExists = false;        ///< the parent exists
+    std::vector<AssignedName> names;  ///< The latest MaxNames names, newest first, including deleted ones.
+    std::int64_t next = 0;            ///< The next sequence number, unless another child is created first.
+    bool parentExists = false;
 };
 
 NamesState namesStateOf(const std::string& path, const TraceIndex& index, const ClientInfo& clients);

@@ -9,7 +9,7 @@ using command::Recipe;
 
 namespace {
 
-/// The recipe that makes such znodes.
+/// Returns the recipe that creates this kind of znode.
 Recipe recipeOf(const tree::CreateTxn& create) {
     const bool isNumbered = recipe::parseContender(tree::baseName(create.path)).has_value();
     if (create.kind == tree::ZnodeKind::Ephemeral) return isNumbered ? Recipe::Lock : Recipe::Registry;

@@ -1,4 +1,4 @@
-// The paths at which the clients of a run may use a recipe, by the kinds of znodes that they have made there.
+// Detects the paths at which clients may be using a recipe, based on the kinds of znodes they create.
 #pragma once
 
 #include <deque>
@@ -13,15 +13,16 @@ class RecipePaths {
 public:
     static constexpr std::size_t MaxPaths = 50;
 
-    /// Looks at the transactions that the trace has named since the last call.
+    /// Scans the transactions added since the last call.
     void scanNewTxns(const trace::Tables& tables);
-    /// The newest path first, at most MaxPaths. Locks and elections look the same: ephemeral sequential znodes.
+    /// Returns up to MaxPaths paths, newest first. Locks and elections both use ephemeral sequential znodes and cannot
+    /// be told apart.
     const std::deque<std::string>& pathsFor(command::Recipe recipe) const;
 
 private:
     void addPath(command::Recipe recipe, std::string_view path);
 
-    std::size_t m_seen = 1;  ///< number of transactions looked at, with the empty history
+    std::size_t m_seen = 1;  ///< The number of transactions scanned, including the null entry at index 0.
     std::map<command::Recipe, std::deque<std::string>> m_paths;
 };
 

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::size_t MaxServices = 200;
 
-/// The names in order.
+/// Returns the sorted names of the registered instances.
 QStringList registeredNames(const tree::Tree& tree, const std::string& path) {
     QStringList out;
     tree.forEachChild(path, [&](std::string_view name, const tree::Znode& znode) {

@@ -1,5 +1,5 @@
-// The picture of a service registry, from znodes, sessions and watches alone: who is listed by an ephemeral znode,
-// since when nothing was heard from those that are silent, and in whom each consumer still believes.
+// The state of a service registry, derived only from znodes, sessions and watches: which instances are registered, how
+// long each has been unresponsive, and which instances each consumer believes are up.
 #pragma once
 
 #include <QStringList>
@@ -11,26 +11,26 @@
 namespace qs::app {
 
 struct RegisteredService {
-    QString name;  ///< name of the znode
+    QString name;  ///< The znode name.
     SessionId session;
-    std::int32_t timeoutMs = 0;  ///< timeout of the session
-    SessionLifetime lifetime;    ///< the entry goes when the session ends
-    /// State of the process, if it is one of this program; others count as running.
+    std::int32_t timeoutMs = 0;  ///< The session timeout.
+    SessionLifetime lifetime;    ///< The registration is removed when the session ends.
+    /// The process state of a built-in client. External clients are assumed to be running.
     trace::ClientProcessState state = trace::ClientProcessState::Running;
-    VirtualTime unresponsiveFor;  ///< time since the newest sign of life; 0: the session is renewed
+    VirtualTime unresponsiveFor;  ///< Time since the last heartbeat, or 0 if the session is being renewed.
 };
 
 struct RegistryConsumer {
     QString clientLabel;
-    std::size_t known = 0;  ///< number of services that the client takes for listed
-    QStringList stale;      ///< those of them that are not listed any more
-    QStringList missing;    ///< services that are listed, and that the client does not know yet
+    std::size_t known = 0;  ///< The number of instances in the consumer's cached list.
+    QStringList stale;      ///< Cached instances that are no longer registered.
+    QStringList missing;    ///< Registered instances that the consumer has not seen yet.
     bool isFrozen = false;
 };
 
 struct RegistryState {
     std::string path;
-    std::vector<RegisteredService> services;  ///< by their names
+    std::vector<RegisteredService> services;  ///< Sorted by name.
     std::vector<RegistryConsumer> consumers;
 };
 

@@ -9,8 +9,8 @@ namespace qs::app {
 
 namespace {
 
-/// The sessions whose clients may know something now. An own client may be without a connection, and a frozen one does
-/// not even know that its session is over.
+/// Returns the sessions whose clients may still hold a cached value. A built-in client may be disconnected, and a
+/// frozen one does not know that its session has expired.
 std::set<SessionId> activeSessions(const TraceIndex& index) {
     std::set<SessionId> out;
     for (const auto& [connection, client] : index.clients())

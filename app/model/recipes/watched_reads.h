@@ -1,5 +1,5 @@
-// The values that clients take for the present ones of a znode, as far as the ensemble can tell: a client that has read
-// it with a watch knows what it has read until it reads again. So the programs of others can be shown, too.
+// Infers each client's view of a znode from server-side records. A client that reads a znode with a watch is assumed to
+// keep that value until it reads again. This also works for external clients.
 #pragma once
 
 #include <QString>
@@ -13,21 +13,21 @@ namespace qs::app {
 struct WatchedRead {
     QString clientLabel;
     SessionId session;
-    /// Last transactions that the server had applied when the client read, the newest reading first. Not empty.
+    /// The server's last applied transaction at each read, newest first. Never empty.
     std::vector<trace::TxnRef> readPoints;
-    bool isFrozen = false;  ///< the client is one of this program, and its process stands still
+    bool isFrozen = false;  ///< Whether this is a built-in client whose process is frozen.
 };
 
-/// The clients that have read `path` with a watch of that kind, by their names: those that are connected, and those of
-/// this program that run.
+/// Returns the clients that have read `path` with this kind of watch, sorted by name. Includes connected clients and
+/// running built-in clients.
 std::vector<WatchedRead> watchedReads(const std::string& path, tree::WatchKind kind, const TraceIndex& index,
                                       const ClientInfo& clients);
 
-/// Name of the session's client for a card: "ada", "python3", or the session's id if it has none.
+/// Returns the client name to show on a card, such as "ada" or "python3", or the session ID if the client is unnamed.
 QString nameForCard(SessionId session, const RequestTracker& requests);
 
-/// The replica that knows the most at the moment shown: the leader, else the one that has applied most. Null: none
-/// runs.
+/// Returns the leader at the cursor or, if there is none, the replica that has applied the most transactions. Returns
+/// nullptr if no replica is running.
 const NodeState* freshestReplica(const TraceIndex& index);
 
 }  // namespace qs::app

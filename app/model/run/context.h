@@ -1,4 +1,4 @@
-// Everything that a panel or a workspace needs to know of its surroundings. Requires: all of it outlives the view.
+// The dependencies of a panel or workspace. All of them must outlive the view.
 #pragma once
 
 #include "app/model/run/live_status.h"

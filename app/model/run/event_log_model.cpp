@@ -22,8 +22,7 @@ bool EventLogModel::passesFilter(const trace::Record& record) const {
     return RecordText::line(record, m_records.tables(), m_clients).contains(m_filter, Qt::CaseInsensitive);
 }
 
-/// Lets the row of the record `first` stand for another one, too. False: there is no such row yet, and the record
-/// begins it.
+/// Collapses `record` into the row of record `first`. If there is no such row yet, starts one and returns false.
 bool EventLogModel::collapseInto(std::uint32_t& first, const trace::Record& record) {
     if (first == 0) {
         first = static_cast<std::uint32_t>(record.seq);
@@ -35,9 +34,9 @@ bool EventLogModel::collapseInto(std::uint32_t& first, const trace::Record& reco
     return true;
 }
 
-/// Whether the record is told by the row of an earlier one. Such is one more link that the same command cuts or heals.
-/// Such is one more end of a client connection that got no session, for the same reason at the same node; a session
-/// that opens at the node begins a new row.
+/// Collapses the record into an earlier row if possible, and returns whether it did. This applies to links cut or
+/// healed by the same command, and to connection attempts that fail at the same node for the same reason. A session
+/// opening at that node starts a new row.
 bool EventLogModel::collapseIfRepeated(const trace::Record& record) {
     if (trace::as<trace::SessionOpened>(record)) {
         std::erase_if(m_failedConnects, [&](const auto& each) { return each.first.first == record.node; });

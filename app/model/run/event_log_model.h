@@ -1,7 +1,7 @@
-// The event list: notable records in words, newest last. Heartbeats, timers and the like are hidden by default. A
-// client that gets no session tries again and again: its attempts at a node share one row, which counts them. So do the
-// links that one command cuts or heals. The text of a row is made when the row is shown. A filter reads the run in
-// slices of time, so that a long run does not block the window.
+// The model for the Events panel: notable records as text, newest last. Heartbeats, timers and similar records are
+// hidden by default. A client's repeated failed attempts to connect to a node are collapsed into one row with a count,
+// as are the links that one command cuts or heals. Row text is generated on demand. Filtering is time-sliced so that a
+// long run does not block the UI.
 #pragma once
 
 #include <QAbstractTableModel>
@@ -24,23 +24,23 @@ public:
 
     explicit EventLogModel(const RecordStore& records, QObject* parent = nullptr);
 
-    /// Sets the clients of the run, so that each has its name in the texts. Requires: `clients` outlives the model.
+    /// Sets the source of the client names used in the rows. Requires: `clients` outlives the model.
     void setClients(const ClientInfo& clients) { m_clients = &clients; }
-    /// Takes in the records that were appended to the store. If there are many, a timer takes in the rest later.
+    /// Reads the records that were appended to the store. Large batches are finished later from a timer.
     void readNewRecords();
-    /// Takes in all records up to `seq` at once. Requires: no filter is set, because a filter needs the text of every
-    /// record, which takes long.
+    /// Synchronously reads all records up to `seq`. Requires: no filter is set, because filtering formats every record
+    /// and is slow.
     void readTo(quint64 seq);
-    /// True: lists all records, including heartbeats and timers.
+    /// Sets whether to list all records, including heartbeats and timers.
     void setShowAll(bool all);
-    /// Lists only records whose text contains `text`, whatever its case. Empty: no filter.
+    /// Lists only the records whose text contains `text`, ignoring case. An empty string clears the filter.
     void setFilter(const QString& text);
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override;
     QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
-    /// Row of the record `seq`, or of the first listed one after it; -1 if there is none (yet).
+    /// Returns the row of record `seq` or of the next listed record, or -1 if there is none yet.
     int rowOf(quint64 seq) const;
 
 private:
@@ -53,13 +53,13 @@ private:
 
     const RecordStore& m_records;
     const ClientInfo* m_clients = nullptr;
-    std::vector<std::uint32_t> m_rows;  ///< seqs of the listed records, ascending
-    std::uint64_t m_read = 0;           ///< number of records taken in, listed or not
-    /// The row of the last client connection that ended without a session, by node and reason.
+    std::vector<std::uint32_t> m_rows;  ///< Sequence numbers of the listed records, in ascending order.
+    std::uint64_t m_read = 0;           ///< The number of records read, whether listed or not.
+    /// The row of the last failed connection attempt, by node and reason.
     std::map<std::pair<NodeId, std::uint32_t>, std::uint32_t> m_failedConnects;
-    /// The row of the first link that a command has cut or healed, by the seq of the command and the new state.
+    /// The row of the first link that a command cut or healed, by the command's sequence number and the new state.
     std::map<std::pair<std::uint64_t, trace::LinkState>, std::uint32_t> m_links;
-    std::map<std::uint32_t, int> m_collapsedCounts;  ///< number of further records that a row stands for, by its seq
+    std::map<std::uint32_t, int> m_collapsedCounts;  ///< The number of extra records in each row, by sequence number.
     QTimer m_readTimer;
     bool m_showAll = false;
     QString m_filter;

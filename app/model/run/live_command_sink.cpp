@@ -8,7 +8,7 @@ namespace qs::app {
 
 namespace {
 
-/// Whether the selection may mean other nodes a moment later.
+/// Returns whether the selection can resolve to different nodes over time.
 bool isDynamic(const command::Selection& nodes) {
     using Kind = command::NodeSelector::Kind;
     const auto isRole = [](const auto& each) { return each.kind != Kind::Node && each.kind != Kind::All; };
@@ -41,7 +41,7 @@ bool LiveCommandSink::checkLive() {
 bool LiveCommandSink::isDoubleClick(std::span<const command::Command> commands) {
     const auto named = std::ranges::find_if(commands, selectsByRole);
     if (named == commands.end()) return false;
-    // Buttons act when they are released, which may be later than the double click by the time they are held.
+    // Buttons trigger on release, so allow extra time for the button to be held down.
     const int doubleClickMs = QGuiApplication::styleHints()->mouseDoubleClickInterval();
     const bool soon = m_sinceLast.isValid() && !m_sinceLast.hasExpired(qint64{2} * doubleClickMs);
     const bool again = soon && m_last == *named;

@@ -1,5 +1,5 @@
-// Passes commands on while the window shows the present. While it shows the past, commands are refused with a reason.
-// A second "kill leader" of a double click is dropped: it would crash the next leader, too.
+// Forwards commands while the view is live, and rejects them while the user is viewing history. It also drops the
+// second command of a double-click, so that "kill leader" does not crash the next leader too.
 #pragma once
 
 #include <QElapsedTimer>
@@ -30,15 +30,15 @@ signals:
     void rejected(const QString& reason);
 
 private:
-    /// True: the window shows the present. Otherwise emits rejected().
+    /// Returns true if the view is live. Otherwise emits rejected() and returns false.
     bool checkLive();
-    /// Whether the commands of a click repeat the last command that selected nodes by their role, so soon that the user
-    /// cannot have meant other nodes.
+    /// Returns whether `commands` repeat the last role-based command so quickly that the user cannot have meant
+    /// different nodes.
     bool isDoubleClick(std::span<const command::Command> commands);
 
     CommandSink& m_sink;
     const TraceIndex& m_index;
-    std::optional<command::Command> m_last;  ///< the last command that selected nodes by their role
+    std::optional<command::Command> m_last;  ///< The last command that selected nodes by role.
     QElapsedTimer m_sinceLast;
 };
 

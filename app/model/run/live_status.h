@@ -1,5 +1,5 @@
-// Facts about a live run that are in no trace: its pace, the outside of its ensemble, the answers to commands, and the
-// looks of the window. The session writes them, and views read them. Nothing is lost for a view that is made late.
+// The status of a live run that is not part of the trace: speed, endpoints, external clients, command results and
+// appearance. The session writes it and views read it. It is stored so that views created later do not miss anything.
 #pragma once
 
 #include <QList>
@@ -17,25 +17,25 @@
 
 namespace qs::app {
 
-/// The speed at which a run goes.
+/// The effective speed of a run.
 struct SpeedStatus {
-    double current = 1;           ///< virtual seconds per wall second; 0 while paused
-    Text reason;                  ///< reason for this speed, as the ensemble reports it
-    double recordsPerSecond = 0;  ///< trace records per wall second
-    double measured = 0;          ///< virtual seconds that really pass per wall second
+    double current = 1;           ///< Virtual seconds per real second, or 0 while paused.
+    Text reason;                  ///< The backend's explanation for this speed.
+    double recordsPerSecond = 0;  ///< Trace records per real second.
+    double measured = 0;          ///< Measured virtual seconds per real second.
     bool operator==(const SpeedStatus&) const = default;
 };
 
-/// The looks that the user chose.
+/// The user's appearance settings.
 struct Appearance {
     Theme theme = lightTheme();
-    bool reducedMotion = false;  ///< messages stand still and are counted; changes are not animated
+    bool reducedMotion = false;  ///< Disables animations and shows message counts instead of moving messages.
 };
 
 class LiveStatus : public QObject {
     Q_OBJECT
 public:
-    /// Number of lines that lines() keeps.
+    /// The maximum size of lines().
     static constexpr std::size_t MaxLines = 2000;
 
     using QObject::QObject;
@@ -44,23 +44,23 @@ public:
     const SpeedStatus& speed() const { return m_speed; }
     const Capabilities& capabilities() const { return m_capabilities; }
     bool isRecording() const { return m_recording; }
-    /// True: a program outside waits for its answer, because the pace is slow.
+    /// Returns whether an external client is waiting for a response because the simulation is slowed down.
     bool isExternalClientWaiting() const { return m_isExternalClientWaiting; }
-    /// The virtual time that the picture shows between two batches of the trace.
+    /// Returns the virtual time to display, which advances smoothly between trace batches.
     VirtualTime displayTime() const { return m_displayTime; }
     const QList<Endpoint>& endpoints() const { return m_endpoints; }
     const QList<ExternalClient>& clients() const { return m_clients; }
     const QList<ReplicaUsage>& usage() const { return m_usage; }
-    /// Reason for which the ensemble has ended, or could not start; empty while it runs.
+    /// Returns why the ensemble stopped or failed to start, or an empty string while it is running.
     const QString& failure() const { return m_failure; }
     const Appearance& appearance() const { return m_appearance; }
-    /// A fault that is arranged for a later moment, in words; empty: there is none.
+    /// Returns a description of the armed fault trigger, or an empty string if there is none.
     const QString& armedTrigger() const { return m_armedTrigger; }
-    /// The step that a hint of a challenge proposes, as a command; empty: no hint is shown.
+    /// Returns the command suggested by the current challenge hint, or an empty string if no hint is shown.
     const QString& hintedStep() const { return m_hintedStep; }
-    /// The newest lines of the log of commands and answers, oldest first.
+    /// Returns the latest lines of the console log, oldest first.
     const std::deque<QString>& lines() const { return m_lines; }
-    /// Number of lines told so far, those included that lines() has dropped.
+    /// Returns the total number of lines appended, including those dropped from lines().
     quint64 totalLineCount() const { return m_totalLineCount; }
 
     void setSpeedSetting(const Speed& speedSetting);
@@ -76,37 +76,37 @@ public:
     void setAppearance(const Appearance& appearance);
     void setArmedTrigger(const QString& text);
     void setHintedStep(const QString& command);
-    /// Adds a line that is no answer to a command, such as a text of the scenario or trouble with a port.
+    /// Appends a line that is not a command result, such as scenario narration or a port error.
     void appendLine(const QString& line);
-    /// Adds a command with its answer. `ok`: the command was carried out.
+    /// Appends a command and its result. `ok` is true if the command succeeded.
     void reportResult(const QString& command, bool ok, const QString& text);
 
 signals:
-    void playbackChanged();  ///< pace, speed, capabilities, recording, isExternalClientWaiting()
+    void playbackChanged();  ///< The speed, capabilities, recording state or isExternalClientWaiting() changed.
     void displayTimeChanged();
-    void connectionsChanged();  ///< endpoints, clients
+    void connectionsChanged();  ///< endpoints() or clients() changed.
     void usageChanged();
     void failed();
     void appearanceChanged();
     void armedTriggerChanged();
     void hintChanged();
-    /// The user wants messages to wait until they are delivered; or wants no more of that.
+    /// Requests turning manual delivery on or off.
     void manualDeliveryRequested(bool on);
-    /// The user wants the run to go on until there is something new to say, and to pause there.
+    /// Requests running until the next caption and then pausing.
     void nextCaptionRequested();
-    /// The user wants to play, or to play again.
+    /// Requests starting or restarting a challenge.
     void challengeRequested(const qs::app::Challenge& challenge);
-    /// The user takes the last move of a challenge back.
+    /// Requests undoing the last move in a challenge.
     void undoMoveRequested();
-    /// The user takes the trap back.
+    /// Requests disarming the fault trigger.
     void disarmRequested();
-    /// The user says a sentence to the audience, which becomes part of the run.
+    /// Requests adding the user's narration to the run.
     void narrationRequested(const QString& text);
     void lineAppended();
     void commandFinished(const QString& command, bool ok, const QString& text);
-    /// A sentence for the user that is about no event of the run. A view may emit it, too.
+    /// Shows the user a notice that is not about an event in the run. Views may also emit this.
     void noticePosted(const QString& text);
-    /// Views that refresh a few times a second must do so at once.
+    /// Requests an immediate refresh of views that normally update a few times per second.
     void refreshRequested();
 
 private:

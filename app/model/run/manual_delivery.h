@@ -1,4 +1,4 @@
-// Delivery by hand: what comes next, and the command that lets one message arrive at once and no other.
+// Helpers for manual delivery: choosing the next message and building the command that delivers it.
 #pragma once
 
 #include <algorithm>
@@ -11,7 +11,7 @@
 
 namespace qs::app {
 
-/// `sent`: seq of the MessageSent record `message`.
+/// Returns the command that delivers exactly this message. `sent` is the sequence number of its MessageSent record.
 inline command::Deliver deliverCommand(NodeId from, const trace::MessageSent& message, std::uint64_t sent) {
     command::MessageSelector out;
     out.from = command::selectNode(from);
@@ -21,8 +21,8 @@ inline command::Deliver deliverCommand(NodeId from, const trace::MessageSent& me
     return {out};
 }
 
-/// The selected message or, if none is selected, the one that was sent first and is not held. Null: none is under way.
-/// `selected`: seq of the selected record.
+/// Returns the selected message or, if none is selected, the oldest message that is not held. Returns nullptr if there
+/// is no such message. `selected` is the sequence number of the selected record.
 inline const InFlightMessage* nextToDeliver(const ClusterState& state, std::uint64_t selected) {
     const auto& inFlightMessages = state.inFlightMessages();
     auto next = inFlightMessages.find(selected);
@@ -31,8 +31,8 @@ inline const InFlightMessage* nextToDeliver(const ClusterState& state, std::uint
     return next == inFlightMessages.end() ? nullptr : &next->second;
 }
 
-/// The step that comes next by hand: the one that a hint proposes or, without a hint, the delivery of nextToDeliver().
-/// Nullopt: no message is under way.
+/// Returns the next manual step: the one suggested by the current hint, or else the delivery of nextToDeliver().
+/// Returns nullopt if no message is in flight.
 inline std::optional<command::Command> nextStep(const ClusterState& state, std::uint64_t selected,
                                                 const LiveStatus& live) {
     if (!live.hintedStep().isEmpty()) return command::parse(live.hintedStep().toStdString()).value();

@@ -1,5 +1,5 @@
-// The data of one run that a window shows: its records and picture, its events and clients, and what the user looks at.
-// No window owns a Run, so that the window can be rebuilt without losing these data.
+// The data for one run: its trace, cluster state, events, clients and view state. Windows do not own a Run, so they can
+// be rebuilt without losing it.
 #pragma once
 
 #include <algorithm>
@@ -22,23 +22,24 @@ struct Run {
         clients.finishBatch();
         log.readNewRecords();
         state.selectClient(clients.requests.currentName(state.selectedClient(), before));
-        index.notifyUpdated();  // last, so that views find the clients as they stand after the batch
+        index.notifyUpdated();  // last, so that views see up-to-date client information
         m_unsaved =
             m_unsaved || std::ranges::any_of(batch.records, [this](const auto& each) { return isUnsavedChange(each); });
     }
 
-    /// True: since the run began or was saved, the user gave a command, or a program outside wrote something.
+    /// Returns whether the user has issued a command or an external client has written since the run started or was
+    /// saved.
     bool hasUnsavedChanges() const { return m_unsaved; }
     void markSaved() { m_unsaved = false; }
-    /// Notes a command that was given now, and not in an earlier run.
+    /// Marks the run as modified by a new command, as opposed to one replayed from an earlier run.
     void markModifiedBy(const std::string& text) { m_unsaved = m_unsaved || text != m_automaticCommand; }
-    /// The run plays a file, whose own commands are saved already. `upTo`: the last connection of a program outside in
-    /// that file; 0: it has none.
+    /// Marks the run as a replay of a file, whose commands are already saved. `upTo` is the last external connection in
+    /// that file, or 0 if it has none.
     void markAsReplay(ConnectionId upTo) {
         m_isReplay = true;
         m_lastReplayedConnection = upTo;
     }
-    /// The window gives this command by itself, so that it does not count as a deed of the user.
+    /// Marks a command that the GUI issues automatically, so that it does not count as an unsaved change.
     void markAutomatic(const command::Command& command) { m_automaticCommand = command::format(command); }
 
     TraceIndex index;
@@ -47,7 +48,7 @@ struct Run {
     ViewState state;
 
 private:
-    /// Programs outside connect and ping by themselves; only what they write is worth a question.
+    /// External clients connect and ping on their own, so only their writes count as unsaved changes.
     bool isUnsavedChange(const trace::Record& record) const {
         if (const auto* issued = trace::as<trace::CommandIssued>(record)) {
             const bool given =
@@ -66,7 +67,7 @@ private:
     bool m_unsaved = false;
     bool m_isReplay = false;
     ConnectionId m_lastReplayedConnection;
-    std::string m_automaticCommand;  ///< text of a command; empty: none is excused
+    std::string m_automaticCommand;  ///< The command text, or empty if there is none.
 };
 
 }  // namespace qs::app

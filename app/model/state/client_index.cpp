@@ -113,8 +113,8 @@ void ClientIndex::onRequest(const trace::Record& record) {
 }
 
 void ClientIndex::onWatch(const trace::Record& record) {
-    // Removes the watches on `path` from the data table if `data`, and from the child table if `child`. If
-    // `oneTimeOnly`, persistent watches remain.
+    // Removes the watches on `path` from the data table if `data` is set, and from the child table if `child` is set.
+    // With `oneTimeOnly`, persistent watches remain.
     const auto end = [&](ConnectionSpan& span, bool data, bool child, bool oneTimeOnly, trace::TextRef path) {
         auto& active = m_activeWatches[span.id];
         for (auto [it, last] = active.equal_range(m_tables.text(path)); it != last;) {

@@ -1,6 +1,6 @@
-// The connections, sessions, watches and pending requests of all clients. Connections and watches keep their start and
-// end times, so they can be queried for any moment. The trace contains no client pings, so the index does not know when
-// a session was last renewed.
+// Indexes the connections, sessions, watches and pending requests of all clients. Connections and watches store their
+// start and end times, so they can be queried at any point in time. The trace contains no client pings, so the index
+// does not know when a session was last renewed.
 #pragma once
 
 #include <map>
@@ -14,30 +14,30 @@
 
 namespace qs::app {
 
-/// A watch in the two tables of its server (tree::WatchTable). Another watch on the same path may replace a persistent
-/// one in one table only.
+/// A watch's lifetime in the server's data and child watch tables (tree::WatchTable). Another watch on the same path
+/// can replace a persistent watch in just one of the tables.
 struct WatchSpan {
     tree::WatchKind kind{};
     trace::TextRef path;
-    std::uint64_t set = 0;      ///< seq of the WatchSet record
-    trace::TxnRef lastApplied;  ///< last transaction that the server had applied by then
+    std::uint64_t set = 0;      ///< Sequence number of the WatchSet record.
+    trace::TxnRef lastApplied;  ///< The server's last applied transaction when the watch was set.
     VirtualTime from;
-    VirtualTime dataTo;   ///< end of its time in the data table; `from`: it was never there; never(): it is still there
-    VirtualTime childTo;  ///< the same for the child table
-    /// The tables that have the watch at `t`; nullopt: none.
+    VirtualTime dataTo;   ///< When it left the data table: `from` if never added, never() if still there.
+    VirtualTime childTo;  ///< The same for the child table.
+    /// Returns the tables that contain the watch at `t`, or nullopt if neither does.
     std::optional<tree::WatcherType> at(VirtualTime t) const;
 };
 
 struct ConnectionSpan {
     NodeId node;
     bool external = false;
-    SessionId session;  ///< session of the connection; none: the handshake has not ended yet
+    SessionId session;  ///< Null until the handshake completes.
     VirtualTime from;
     VirtualTime to = VirtualTime::never();
     std::vector<WatchSpan> watches;
     ConnectionId id;
-    bool isClosedByClient = false;  ///< the client has closed it, and not the node
-    /// The session expired after this connection had joined it. The node may not have closed the connection yet.
+    bool isClosedByClient = false;
+    /// Whether the session expired after this connection attached to it. The connection may still be open.
     bool hasExpired = false;
     bool at(VirtualTime t) const { return from <= t && t < to; }
 };
@@ -54,8 +54,8 @@ struct WatchEvent {
 /// The state of a session since it was last opened or resumed.
 struct SessionState {
     NodeId node;
-    bool isBuiltIn = false;     ///< The client belongs to this program.
-    int pendingWrites = 0;      ///< The number of writes that were pending when an own client lost its connection.
+    bool isBuiltIn = false;     ///< Whether the client is a built-in client.
+    int pendingWrites = 0;      ///< The number of writes pending when a built-in client lost its connection.
     bool expired = false;       ///< A leader has expired the session.
     std::uint64_t endedBy = 0;  ///< The record that caused the expiry, or 0 if it is unknown.
 };
@@ -63,7 +63,7 @@ struct SessionState {
 /// Identifies a request by its connection and xid.
 using RequestKey = std::pair<ConnectionId, std::int32_t>;
 
-/// A request that a node has received and not answered.
+/// A request that a node has received but not responded to.
 struct PendingRequest {
     NodeId node;
     VirtualTime receivedAt;
@@ -95,23 +95,22 @@ public:
 
     // The history of the run.
 
-    /// The connection with that id; null: there is none.
+    /// Returns the connection with this ID, or nullptr.
     const ConnectionSpan* connection(ConnectionId id) const;
-    /// The newest connection of the session that is open at `t`; if none is, the newest that has closed. Null: there
-    /// was none. An attempt that its client gave up long ago may open late, and close while an older connection goes
-    /// on.
+    /// Returns the session's newest connection that is open at `t`, or else the newest closed one, or nullptr. An
+    /// attempt that the client abandoned long ago can open late and then close while an older connection is still open.
     const ConnectionSpan* connectionOf(SessionId session, VirtualTime t) const;
-    /// The time up to `t` at which a connection of the session closed last; 0: none has closed.
+    /// Returns the last time up to `t` at which one of the session's connections closed, or 0 if none has.
     VirtualTime lastDisconnectTime(SessionId session, VirtualTime t) const;
-    /// For each watch of that kind that the session has set on `path` up to `t`, the last transaction that the server
-    /// had applied, newest first. Looks at the newest connections and watches alone.
+    /// Returns the server's last applied transaction for each watch of this kind that the session set on `path` up to
+    /// `t`, newest first. Only recent connections and watches are examined.
     std::vector<trace::TxnRef> readPoints(SessionId session, const std::string& path, tree::WatchKind kind,
                                           VirtualTime t) const;
-    /// The time at which a leader first found the session silent for longer than its timeout; never(): none has so far.
+    /// Returns when a leader first expired the session, or never() if it has not expired.
     VirtualTime expiredAt(SessionId session) const;
-    /// All sessions that have expired so far, with their expiredAt().
+    /// Returns all expired sessions with their expiry times.
     const std::map<SessionId, VirtualTime>& expired() const { return m_expired; }
-    /// All events of watches that have fired, in order.
+    /// Returns all watch events, oldest first.
     const std::vector<WatchEvent>& fired() const { return m_fired; }
 
 private:

@@ -108,9 +108,9 @@ void ClusterState::onHold(const trace::HoldChanged& e, bool isStaged) {
     });
 }
 
-// --- The fold ------------------------------------------------------------------------------------------------------
+// --- Applying records ----------------------------------------------------------------------------------------------
 
-/// The events that do not change a Picture.
+/// The events that do not affect ClusterState.
 using IgnoredEvents =
     trace::Family<trace::ConnectionOpened, trace::ConnectionClosed, trace::ClientCall, trace::ClientReturn,
                   trace::UnsupportedOpcode, trace::WatchSet, trace::WatchFired, trace::WatchRemoved,
@@ -142,7 +142,7 @@ void ClusterState::apply(const trace::Record& r) {
                 }
             },
             [&](const trace::MessageSent& e) {
-                // A message that is held from the start is shown a little away from its sender.
+                // A message that is held from the start is drawn slightly away from its sender.
                 const bool held = e.expectedAt.isNever();
                 const VirtualTime due = held ? r.at : e.expectedAt;
                 m_inFlightMessages[r.seq] = {r.seq, e, r.node, held, held ? 0.12 : 0.0, r.at, due};

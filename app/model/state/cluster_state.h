@@ -1,6 +1,6 @@
-// The state of the ensemble at one moment, folded from trace records alone, for the views that show a moment:
-// processes, links, messages, clients and time. The state of each protocol is folded in a file of its own. Copies serve
-// as keyframes; they are cheap, because trees share the znodes that did not change.
+// The state of the ensemble at one point in time, derived only from trace records: processes, links, messages and
+// clients. Protocol-specific state is in separate classes. Copies are used as keyframes and are cheap because trees
+// share unchanged znodes.
 #pragma once
 
 #include <map>
@@ -18,8 +18,7 @@
 
 namespace qs::app {
 
-/// A timer that was armed. The trace records neither re-arming nor cancelling, so the timer may fire later than `due`,
-/// or never.
+/// An armed timer. The trace does not record rearming or cancellation, so the timer may fire after `due` or not at all.
 struct TimerState {
     VirtualTime setAt;
     VirtualTime due;
@@ -28,94 +27,94 @@ struct TimerState {
 struct NodeState {
     NodeId id;
     bool voter = true;
-    bool started = false;  ///< the replica has been started at least once
+    bool started = false;  ///< Whether the replica has ever been started.
     bool alive = false;
     bool frozen = false;
     bool serving = false;
-    ZabNodeState zab;  ///< state in ZAB; as at first for other protocols
+    ZabNodeState zab;  ///< Keeps its initial value for other protocols.
     trace::DiskFaults disk;
-    VirtualTime cost;                    ///< time that the node spends on each event; 0: normal speed
-    VirtualTime clockOffset;             ///< time by which the node's wall clock is ahead; may be negative
-    std::uint32_t clockPerMille = 1000;  ///< speed of the node's clocks; 1000 is the right speed
-    bool timersHeld = false;             ///< timers fire only by command
-    Zxid logged;                         ///< zxid of the last transaction in the log; 0 while the process is dead
-    trace::TxnRef log;                   ///< last transaction in the log; kept while the process is dead
+    VirtualTime cost;                    ///< The injected processing time per event, or 0 at normal speed.
+    VirtualTime clockOffset;             ///< How far the node's wall clock is ahead. May be negative.
+    std::uint32_t clockPerMille = 1000;  ///< The clock rate, where 1000 is real time.
+    bool timersHeld = false;             ///< Whether timers fire only on command.
+    Zxid logged;                         ///< The last logged zxid, or 0 while the process is down.
+    trace::TxnRef log;                   ///< The last logged transaction. It is retained while the process is down.
     Zxid applied;
-    trace::TxnRef history;  ///< last transaction applied to `tree`
+    trace::TxnRef history;  ///< The last transaction applied to `tree`.
     std::map<trace::TimerKind, TimerState> timers;
     tree::Tree tree;
 };
 
-/// A message between its send and its receipt.
+/// A message that has been sent but not yet received.
 struct InFlightMessage {
-    std::uint64_t sent = 0;  ///< seq of the message's MessageSent record
+    std::uint64_t sent = 0;  ///< Sequence number of the MessageSent record.
     trace::MessageSent message{};
     NodeId from;
-    bool held = false;         ///< a cut, a hold or a missing connection keeps the message where it is
-    double startFraction = 0;  ///< part of the way, 0 to 1, that is done at startAt or, while held, now
+    bool held = false;         ///< Whether a cut link, a hold or a missing connection blocks the message.
+    double startFraction = 0;  ///< Progress from 0 to 1 at startAt, or the current progress while held.
     VirtualTime startAt;
     VirtualTime endAt;
-    /// The part of the way that the message has done at `now`: 0 at the sender, 1 at the receiver.
+    /// Returns the message's progress at `now`, from 0 at the sender to 1 at the receiver.
     double fraction(VirtualTime now) const;
 };
 
-/// A hold that is in force.
+/// An active hold on a link.
 struct ActiveHold : trace::HoldChanged {
-    /// A scenario ordered it, to show one message after the other: to the reader it is no fault.
+    /// Whether a scenario added the hold only to show messages one at a time. Such a hold is not displayed as a fault.
     bool isStaged = false;
 };
 
 struct ClientConnectionState {
     ConnectionId connection;
     NodeId node;
-    SessionId session;  ///< session of the client; none until the handshake has ended
+    SessionId session;  ///< Null until the handshake completes.
     bool external = false;
     std::int32_t timeoutMs = 0;
-    VirtualTime since;  ///< time at which the connection got its session
+    VirtualTime since;  ///< When the session was established on this connection.
 };
 
-/// Whether the transaction opens a session. Nobody asks for that by itself, so it is no write to be told of.
+/// Returns whether the transaction creates a session. These are implicit, so they are not reported as writes.
 bool opensSession(trace::TxnRef txn, const trace::Tables& tables);
 
 class ClusterState final : public Projection {
 public:
-    /// `tables` and `histories` are used by apply() only. Copies of the picture share them.
+    /// `tables` and `histories` are used only by apply() and are shared between copies.
     ClusterState(const trace::EnsembleSettings& setting, const trace::Tables& tables, TreeHistories& histories);
 
     void apply(const trace::Record& r) override;
-    /// Moves on to `moment` without further records. Removes committed proposals after 1.5 s, and the newest of all
-    /// only once its leader no longer leads.
+    /// Advances to `time` when there are no new records. Committed proposals are removed after 1.5 s, except that the
+    /// latest one remains until its leader steps down.
     void advance(VirtualTime time);
 
     VirtualTime now() const { return m_now; }
-    /// Seq of the last record folded; 0: none.
+    /// Returns the sequence number of the last applied record, or 0.
     std::uint64_t seq() const { return m_seq; }
     const std::map<NodeId, NodeState>& nodes() const { return m_nodes; }
     const NodeState& node(NodeId id) const { return m_nodes.at(id); }
     const std::set<std::pair<NodeId, NodeId>>& cuts() const { return m_cuts; }
-    /// Time of the newest cut, which may have been healed since.
+    /// Returns the time of the most recent link cut, even if it has since been healed.
     VirtualTime cutAt() const { return m_cutAt; }
     const std::vector<ActiveHold>& holds() const { return m_holds; }
     const std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed>& delays() const { return m_delays; }
-    /// For each clogged link, the time until which nothing arrives; this time may have passed.
+    /// Returns the time at which each link's clog ends, which may be in the past.
     const std::map<std::pair<NodeId, NodeId>, VirtualTime>& clogs() const { return m_clogs; }
-    /// Clients between which and the nodes something is wrong, by name.
+    /// Returns the faults on client links, by client name.
     const std::map<std::string, trace::ClientLinkChanged>& clientFaults() const { return m_clientFaults; }
     const std::map<std::uint64_t, InFlightMessage>& inFlightMessages() const { return m_inFlightMessages; }
     const std::map<ConnectionId, ClientConnectionState>& clients() const { return m_clients; }
-    /// Whether nobody ever leads, and every node that runs takes writes: in an AP store.
+    /// Returns whether this is an AP store, which has no leader and accepts writes on every running node.
     bool isLeaderless() const { return m_isLeaderless; }
-    /// Rules of an AP store, such as how many nodes take part in a request.
+    /// Returns the AP store's configuration, such as how many nodes take part in a request.
     const StoreRules& store() const { return m_store; }
-    /// State of a Paxos ensemble; without nodes for other protocols.
+    /// Returns the Paxos state, which has no nodes for other protocols.
     const PaxosState& paxos() const { return m_paxos; }
-    /// Proposals of a ZAB ensemble; none for other protocols.
+    /// Returns the ZAB state, which has no proposals for other protocols.
     const ZabState& zab() const { return m_zab; }
-    /// The clients of this program that run recipes.
+    /// Returns the built-in clients that run recipes.
     const RecipeTracker& recipes() const { return m_recipes; }
     /// Returns the voters that are neither dead nor frozen.
     NodeSet runningVoters() const;
-    /// The leader that serves; see leaderOf().
+    /// Returns the serving leader. See leaderOf().
     NodeId leader() const { return leaderOf(m_nodes); }
 
 private:
@@ -131,11 +130,11 @@ private:
     VirtualTime m_now;
     std::uint64_t m_seq = 0;
     std::map<NodeId, NodeState> m_nodes;
-    NodeState m_nullNode;  ///< stands in for the node of records that name none
+    NodeState m_nullNode;  ///< A placeholder for records that have no node.
     std::set<std::pair<NodeId, NodeId>> m_cuts;
     VirtualTime m_cutAt;
     std::vector<ActiveHold> m_holds;
-    std::uint64_t m_staged = 0;  ///< seq of the last command, if a scenario gave it; else 0
+    std::uint64_t m_staged = 0;  ///< Sequence number of the last command if a scenario issued it, otherwise 0.
     std::map<std::pair<NodeId, NodeId>, trace::LinkDelayed> m_delays;
     std::map<std::pair<NodeId, NodeId>, VirtualTime> m_clogs;
     std::map<std::string, trace::ClientLinkChanged> m_clientFaults;

@@ -21,13 +21,13 @@ enum class FaultKind : std::uint8_t { Cut, Hold, Delay, Clog, Dead, Frozen, Slow
 struct FaultSpan {
     FaultKind kind;
     NodeId from;              ///< The faulty node, or the sender of the faulty link.
-    NodeId to;                ///< The receiver of the faulty link; none for a fault of a node.
+    NodeId to;                ///< The receiver of the faulty link, or null for a node fault.
     std::uint64_t begin = 0;  ///< The record that began the fault.
     std::uint64_t end = 0;    ///< The record that ended the fault, or 0. A clog also expires without one, at `endAt`.
     VirtualTime beginAt;
     VirtualTime endAt = VirtualTime::never();
-    /// The record from which users see this as a fault. It equals `begin`, unless a scenario holds messages only to
-    /// present them one at a time. Then it is 0 until someone else changes the holds on the link.
+    /// The record from which this is shown to the user as a fault. It equals `begin`, unless a scenario holds messages
+    /// only to present them one at a time. In that case it is 0 until someone else changes the holds on the link.
     std::uint64_t injected = 0;
 };
 
@@ -73,9 +73,9 @@ public:
     /// Returns the last time up to `t` at which a leader started serving, or never() if none had.
     VirtualTime leaderSince(VirtualTime t) const;
 
-    /// Returns the faults after the record `seq` of the client that had this name then.
+    /// Returns the faults that apply after record `seq` to the client that had this name at that point.
     ClientLinkFault clientFault(const std::string& client, std::uint64_t seq) const;
-    /// Returns the time since which the client has been cut off from the node at `t`, or never() if it is not cut off.
+    /// Returns when the client's link to `node` was cut, or never() if it is not cut at `t`.
     VirtualTime cutSince(const std::string& client, NodeId node, VirtualTime t) const;
 
 private:

@@ -76,7 +76,7 @@ void PaxosState::apply(const trace::Record& r) {
     }
 }
 
-/// An acceptor refuses lower ballots as soon as it handles a message, and answers when its disk has the promise.
+/// An acceptor rejects lower ballots as soon as it handles a message, but responds only after persisting the promise.
 void PaxosState::onMessageReceived(NodeId id, NodeId sender, const trace::MessageSent& message) {
     const auto found = m_nodes.find(id);
     if (found == m_nodes.end()) return;
@@ -88,7 +88,7 @@ void PaxosState::onMessageReceived(NodeId id, NodeId sender, const trace::Messag
     if (ballot > found->second.minBallot()) found->second.pendingPromise = ballot;
 }
 
-/// A starting acceptor has read its disk, which may hold less than the trace has told of.
+/// Applies the state that a starting acceptor read from disk, which may be older than what the trace reported.
 void PaxosState::readVotes(PaxosNodeState& node, NodeId id, const trace::VotesRead& e) {
     const bool hasLost = e.promised < node.promised || (!e.isFaulty && e.accepted < node.acceptedIn);
     m_hasLostVotes = m_hasLostVotes || hasLost;
@@ -142,7 +142,8 @@ Ballot PaxosState::minPromise() const {
     return lowest;
 }
 
-/// A ballot below all promises that nobody has accepted in can neither choose a value nor be reported to a later one.
+/// A ballot that is below every promise and has no accepted votes cannot choose a value or be reported to a later
+/// ballot, so it is evicted first.
 void PaxosState::evictBallot() {
     if (m_ballots.size() <= MaxBallots) return;
     const Ballot lowest = minPromise();

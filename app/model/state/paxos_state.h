@@ -1,5 +1,5 @@
-// A Paxos ensemble at one moment, folded from trace records alone: what each node has promised, accepted and learned,
-// and how far the latest ballots have come. Processes, links and messages are in Picture.
+// The state of a Paxos ensemble, derived only from trace records: what each node has promised, accepted and learned,
+// and the progress of recent ballots. ClusterState tracks processes, links and messages.
 #pragma once
 
 #include <algorithm>
@@ -11,67 +11,67 @@
 
 namespace qs::app {
 
-/// One Paxos node as the trace tells of it. Facts of roles that it does not play are empty.
+/// The state of one Paxos node. Fields for roles that the node does not have are empty.
 struct PaxosNodeState {
-    trace::TextRef requestedValue;  ///< proposer: value that a client has handed it; 0: none
-    Ballot ballot;                  ///< proposer: its last ballot
-    bool isBusy = false;            ///< proposer: `ballot` is not over
-    trace::TextRef proposedValue;   ///< proposer: value that goes out in `ballot`; 0: none yet
-    /// Proposer: for each acceptor whose promise for `ballot` has arrived, the ballot of the vote that it reported.
+    trace::TextRef requestedValue;  ///< Proposer: the value that a client requested, or 0.
+    Ballot ballot;                  ///< Proposer: its latest ballot.
+    bool isBusy = false;            ///< Proposer: whether `ballot` is in progress.
+    trace::TextRef proposedValue;   ///< Proposer: the value proposed in `ballot`, or 0.
+    /// Proposer: the last accepted ballot reported by each acceptor whose promise for `ballot` has arrived.
     std::map<NodeId, Ballot> reports;
-    trace::TextRef inferred;   ///< proposer: value that a quorum of promises has shown to be chosen; 0: none
-    bool hasLostDisk = false;  ///< proposer: it may have forgotten which ballots it has used
-    Ballot promised;           ///< acceptor: it accepts nothing below, and its disk says so
-    Ballot pendingPromise;     ///< acceptor: higher ballot whose promise its disk does not have yet; no ballot: none
-    trace::TextRef accepted;   ///< acceptor: value of the proposal that it accepted last; 0: none
-    Ballot acceptedIn;         ///< acceptor: ballot of that proposal
-    bool isFaulty = false;     ///< acceptor: it cannot read what it has accepted
-    trace::TextRef learned;    ///< value that the node knows to be chosen; 0: none
-    /// Acceptor: it refuses all ballots below this one.
+    trace::TextRef inferred;   ///< Proposer: a value that a quorum of promises proved chosen, or 0.
+    bool hasLostDisk = false;  ///< Proposer: it may have forgotten which ballots it has used.
+    Ballot promised;           ///< Acceptor: the highest promise persisted to disk.
+    Ballot pendingPromise;     ///< Acceptor: a higher promise that is not persisted yet, if any.
+    trace::TextRef accepted;   ///< Acceptor: the last accepted value, or 0.
+    Ballot acceptedIn;         ///< Acceptor: the ballot in which that value was accepted.
+    bool isFaulty = false;     ///< Acceptor: its accepted value is unreadable.
+    trace::TextRef learned;    ///< The value that the node knows was chosen, or 0.
+    /// Returns the lowest ballot that the acceptor does not reject.
     Ballot minBallot() const { return std::max(promised, pendingPromise); }
 };
 
 struct BallotState {
-    trace::TextRef value;  ///< value that is proposed in the ballot; 0: none yet
-    NodeSet promised;      ///< acceptors that have promised the ballot
-    NodeSet accepted;      ///< acceptors that have the proposal on disk
+    trace::TextRef value;  ///< The proposed value, or 0 if there is none yet.
+    NodeSet promised;      ///< The acceptors that promised this ballot.
+    NodeSet accepted;      ///< The acceptors that persisted the proposal.
     bool operator==(const BallotState&) const = default;
 };
 
-/// A value that a quorum had on disk. It stays chosen, whatever the disks do later.
+/// A value that a quorum has persisted. It remains chosen even if disks fail later.
 struct ChosenValue {
     trace::TextRef value;
     Ballot ballot;
-    NodeSet acceptors;  ///< those that had accepted it when it was chosen
+    NodeSet acceptors;  ///< The acceptors that had accepted the value when it was chosen.
 };
 
-/// A proposer that had to propose another value than its own, because a promise told it of that value.
+/// A proposal in which the proposer had to replace its own value with one reported in a promise.
 struct ForcedProposal {
-    NodeId proposer;  ///< none: there was no such proposal
-    NodeId reporter;  ///< acceptor that gave the promise
+    NodeId proposer;  ///< Null if there has been no such proposal.
+    NodeId reporter;  ///< The acceptor that sent the promise.
     trace::TextRef value;
 };
 
 /// The values that can still be chosen.
 struct ChoosableValues {
-    bool isKnown = false;                     ///< false: the run has had more ballots than PaxosState keeps
-    bool any = false;                         ///< every value can be, also one that nobody has proposed yet
-    std::vector<trace::TextRef> values = {};  ///< in the order in which they appeared; empty if `any`
+    bool isKnown = false;                     ///< False if the run has had more ballots than PaxosState stores.
+    bool any = false;                         ///< Whether any value can be chosen, including one not proposed yet.
+    std::vector<trace::TextRef> values = {};  ///< In order of first appearance. Empty if `any` is set.
 };
 
 class PaxosState {
 public:
-    /// Number of ballots that are kept. Those that can no longer matter are forgotten first.
+    /// The maximum number of ballots stored. Ballots that can no longer affect the outcome are evicted first.
     static constexpr std::size_t MaxBallots = 32;
 
-    /// `rules`: without nodes for other protocols.
+    /// For other protocols, `rules` has no nodes.
     explicit PaxosState(const PaxosRules& rules);
 
-    /// Takes in the next record if it is an event of Paxos.
+    /// Applies the record if it is a Paxos event.
     void apply(const trace::Record& r);
-    /// `node` has received this message from `sender`.
+    /// Handles a message that `node` received from `sender`.
     void onMessageReceived(NodeId node, NodeId sender, const trace::MessageSent& message);
-    /// A new process knows only what is on its disk.
+    /// Resets the volatile state, because a new process knows only what is on disk.
     void beginProcess(NodeId node);
     void endProcess(NodeId node);
     void loseDisk(NodeId node);
@@ -79,28 +79,28 @@ public:
     const PaxosRules& rules() const { return m_rules; }
     const PaxosNodeState& node(NodeId id) const { return m_nodes.at(id); }
     const std::map<Ballot, BallotState>& ballots() const { return m_ballots; }
-    /// All values so far, in the order in which they appeared.
+    /// Returns all values in order of first appearance.
     const std::vector<trace::TextRef>& values() const { return m_values; }
-    /// Place of the value in values(). Requires: it is there.
+    /// Returns the index of `value` in values(), which must contain it.
     int indexOf(trace::TextRef value) const;
-    /// The chosen values. More than one: the protocol has failed.
+    /// Returns the chosen values. More than one is a safety violation.
     const std::vector<ChosenValue>& chosen() const { return m_chosen; }
-    /// Nodes whose running processes know that the value is chosen.
+    /// Returns the running nodes that know that `value` was chosen.
     NodeSet nodesThatLearned(trace::TextRef value) const;
-    /// Whether any node has ever known that a value is chosen.
+    /// Returns whether any node has ever learned a chosen value.
     bool wasLearned() const { return m_wasLearned; }
-    /// The last one.
+    /// Returns the most recent forced proposal.
     const ForcedProposal& forced() const { return m_forced; }
-    /// Number of ballots in a row that their proposers gave up.
+    /// Returns the number of consecutive abandoned ballots.
     int failedBallots() const { return m_failedBallots; }
-    /// Whether a disk has lost what an acceptor had promised or accepted, which the protocol does not allow.
+    /// Returns whether an acceptor has lost a promise or an accepted value from disk, which is outside the fault model.
     bool hasLostVotes() const { return m_hasLostVotes; }
 
-    /// Whether a quorum of the promises that `proposer` has received report a vote in `ballot`.
+    /// Returns whether a quorum of the promises that `proposer` received report a vote in `ballot`.
     bool isReportedByQuorum(NodeId proposer, Ballot ballot) const;
-    /// Whether a quorum has accepted in the ballot, or still can.
+    /// Returns whether a quorum has accepted the ballot or still can.
     bool canChoose(Ballot ballot) const;
-    /// Number of further acceptors that make a quorum of `nodes`; 0: they are one.
+    /// Returns how many more acceptors `nodes` needs to form a quorum.
     int neededForQuorum(NodeSet nodes) const;
     ChoosableValues choosableValues(const trace::Tables& tables) const;
 
@@ -119,8 +119,8 @@ private:
     int m_failedBallots = 0;
     bool m_wasLearned = false;
     bool m_hasLostVotes = false;
-    bool m_hasEvicted = false;    ///< m_ballots lacks a ballot that could no longer matter
-    bool m_lacksBallots = false;  ///< m_ballots lacks one that may matter
+    bool m_hasEvicted = false;    ///< A ballot has been evicted from m_ballots.
+    bool m_lacksBallots = false;  ///< An evicted ballot may still affect the outcome.
 };
 
 }  // namespace qs::app

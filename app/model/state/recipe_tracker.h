@@ -1,6 +1,6 @@
-// The clients of this program that run recipes, at one moment, as their own records tell: who takes itself for the
-// holder of a lock, and what the file that they write to has seen. Part of the picture; LockState and its like tell
-// what the ensemble knows.
+// Tracks the built-in recipe clients from their own records: which clients believe they hold a lock, and what has been
+// written to the shared resource. This is the clients' view and is part of ClusterState. LockState and similar types
+// give the ensemble's view.
 #pragma once
 
 #include <map>
@@ -12,22 +12,22 @@
 namespace qs::app {
 
 struct RecipeClient {
-    SessionId session;  ///< newest session of the client; none: it runs no recipe, or has no session yet
+    SessionId session;  ///< The latest session, or null if the client has none or runs no recipe.
     command::Recipe recipe{};
     trace::ClientProcessState state = trace::ClientProcessState::Running;
-    VirtualTime since;  ///< time at which `state` began
-    Zxid token;         ///< token by which the client takes itself for the holder; 0: it does not
-    Zxid lastToken;     ///< token by which the client held the lock last, or holds it; 0: it never did
+    VirtualTime since;  ///< When the client entered `state`.
+    Zxid token;         ///< The token of the lock that the client believes it holds, or 0.
+    Zxid lastToken;     ///< The token of its current or last lock, or 0 if it never held one.
     VirtualTime heldSince;
-    VirtualTime wroteAt;      ///< time of its last write to the file
-    bool hasExpired = false;  ///< the ensemble has ended `session`; the client may not know
+    VirtualTime wroteAt;      ///< The time of its last write to the shared resource.
+    bool hasExpired = false;  ///< Whether `session` has expired. The client may not know yet.
 };
 
-/// A write to the file that the lock protects.
+/// A write to the shared resource that the lock protects.
 struct ResourceWrite {
     std::string client;
     Zxid token;
-    Zxid highest;  ///< highest token that the file had seen before
+    Zxid highest;  ///< The highest token that the resource had seen before this write.
     bool refused = false;
     VirtualTime at;
 };
@@ -35,22 +35,21 @@ struct ResourceWrite {
 class RecipeTracker {
 public:
     void apply(const trace::Record& r, const trace::Tables& tables);
-    /// Takes in that a session has expired.
+    /// Marks a session as expired.
     void expire(SessionId session);
 
-    /// How the clients run the recipe; null: no command has asked for it.
+    /// Returns the recipe's configuration, or nullptr if no command has started the recipe.
     const trace::RecipeChanged* group(command::Recipe recipe) const;
-    /// All clients that run a recipe, and others whose process was frozen or killed.
+    /// Returns all recipe clients, and any other clients that were frozen or killed.
     const std::map<std::string, RecipeClient>& clients() const { return m_clients; }
-    /// The client with that session; null: the session is none of theirs.
+    /// Returns the client that owns the session, or nullptr.
     const RecipeClient* clientOf(SessionId session) const;
-    /// Name of the client that takes itself for the holder or the leader, frozen or not, and whose session has not
-    /// expired; of several, the one with the newest token. Empty: there is none.
+    /// Returns the name of the client that believes it is the lock holder or leader and whose session has not expired,
+    /// even if it is frozen. If there are several, the newest token wins. Returns an empty string if there is none.
     std::string holder(command::Recipe recipe) const;
-    /// Highest token that the file has seen; 0: none.
+    /// Returns the highest token that the shared resource has seen, or 0.
     Zxid highestToken() const { return m_highestToken; }
-    /// The newest write with a token that was not the newest any more, or by a client whose session had expired; none:
-    /// there was none.
+    /// Returns the latest write made with a stale token or by a client whose session had expired, if any.
     const std::optional<ResourceWrite>& lastStaleWrite() const { return m_lastStaleWrite; }
 
 private:

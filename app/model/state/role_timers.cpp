@@ -26,7 +26,7 @@ bool isTimerActiveInRole(trace::TimerKind kind, const NodeState& node) {
         case TimerKind::Backoff:
         case TimerKind::Ask:
         case TimerKind::AntiEntropy:
-            return true;  // nodes of Paxos and of the AP store set them as they need them
+            return true;  // Paxos and AP store nodes set these timers on demand
     }
     return false;
 }

@@ -1,5 +1,5 @@
-// Tells whether a timer of a replica runs in the replica's present role. The trace does not record that a timer is
-// cancelled, so NodeState::timers also holds timers that no longer run.
+// Returns whether this kind of timer runs in the replica's current role. The trace does not record timer cancellation,
+// so NodeState::timers also contains stale timers.
 #pragma once
 
 #include "app/model/state/cluster_state.h"

@@ -1,5 +1,5 @@
-// The proposals that no leader has committed yet, across epochs. When an epoch begins, all proposals of older epochs
-// are decided: those in the history of the epoch's leader are kept, the others are dropped.
+// Tracks the proposals that no leader has committed, across epochs. Establishing an epoch decides all earlier
+// proposals: those in the new leader's history are kept, and the rest are dropped.
 #pragma once
 
 #include <map>
@@ -16,12 +16,12 @@ public:
         int kept = 0;
         int dropped = 0;
     };
-    /// Counts the proposals of older epochs that are kept and dropped when `epoch` begins with the history up to `txn`.
-    /// The opening of a session does not count.
+    /// Counts the earlier proposals that are kept and dropped when `epoch` starts with the history up to `txn`. Session
+    /// creations are not counted.
     Outcome outcomeInEpoch(Epoch epoch, trace::TxnRef txn, const trace::Tables& tables) const;
 
 private:
-    std::map<std::uint32_t, Zxid> m_undecided;  ///< zxids of the undecided proposals, by TxnRef::index
+    std::map<std::uint32_t, Zxid> m_undecided;  ///< Keyed by TxnRef::index.
 };
 
 }  // namespace qs::app

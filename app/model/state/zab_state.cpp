@@ -11,7 +11,7 @@ namespace {
 
 constexpr VirtualTime CommittedRetention = VirtualTime::ofMs(1500);
 
-/// An event that ZabState leaves to others.
+/// An event that ZabState does not handle.
 template <class E>
 concept UnhandledEvent = !trace::InFamily<E, trace::LogEvents> && !trace::InFamily<E, trace::ZabEvents>;
 
@@ -141,7 +141,7 @@ void ZabState::onCommitted(const trace::Committed& e, VirtualTime at) {
     p->committedAt = at;
 }
 
-// --- The fold ------------------------------------------------------------------------------------------------------
+// --- Applying records ----------------------------------------------------------------------------------------------
 
 void ZabState::apply(const trace::Record& r, NodeState& node, const trace::Tables& tables, TreeHistories& histories) {
     std::visit(overload{

@@ -1,5 +1,5 @@
-// A ZAB ensemble at one moment, folded from trace records alone: the role and the vote of each replica, and how far the
-// latest proposals have come. Processes, links and messages are in Picture.
+// The state of a ZAB ensemble, derived only from trace records: each replica's role and vote, and the progress of
+// recent proposals. ClusterState tracks processes, links and messages.
 #pragma once
 
 #include <deque>
@@ -19,17 +19,17 @@ struct VoteState {
     std::uint32_t round = 0;
 };
 
-/// The state of one replica in the protocol. A dead process has none.
+/// The protocol state of one replica. It is reset when the process dies.
 struct ZabNodeState {
     trace::Role role = trace::Role::Down;
     trace::Phase phase = trace::Phase::None;
-    /// The leader that the node follows, or the node itself if it leads; none: it has no leader. A server of the AP
-    /// store counts as one that follows nobody.
+    /// The node's leader, which is the node itself if it is leading, or null if it has none. An AP store server is
+    /// treated as a follower with no leader.
     NodeId leader;
     Epoch epoch;
-    bool readOnly = false;                 ///< the node serves reads without a leader
-    VoteState vote;                        ///< the node's last vote; it counts only while the node looks for a leader
-    std::map<NodeId, VoteState> peerVote;  ///< last vote heard from each peer since the node began to look
+    bool readOnly = false;                 ///< Whether the node is serving reads without a leader.
+    VoteState vote;                        ///< The node's latest vote. Meaningful only while LOOKING.
+    std::map<NodeId, VoteState> peerVote;  ///< The latest vote from each peer since entering LOOKING.
 };
 
 struct ProposalState {
@@ -37,33 +37,33 @@ struct ProposalState {
     trace::TxnRef txn;
     NodeId leader;
     VirtualTime proposedAt;
-    NodeSet logged;   ///< replicas that wrote the proposal to their logs, perhaps not durably
-    NodeSet durable;  ///< replicas that have the proposal durably on disk
-    NodeSet acked;    ///< replicas whose acks the leader has received, before the commit or after it
+    NodeSet logged;   ///< Replicas that appended the proposal to their log, possibly without syncing.
+    NodeSet durable;  ///< Replicas that synced the proposal to disk.
+    NodeSet acked;    ///< Replicas whose ACK reached the leader, before or after the commit.
     bool committed = false;
     VirtualTime committedAt;
-    bool isEpochOver = false;    ///< its leader no longer leads the epoch of the proposal
-    bool closesSession = false;  ///< the transaction closes a session, and deletes its ephemeral znodes
-    /// The replicas that have the proposal on disk, as far as the leader knows.
+    bool isEpochOver = false;    ///< Whether the proposal's leader has stopped leading its epoch.
+    bool closesSession = false;  ///< Whether this is a closeSession transaction.
+    /// Returns the replicas that the leader knows have the proposal on disk.
     NodeSet confirmed() const { return acked.intersect(durable); }
 };
 
 class ZabState {
 public:
-    /// Takes in the next record if it is an event of the replicated log or of ZAB. `node`: the node of the record.
+    /// Applies the record if it is a log or ZAB event. `node` is the record's node.
     void apply(const trace::Record& r, NodeState& node, const trace::Tables& tables, TreeHistories& histories);
-    /// The leader receives an ack of `from`. That of NEWLEADER, with the counter 0, speaks for the whole log.
+    /// Handles an ACK that the leader received. An ACK of NEWLEADER has counter 0 and covers the whole log.
     void onAck(NodeId leader, NodeId from, Zxid zxid);
-    /// Removes what ClusterState::advance() says.
+    /// Removes old committed proposals. See ClusterState::advance().
     void advance(VirtualTime now);
-    /// The node leads no longer, so that nobody works on its uncommitted proposals.
+    /// Drops the uncommitted proposals of a node that is no longer the leader.
     void endLeadership(NodeId leader);
     void loseDisk(NodeId node);
 
-    /// Uncommitted proposals, and committed ones as long as advance() keeps them, in the order of proposal. Those that
-    /// open a session are left out: no user asked for them.
+    /// Returns the uncommitted and recently committed proposals in proposal order. Session creations are omitted
+    /// because they are implicit.
     const std::deque<ProposalState>& proposals() const { return m_proposals; }
-    /// Number of proposals of this leader that are not committed.
+    /// Returns the number of uncommitted proposals from `leader`.
     int undecidedCount(NodeId leader) const;
 
 private:
@@ -75,10 +75,10 @@ private:
     ProposalState* proposal(Zxid zxid, NodeId leader);
 
     std::deque<ProposalState> m_proposals;
-    std::map<NodeId, int> m_undecided;  ///< number of uncommitted proposals in m_proposals, by leader
+    std::map<NodeId, int> m_undecided;  ///< The number of uncommitted proposals, by leader.
 };
 
-/// The leader that serves, even if it is frozen; of several, the one of the highest epoch. None: no leader serves.
+/// Returns the serving leader with the highest epoch, even if it is frozen, or a null ID if no leader is serving.
 NodeId leaderOf(const std::map<NodeId, NodeState>& nodes);
 
 }  // namespace qs::app

@@ -1,5 +1,5 @@
-// The interface through which the views send commands. app/shell connects it to the ensemble, so that views do not know
-// the ensemble.
+// The interface through which views send commands. app/shell connects it to the backend, so views do not depend on the
+// backend.
 #pragma once
 
 #include <QString>
@@ -9,14 +9,14 @@
 
 namespace qs::app {
 
-/// The text form of a command, as the console takes it.
+/// Returns the command in console syntax.
 inline QString commandText(const command::Command& command) {
     return QString::fromStdString(command::format(command));
 }
 
-/// Characters of a command that a person is shown. A command may carry a megabyte of data.
+/// The maximum number of characters of a command to display. A command can carry a megabyte of data.
 constexpr qsizetype MaxCommandLength = 300;
-/// The text of a command, cut to MaxCommandLength characters and an ellipsis.
+/// Truncates a command to MaxCommandLength characters and appends an ellipsis if needed.
 inline QString briefCommand(const QString& text) {
     return text.size() > MaxCommandLength ? text.first(MaxCommandLength) + u'\u2026' : text;
 }
@@ -24,13 +24,13 @@ inline QString briefCommand(const QString& text) {
 class CommandSink {
 public:
     virtual ~CommandSink() = default;
-    /// Queues the command for the ensemble's thread; returns at once. The answer (or refusal) reaches LiveStatus.
+    /// Queues the command for the backend thread and returns immediately. The result is reported through LiveStatus.
     virtual void submit(const command::Command& command) = 0;
-    /// The reason for which the command cannot be given here and now, as a sentence for the user: this kind of ensemble
-    /// never executes it, or the window shows the past. Empty: there is no such reason.
+    /// Returns a user-visible explanation of why the command is unavailable, or an empty string if it is available. For
+    /// example, the backend may not support it, or the user may be viewing history.
     virtual QString disabledReason(const command::Command&) const { return {}; }
-    /// Submits the commands of one click. A sink with an undo function (app/views/faults/fault_history.h) undoes them
-    /// together.
+    /// Submits the commands of one user action. A sink that supports undo (app/views/faults/fault_history.h) undoes
+    /// them together.
     virtual void submitAll(const std::vector<command::Command>& commands) {
         for (const command::Command& each : commands)
             submit(each);

@@ -1,5 +1,5 @@
-// Counts the transactions in the history up to a given transaction. Memory is bounded: only some transactions have
-// their count stored. The count of any other transaction is found from the nearest stored count before it.
+// Computes the position of a transaction in its history. To bound memory, only some positions are cached. The others
+// are found by walking back to the nearest cached one.
 #pragma once
 
 #include <map>
@@ -10,12 +10,13 @@ namespace qs::app {
 
 struct HistoryPosition {
     trace::TxnRef txn;
-    std::int64_t count = 0;  ///< number of transactions in the history up to and including `txn`
+    std::int64_t count = 0;  ///< The number of transactions up to and including `txn`.
 };
 
 class HistoryPositions {
 public:
-    /// The place of `txn`. `near`: a known place, which saves steps if it lies shortly before `txn` in its history.
+    /// Returns the position of `txn`. `hint` is a known position that speeds up the search if it is shortly before
+    /// `txn`.
     HistoryPosition positionOf(trace::TxnRef txn, const HistoryPosition& hint, const trace::Tables& tables);
 
     std::size_t cacheSize() const { return m_cache.size(); }
@@ -25,8 +26,8 @@ public:
 private:
     void addToCache(const HistoryPosition& position);
 
-    std::map<std::uint32_t, std::int64_t> m_cache;  ///< kept counts, by TxnRef::index
-    std::uint32_t m_stride = 1;                     ///< counts are kept only where TxnRef::index is a multiple of this
+    std::map<std::uint32_t, std::int64_t> m_cache;  ///< Counts keyed by TxnRef::index.
+    std::uint32_t m_stride = 1;                     ///< Only indexes that are multiples of this are cached.
 };
 
 }  // namespace qs::app

@@ -1,4 +1,4 @@
-// Walks back through a history of transactions, change by change.
+// Iterates backward over the changes in a transaction history.
 #pragma once
 
 #include <variant>
@@ -7,8 +7,8 @@
 
 namespace qs::app {
 
-/// Calls f(txn, change) for each create, set and delete of a znode in the history up to and including `last`, the
-/// newest first, until f returns false. Looks at the newest 2000 transactions. The changes of a multi come one by one.
+/// Calls f(txn, change) for each change in the history up to and including `last`, newest first, until f returns false.
+/// At most 2000 transactions are visited. The operations of a multi are passed individually.
 template <class F>
 void walkBack(trace::TxnRef last, const trace::Tables& tables, F&& f) {
     int remaining = 2000;

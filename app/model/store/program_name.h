@@ -1,14 +1,14 @@
-// The names of a program's sessions. A session whose name a newer one has taken over is called like "ann #1".
+// Session names for external programs. When a new session reuses a name, the old session gets a suffix, as in "ann #1".
 #pragma once
 
 #include <string>
 
 namespace qs::app {
 
-/// Stands before the number of such a session. Names in commands do not contain it.
+/// Separates the name from the suffix. Names used in commands never contain it.
 inline constexpr const char* SuffixSeparator = " #";
 
-/// The name of the program whose session has that name: "ann" for "ann" and for "ann #1".
+/// Returns the program name for a session name, such as "ann" for both "ann" and "ann #1".
 inline std::string programOf(const std::string& sessionName) {
     return sessionName.substr(0, sessionName.find(SuffixSeparator));
 }

@@ -1,4 +1,4 @@
-// The interface of every class that folds trace records into state for the views.
+// The interface for classes that build view state from trace records.
 #pragma once
 
 #include "engine/trace/record/record.h"

@@ -6,7 +6,7 @@ namespace qs::app {
 
 namespace {
 
-/// Number of transactions that are searched for a write to the znode.
+/// The maximum number of transactions to search for a write to the znode.
 constexpr int MaxSteps = 100'000;
 
 /// Returns the data that a transaction body or a part of a multi writes to `path`, or null.

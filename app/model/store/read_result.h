@@ -1,5 +1,5 @@
-// The data that a client has read from a znode. A trace holds no data of answers, so the data are found in the history
-// of the node that answered, or on its disk in a store without one.
+// Reconstructs the data that a client read from a znode. The trace does not contain response data, so it is looked up
+// in the responding node's transaction history or, for an AP store, on its disk.
 #pragma once
 
 #include <optional>
@@ -14,16 +14,16 @@ struct ReadResult {
     /// Only the start of each value is kept. Many reads of one large znode would otherwise exhaust memory.
     static constexpr std::size_t MaxValueBytes = 1200;
 
-    /// None: not found in the part of the history that was searched. Siblings stand on a line each, the newest first.
+    /// Nullopt if the value was not found within the search limit. Siblings are on separate lines, newest first.
     std::optional<std::string> data;
-    int missedWrites = 0;  ///< committed writes to the znode that the node did not have yet
+    int missedWrites = 0;  ///< Committed writes to the znode that the node had not applied yet.
     bool operator==(const ReadResult&) const = default;
 };
 
-/// `seen`: last transaction that the node had applied; `committed`: newest committed one of the ensemble.
+/// `seen` is the node's last applied transaction, and `committed` is the ensemble's last committed transaction.
 ReadResult readResult(const std::string& path, trace::TxnRef seen, trace::TxnRef committed,
                       const trace::Tables& tables);
-/// `versions`: those that the node of an AP store had on disk.
+/// Overload for an AP store. `versions` are the versions on the node's disk.
 ReadResult readResult(const check::DurableVersions::Versions& versions, const trace::Tables& tables);
 
 }  // namespace qs::app

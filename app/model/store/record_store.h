@@ -1,5 +1,5 @@
-// Stores every record of a run once for all views, and finds records by seq, by time and by cause. Takes about 110
-// bytes a record. Lives on the GUI thread.
+// Stores one copy of every record in a run for all views, with lookup by sequence number, time and cause. It uses about
+// 110 bytes per record and lives on the GUI thread.
 #pragma once
 
 #include <array>
@@ -12,32 +12,32 @@ namespace qs::app {
 
 class RecordStore {
 public:
-    /// `roles`: those of a Paxos ensemble, for the names of its nodes.
+    /// `roles` is used to name the nodes of a Paxos ensemble.
     explicit RecordStore(const PaxosRules& roles = {}) { m_tables.setRoles(roles); }
 
-    /// Requires: the batch continues the ones before it (seq without a hole).
+    /// Requires: the batch follows the previous one with no gap in sequence numbers.
     void append(const trace::Batch& batch);
 
     const trace::Tables& tables() const { return m_tables; }
-    /// Records are numbered 1..size() by their seq.
+    /// Sequence numbers run from 1 to size().
     std::uint64_t size() const { return m_size; }
     bool contains(std::uint64_t seq) const { return seq >= 1 && seq <= m_size; }
     /// Requires: contains(seq).
     const trace::Record& at(std::uint64_t seq) const { return chunkOf(seq).records[(seq - 1) % ChunkSize]; }
-    /// Seq of the last record at or before the moment; 0: none.
+    /// Returns the sequence number of the last record at or before `time`, or 0.
     std::uint64_t lastAt(VirtualTime time) const;
-    /// Seqs of the records that name `seq` as their cause, ascending.
+    /// Returns the sequence numbers of the records caused by `seq`, in ascending order.
     std::vector<std::uint64_t> effectsOf(std::uint64_t seq) const;
-    /// Seq of the first record that proposes the transaction; 0: there is none.
+    /// Returns the sequence number of the first record that proposes `txn`, or 0.
     std::uint64_t proposedAt(trace::TxnRef txn) const;
 
 private:
     static constexpr std::size_t ChunkSize = 4096;
-    /// Storage for ChunkSize records. Chunks never grow or move, so that a long run causes no pauses.
+    /// Storage for ChunkSize records. Chunks are never reallocated, which avoids pauses in long runs.
     struct Chunk {
-        std::vector<trace::Record> records;                 ///< records of the chunk; the capacity is reserved at once
-        std::array<std::uint32_t, ChunkSize> lastEffect{};  ///< by record: seq of the record's newest effect; 0: none
-        /// By record: seq of the previous effect of the record's cause; 0: none.
+        std::vector<trace::Record> records;                 ///< The full capacity is reserved up front.
+        std::array<std::uint32_t, ChunkSize> lastEffect{};  ///< Each record's latest effect, or 0.
+        /// For each record, the previous record with the same cause, or 0.
         std::array<std::uint32_t, ChunkSize> previousEffect{};
     };
     Chunk& chunkOf(std::uint64_t seq) const { return *m_chunks[(seq - 1) / ChunkSize]; }
@@ -45,7 +45,7 @@ private:
     trace::Tables m_tables;
     std::vector<std::unique_ptr<Chunk>> m_chunks;
     std::uint64_t m_size = 0;
-    /// By TxnRef::index: seq of the first record that proposes the transaction; 0: none.
+    /// The first record that proposes each transaction, or 0, indexed by TxnRef::index.
     std::vector<std::uint32_t> m_proposed;
 };
 

@@ -72,9 +72,9 @@ QString nodeListPhrase(NodeSet nodes) {
 QString asSentence(const QString& text) {
     QString out = text.trimmed();
     if (out.isEmpty()) return out;
-    if (!out.section(u' ', 0, 0).contains(u'.')) out[0] = out.at(0).toUpper();  // the name of a file stays as it is
+    if (!out.section(u' ', 0, 0).contains(u'.')) out[0] = out.at(0).toUpper();  // do not capitalize a file name
     const QString ends = QStringLiteral(".?!:\u2026\u201d\u3002\uff1f\uff01\uff1a");
-    const bool endsWithPath = out.section(u' ', -1).contains(u'/');  // a stop would pass for a part of it
+    const bool endsWithPath = out.section(u' ', -1).contains(u'/');  // a period would look like part of the path
     if (!endsWithPath && !ends.contains(out.back()))
         out += QCoreApplication::translate("Text", ".", "at the end of a sentence");
     return out;

@@ -1,4 +1,4 @@
-// Converts texts of the engine to QString.
+// Converts engine strings to QString.
 #pragma once
 
 #include <QString>
@@ -16,43 +16,41 @@ struct Description;
 
 namespace qs::app {
 
-/// Converts ASCII text, such as names of packets and roles.
+/// Converts ASCII text, such as packet and role names.
 inline QString fromLatin1(std::string_view text) {
     return QString::fromLatin1(text.data(), static_cast<qsizetype>(text.size()));
 }
 
-/// Converts text that is the same in every language: ids, zxids, names of the protocol, error codes, and texts of the
-/// run.
+/// Converts text that needs no translation, such as IDs, zxids, protocol names, error codes and user data.
 inline QString toQString(std::string_view text) {
     return QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size()));
 }
 inline QString toQString(const std::string& text) {
     return toQString(std::string_view(text));
 }
-/// The text that toString() gives for the value.
+/// Returns toString(value) as a QString.
 template <class T>
 QString toQString(const T& value) {
     return toQString(std::string_view(toString(value)));
 }
 
-/// The text in the language of the window, as far as it has a translation.
+/// Returns the text in the UI language if a translation exists.
 QString translated(const BilingualText& bilingual);
-/// The same text, made of the translation of its phrase.
+/// Translates the text's phrase and substitutes its arguments.
 QString translated(const Text& text);
 /// Translates the description of a record or transaction.
 QString translated(const trace::Description& description);
-/// The error as text: its place, then what is wrong there.
+/// Translates an error as "location: message".
 QString translated(const Error& error);
-/// Puts the parts in the places %1, %2 ... of the words. A part may itself contain a %1, which stays as it is.
+/// Replaces %1, %2 and so on in `pattern` with `parts`. Placeholders inside the parts are not expanded.
 QString substituteArgs(const QString& pattern, const std::vector<QString>& parts);
 
-/// The ids of the nodes as text: "1, 2, 5". Empty if there are no nodes.
+/// Formats node IDs as a list, such as "1, 2, 5". Returns an empty string for an empty set.
 QString nodeListText(NodeSet nodes);
-/// The ids of the nodes as they stand in a sentence: "1, 2 and 5". Empty if there are no nodes.
+/// Formats node IDs for use in a sentence, such as "1, 2 and 5". Returns an empty string for an empty set.
 QString nodeListPhrase(NodeSet nodes);
 
-/// The text with a capital at its begin and a full stop at its end, unless it ends with a mark of its own or the path
-/// of a file.
+/// Capitalizes the text and appends a period, unless it already ends with punctuation or a file path.
 QString asSentence(const QString& text);
 
 }  // namespace qs::app

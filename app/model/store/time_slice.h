@@ -1,5 +1,5 @@
-// A time slice for long work on the GUI thread. The work stops when its slice is over and goes on in a later one, so
-// that the window handles events in between.
+// A time slice for long-running work on the GUI thread. When the slice expires, the work yields to the event loop and
+// continues in a later slice.
 #pragma once
 
 #include <QElapsedTimer>
@@ -10,7 +10,7 @@ class TimeSlice {
 public:
     TimeSlice() { m_clock.start(); }
 
-    /// True: the work must stop for now. To be asked after each step of the work.
+    /// Returns whether the work should yield. Call this after each step.
     bool hasExpired() const { return m_clock.nsecsElapsed() > DurationNs; }
 
 private:

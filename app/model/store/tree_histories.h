@@ -1,5 +1,5 @@
-// Gives the znode tree at the end of any history of transactions, for all replicas and moments. Keeps the trees after
-// some transactions as keyframes; these share the znodes that did not change.
+// Reconstructs the data tree after any transaction, for all replicas and times. Some trees are cached as keyframes,
+// which share their unchanged znodes.
 #pragma once
 
 #include <map>
@@ -11,19 +11,19 @@ namespace qs::app {
 
 class TreeHistories {
 public:
-    /// `firstSequence`: number of the first sequential znode under "/".
+    /// `firstSequence` is the number of the first sequential znode under "/".
     explicit TreeHistories(std::int32_t firstSequence) : m_first(firstSequence) {}
 
-    /// The tree that results from the history up to and including `txn`; TxnRef 0: the tree of a new ensemble.
+    /// Returns the tree after `txn`, or the initial tree for a null `txn`.
     tree::Tree at(trace::TxnRef txn, const trace::Tables& tables);
-    /// Keeps `tree` as a keyframe if one is due at `txn`. Requires: `tree` is the tree after `txn`.
+    /// Stores `tree` as a keyframe if one is due. Requires: `tree` is the tree after `txn`.
     void maybeAddKeyframe(trace::TxnRef txn, const tree::Tree& tree);
 
 private:
     static constexpr std::uint32_t KeyframeInterval = 64;
 
     tree::Tree m_first;
-    std::map<std::uint32_t, tree::Tree> m_keyframes;  ///< trees after some transactions, by TxnRef::index
+    std::map<std::uint32_t, tree::Tree> m_keyframes;  ///< Keyed by TxnRef::index.
 };
 
 }  // namespace qs::app

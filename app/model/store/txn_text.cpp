@@ -9,7 +9,7 @@ namespace qs::app {
 
 namespace {
 
-/// The data as text; none: they are empty, too long for a sentence, or no text.
+/// Returns the data as text, or nullopt if it is empty, too long for a caption, or not printable.
 std::optional<QString> textOf(const tree::Data& data) {
     constexpr std::size_t MaxLength = 24;
     if (data.size() == 0 || data.size() > MaxLength) return std::nullopt;

@@ -16,13 +16,13 @@ public:
     /// Translates trace::describeTxn(): "create /a (3 bytes, ephemeral)".
     static QString describe(const tree::TxnBody& body);
 
-    // For sentences: a path or data that are too long for one are cut or counted.
+    // The following functions produce text for captions. Long paths are elided, and long data is replaced by its size.
 
-    /// The aim of the transaction: "/a = "x"", "delete /a".
+    /// Describes the requested change, such as `/a = "x"` or `delete /a`.
     static QString brief(const tree::TxnBody& body);
-    /// The state after the transaction: "/a is "x"", "/a is gone".
+    /// Describes the resulting state, such as `/a is "x"` or `/a was deleted`.
     static QString outcome(const tree::TxnBody& body);
-    /// The data at the path: "/a is "x"", "/a has 300 bytes".
+    /// Describes the data at a path, such as `/a is "x"` or `/a has 300 bytes`.
     static QString value(const QString& path, const tree::Data& data);
     static QString elidedPath(const std::string& path);
 
@@ -31,7 +31,7 @@ private:
         const std::string& path;
         const tree::Data& data;
     };
-    /// The path and its new data, if the transaction writes data at one path.
+    /// Returns the path and its new data if the transaction writes a single znode.
     static std::optional<Change> changeOf(const tree::TxnBody& body);
     static QString describeMulti(const tree::MultiTxn& txn);
 };

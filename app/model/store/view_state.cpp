@@ -10,7 +10,7 @@ ViewState::ViewState(QObject* parent) : QObject(parent) {
 }
 
 void ViewState::setCursor(const std::optional<Cursor>& cursor) {
-    // An unchanged "none" is announced, too: a view that has scrolled away from the present must return to it.
+    // Emit even if already live, so that a view that has scrolled away returns to the live position.
     if (cursor && cursor == m_cursor) return;
     m_cursor = cursor;
     if (!cursor) selectRecord(0);

@@ -1,5 +1,5 @@
-// The state that all views of a window share: selections, the moment shown and the filter of messages. Views read and
-// write it, and know nothing of each other.
+// The state shared by all views in a window: the selections, the cursor and the message filter. Views communicate only
+// through this state.
 #pragma once
 
 #include <QObject>
@@ -14,10 +14,10 @@
 
 namespace qs::app {
 
-/// The moment of the past that is shown: right after a record, or any time between two.
+/// A position in history, either just after a record or at a time between two records.
 struct Cursor {
     VirtualTime time;
-    quint64 record = 0;  ///< the record that the moment comes right after; 0: `moment` alone counts
+    quint64 record = 0;  ///< The record just before the cursor, or 0 to position by time alone.
     bool operator==(const Cursor&) const = default;
 };
 
@@ -26,18 +26,18 @@ class ViewState : public QObject {
 public:
     explicit ViewState(QObject* parent = nullptr);
 
-    /// The selected node; none: no node is selected.
+    /// Returns the selected node, or a null ID.
     NodeId selectedNode() const { return m_node; }
-    /// Seq of the selected record; 0: no record is selected.
+    /// Returns the sequence number of the selected record, or 0.
     quint64 selectedRecord() const { return m_record; }
     QString znodePath() const { return m_path; }
-    /// The selected client, by the name that commands know; empty: no client is selected.
+    /// Returns the selected client's name as used in commands, or an empty string.
     const std::string& selectedClient() const { return m_client; }
-    /// Path of the lock whose holders the timeline shows; empty: none.
+    /// Returns the path of the lock whose holders the timeline shows, or an empty string.
     const std::string& selectedLock() const { return m_lock; }
-    /// The moment of the past that is shown; none: the newest moment is shown, and followed as it moves.
+    /// Returns the position in history, or nullopt if the view is live.
     const std::optional<Cursor>& cursor() const { return m_cursor; }
-    /// True: messages of this kind are drawn and listed one by one.
+    /// Returns whether messages of this kind are drawn and listed individually.
     bool isShown(MessageKind kind) const { return !m_hidden.test(static_cast<std::size_t>(kind)); }
 
     void selectLock(const std::string& path) { select(m_lock, path); }
@@ -45,16 +45,16 @@ public:
     void selectRecord(quint64 seq) { select(m_record, seq); }
     void selectZnode(const QString& path) { select(m_path, path); }
     void selectClient(const std::string& name) { select(m_client, name); }
-    /// Sets the cursor. Emits cursorChanged() if the cursor changes, and always if `cursor` is none. The selected
-    /// record belongs to the moment that was looked at, so a return to the present deselects it.
+    /// Sets the cursor and emits cursorChanged() if it changed. Passing nullopt goes live, clears the selected record,
+    /// and always emits the signal.
     void setCursor(const std::optional<Cursor>& cursor);
     void setShown(MessageKind kind, bool shown);
 
 signals:
-    void changed();  ///< a selection changed
+    void changed();  ///< Emitted when a selection changes.
     void cursorChanged();
     void filterChanged();
-    /// A view wants the panel of this name to be open.
+    /// Requests that the named panel be opened.
     void panelRequested(const QString& panel);
 
 private:
@@ -71,7 +71,7 @@ private:
     std::string m_client;
     std::string m_lock;
     std::optional<Cursor> m_cursor;
-    std::bitset<64> m_hidden;  ///< kinds of messages that are not shown, by MessageKind
+    std::bitset<64> m_hidden;  ///< Hidden message kinds, indexed by MessageKind.
 };
 
 }  // namespace qs::app

@@ -18,7 +18,7 @@ namespace {
 constexpr int PreviewLength = 60;
 constexpr qsizetype MaxAclLength = 2000;
 
-/// A link in rich text, like <a href="zxid:1:5">1:5</a>.
+/// Returns a rich text link, such as <a href="zxid:1:5">1:5</a>.
 QString htmlLink(const QString& kind, const QString& text) {
     return u"<a href=\"%1:%2\">%2</a>"_s.arg(kind, text);
 }
@@ -119,7 +119,7 @@ std::optional<std::string> fromHexText(const QString& text) {
 
 namespace {
 
-/// `acl` is null if the server did not return it. A long ACL has one entry on each line.
+/// `acl` is null if the server did not return it. A long ACL is shown with one entry per line.
 QString aclAsRichText(const tree::AclList& acl) {
     if (!acl) return ZnodeText::tr("unknown", "an ACL");
     QString text = QString::fromStdString(tree::formatAcl(*acl));
@@ -127,7 +127,7 @@ QString aclAsRichText(const tree::AclList& acl) {
     return text.toHtmlEscaped().replace(u'\n', u"<br>"_s);
 }
 
-/// Lifetime of a znode.
+/// Describes when the znode will be deleted.
 QString znodeLifetimeText(const tree::Znode& znode, const QString& owner) {
     switch (znode.kind) {
         case tree::ZnodeKind::Persistent:
@@ -161,7 +161,7 @@ QList<StatLine> statLines(const tree::Znode& znode, bool epochTimes, const QStri
                   ZnodeText::tr("%1 by %2").arg(timestampText(stat.mtimeMs, epochTimes), zxidLink(stat.mzxid))});
     const QString children = ZnodeText::tr("%1, changed %n time(s), last by %2", nullptr, stat.cversion)
                                  .arg(number(stat.numChildren), zxidLink(stat.pzxid));
-    // The root has a child from the beginning, and its cversion begins at -1.
+    // The root starts with one child and a cversion of -1.
     const QString unchanged = stat.numChildren == 0 ? ZnodeText::tr("none", "children") : number(stat.numChildren);
     lines.append({ZnodeText::tr("Children"), stat.cversion > 0 ? children : unchanged});
     lines.append(

@@ -67,7 +67,7 @@ public:
                         tr("It has no leader and serves reads from local data."),
                         tr("Reads may return uncommitted data or miss committed writes.")};
             default:
-                break;  // caption_text.cpp has these
+                break;  // handled by CaptionFormatter
         }
         QS_CHECK(false);
         return {};
@@ -83,7 +83,7 @@ private:
     int linkCount() const { return countLinks(m_c.links); }
     QString linkText() const { return listLinks(m_c.links, m_index.tables()); }
 
-    // --- Faults of nodes -------------------------------------------------------------------------------------------
+    // --- Node faults -----------------------------------------------------------------------------------------------
 
     CaptionText killed() const {
         const bool power = m_c.event<trace::NodeKilled>().powerFailure;
@@ -122,7 +122,7 @@ private:
                     : tr("With last-writer-wins, an earlier write can overwrite a later one.")};
     }
 
-    /// The effect of the caption's node, which is slow, on others.
+    /// Describes how the slow node affects the rest of the ensemble.
     QString slowNodeImpact() const {
         if (isLeaderless()) return tr("This delays its clients and any request that needs its response.");
         if (m_index.leader() == m_c.node) return tr("It is the leader, so every write is delayed.");
@@ -152,7 +152,7 @@ private:
         return {tr("Node %1 is no longer slow").arg(node()), tr("It processes events at normal speed."), {}};
     }
 
-    /// Whether the nodes that fit contain a quorum; of acceptors if the ensemble runs Paxos.
+    /// Returns whether the nodes that satisfy the predicate form a quorum. For Paxos, this is a quorum of acceptors.
     template <class Predicate>
     bool hasQuorumOf(Predicate predicate) const {
         const PaxosRules& paxos = m_index.setting().paxos;
@@ -163,7 +163,7 @@ private:
         return isPaxos ? paxos.isQuorum(matching) : m_index.membership().isQuorum(matching);
     }
 
-    /// The effect of the caption's disk, which is slow or waits, on others.
+    /// Describes how the slow or stalled disk affects the rest of the ensemble.
     QString slowDiskImpact() const {
         if (isLeaderless()) return tr("A write is acknowledged once enough servers have it on disk.");
         const auto isQuick = [](const NodeState& node) {
@@ -226,7 +226,7 @@ private:
                     : tr("This is outside the fault model. Committed writes that relied on this disk may be lost.")};
     }
 
-    // --- Faults of links -------------------------------------------------------------------------------------------
+    // --- Link faults -----------------------------------------------------------------------------------------------
 
     CaptionText linksCut() const {
         const NodeSet side = minoritySide();
@@ -243,8 +243,8 @@ private:
                 status()};
     }
 
-    /// The smaller side of a partition, if the caption's links are exactly those between two sides of the ensemble;
-    /// else empty.
+    /// Returns the smaller side if the caption's links split the ensemble into exactly two sides, otherwise an empty
+    /// set.
     NodeSet minoritySide() const {
         const std::set<Link> links(m_c.links.begin(), m_c.links.end());
         const NodeSet all = m_index.membership().all();

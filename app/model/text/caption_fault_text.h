@@ -1,11 +1,11 @@
-// The words for captions about faults: of nodes, disks, clocks, links and messages.
+// Caption text for node, disk, clock, link and message faults.
 #pragma once
 
 #include "app/model/text/caption_text.h"
 
 namespace qs::app {
 
-/// The links of the caption on which a fault lasts at the moment of the picture.
+/// Returns the caption's links that still have a fault in `state`.
 std::vector<Link> faultyLinks(const Caption& caption, const ClusterState& state);
 /// Counts links. Both directions between two nodes count as one link.
 int countLinks(const std::vector<Link>& links);

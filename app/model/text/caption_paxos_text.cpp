@@ -61,7 +61,7 @@ private:
     QString text(trace::TextRef ref) const { return toQString(m_tables.text(ref)); }
     QString status() const { return ensembleStatusText(m_index); }
 
-    /// Reason for which the rules of Paxos do not protect this run; empty: they do.
+    /// Returns why the Paxos safety guarantee does not apply to this run, or an empty string if it does.
     QString unsafeReason() const {
         if (m_rules.variant != ProtocolVariant::None) return tr("A bug is enabled, so safety is not guaranteed.");
         if (m_c.paxos.hasLostVotes) return tr("An acceptor lost its votes, so safety is not guaranteed.");
@@ -72,7 +72,7 @@ private:
         return unsafe.isEmpty() ? why : unsafe;
     }
 
-    // --- Steps of the protocol -------------------------------------------------------------------------------------
+    // --- Protocol steps --------------------------------------------------------------------------------------------
 
     std::optional<CaptionText> step() const {
         const trace::Record& r = m_c.record;
@@ -89,7 +89,7 @@ private:
         return {};
     }
 
-    /// A value that comes while a ballot is open begins none.
+    /// A value that arrives during a ballot does not start a new ballot.
     CaptionText offered(const trace::ValueSubmitted& e) const {
         const PaxosNodeState& proposer = m_paxos.node(m_c.node);
         const QString value = text(e.value);
@@ -161,14 +161,14 @@ private:
         return {tr("%1 must propose %2").arg(node(), value), what, why.arg(node(), text(m_c.paxos.value))};
     }
 
-    /// Whether the ballot has the promises of half of the acceptors alone, which a bug takes for a quorum.
+    /// Returns whether exactly half of the acceptors promised the ballot and the injected bug treats that as a quorum.
     bool isHalfQuorum(const Ballot& ballot) const {
         const auto found = m_paxos.ballots().find(ballot);
         return m_rules.variant == ProtocolVariant::HalfQuorum && found != m_paxos.ballots().end() &&
                2 * found->second.promised.size() == m_rules.acceptors.size();
     }
 
-    /// Whether an acceptor that promised the ballot has accepted another value than the one that is proposed.
+    /// Returns whether an acceptor that promised the ballot has accepted a value other than the proposed one.
     bool hasCompetingValue(const trace::ValueProposed& e) const {
         const auto ballot = m_paxos.ballots().find(e.ballot);
         if (ballot == m_paxos.ballots().end()) return false;
@@ -211,7 +211,7 @@ private:
     CaptionText rejected(const trace::MessageReceived& e) const {
         const trace::SentBallot& late = *std::get<trace::MessageSent>(m_index.records().at(e.sent).event).ballot();
         const QString value = text(late.value);
-        // The picture shows a promise once it is on disk. The acceptor holds to it before.
+        // The state shows a promise once it is on disk, but the acceptor enforces it earlier.
         const bool isWritten = std::ranges::all_of(
             m_c.nodes.nodes(), [&](NodeId each) { return m_paxos.node(each).promised > late.ballot; });
         if (!single())
@@ -291,8 +291,8 @@ private:
                                                   : tr("It has lost its value, but never reuses a ballot.");
     }
 
-    /// The highest ballot that the acceptor has promised, if a bug that is switched on has made it forget that. Its
-    /// disk has only the promise that comes with an acceptance.
+    /// Returns the acceptor's highest promise if the injected bug made it forget that promise. With the bug, a promise
+    /// is persisted only together with an accepted value.
     Ballot forgottenPromise() const {
         if (m_rules.variant != ProtocolVariant::Forgetful) return {};
         const auto& ballots = m_paxos.ballots();
@@ -309,7 +309,7 @@ private:
     const Caption& m_c;
     const TraceIndex& m_index;
     const trace::Tables& m_tables;
-    const PaxosState& m_paxos;  ///< the ensemble at the moment shown
+    const PaxosState& m_paxos;  ///< The state at the cursor.
     const PaxosRules& m_rules;
 };
 
@@ -319,7 +319,7 @@ std::optional<CaptionText> paxosCaptionText(const Caption& caption, const TraceI
     std::optional<CaptionText> text = PaxosCaptions(caption, index).format();
     if (!text) return {};
     for (QString* each : {&text->title, &text->summary, &text->explanation})
-        if (!each->isEmpty()) each->front() = each->front().toUpper();  // "node 2" may begin it
+        if (!each->isEmpty()) each->front() = each->front().toUpper();  // it may start with "node 2"
     return text;
 }
 

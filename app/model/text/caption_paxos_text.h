@@ -1,5 +1,4 @@
-// The part of caption_text.h for ensembles of Paxos: the steps of the protocol, and the faults that mean something
-// else here than for ZAB.
+// Caption text for Paxos ensembles: protocol steps, and faults whose effect differs from ZAB.
 #pragma once
 
 #include <optional>
@@ -8,7 +7,7 @@
 
 namespace qs::app {
 
-/// None: the words of caption_fault_text.h are right. Requires: the ensemble runs Paxos.
+/// Returns nullopt if the text in caption_fault_text.h applies. Requires: the ensemble runs Paxos.
 std::optional<CaptionText> paxosCaptionText(const Caption& caption, const TraceIndex& index);
 
 }  // namespace qs::app

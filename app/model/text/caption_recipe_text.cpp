@@ -111,7 +111,7 @@ CaptionText recipeCaptionText(const Caption& caption, const TraceIndex& index, c
     if (const auto* believed = trace::as<trace::ClientLockChanged>(caption.record)) {
         const auto& clients = index.shown().recipes().clients();
         const auto client = clients.find(tables.text(believed->client));
-        // The picture can be ahead of the caption, so check that it still shows this attempt.
+        // The state can be ahead of the caption, so check that it still shows this attempt.
         const bool hasExpired =
             client != clients.end() && client->second.hasExpired && client->second.heldSince == caption.record.at;
         return RecipeCaptions::format(*believed, nameOf(*believed), hasExpired);

@@ -1,4 +1,4 @@
-// The words for captions about clients of this program that run recipes.
+// Caption text for the built-in recipe clients.
 #pragma once
 
 #include "app/model/text/caption_text.h"

@@ -85,7 +85,7 @@ public:
             case CaptionKind::DiskCrash:
             case CaptionKind::DiskAltered:
             case CaptionKind::ReadOnly:
-            case CaptionKind::PaxosStep:  // paxosCaptionText() has it
+            case CaptionKind::PaxosStep:  // handled by paxosCaptionText()
                 return faultCaptionText(m_c, m_index);
         }
         return {};
@@ -175,7 +175,7 @@ private:
                 earlierProposalsOutcome()};
     }
 
-    /// The sentence on the proposals that no leader had decided when the epoch began.
+    /// Describes the outcome of the proposals that were undecided when the epoch started.
     QString earlierProposalsOutcome() const {
         QString kept = tr("This commits %n pending write(s) in that history.", nullptr, m_c.uncommitted);
         QString dropped = tr("%n pending write(s) not in that history will be discarded.", nullptr, m_c.dropped);
@@ -231,7 +231,7 @@ private:
                       : tr("The leader commits it once a quorum confirms it is on disk.")};
     }
 
-    /// Whether the caption's node reached no other voter.
+    /// Returns whether the caption's node could not reach any other voter.
     bool isIsolated() const {
         NodeSet others = m_c.nodes;
         others.erase(m_c.node);
@@ -268,7 +268,8 @@ private:
                 tr("%1: %2.").arg(TxnText::outcome(body), where), durabilityNote()};
     }
 
-    /// The voters whose acks the leader has at the moment shown; of an older write, those whose acks committed it.
+    /// Describes the voters whose ACKs the leader has at the cursor. For an older write, these are the voters whose
+    /// ACKs committed it.
     QString ackSummary(const trace::Committed& e) const {
         NodeSet acked = m_c.nodes;
         for (const ProposalState& p : m_index.proposals())
@@ -297,7 +298,7 @@ private:
         return {tr("Read"), tr("On node %1, %2.").arg(node(), TxnText::value(path, m_c.data)), why};
     }
 
-    /// In the past tense: the sentence may stand while the node finds a leader.
+    /// Uses the past tense because the caption may still be shown after the node finds a leader.
     CaptionText abandoned() const {
         const auto refused = [&](const QString& what) {
             return CaptionText{tr("Rejected"), what, tr("It had no effect.") + u' ' + status()};
@@ -324,7 +325,7 @@ private:
 
     // --- Sessions and watches --------------------------------------------------------------------------------------
 
-    /// The client of the session, at the begin of a sentence.
+    /// Returns the name of the session's client for the start of a sentence.
     QString client(SessionId session) const {
         QString name = clientName(session, m_requests);
         if (name.isEmpty()) return tr("Client %1").arg(toText(session));
@@ -366,7 +367,7 @@ private:
         return out.join(tr(", "));
     }
 
-    /// In the past tense: the sentence may stand while the fault is healed.
+    /// Uses the past tense because the caption may still be shown after the fault is healed.
     QString expiryReason() const {
         switch (m_c.expiryCause) {
             case ExpiryCause::Client:
@@ -404,7 +405,7 @@ private:
         return {title, status(), sessionSurvivalNote()};
     }
 
-    /// A session of an AP store owns nothing.
+    /// Returns an empty string for an AP store, whose sessions own nothing.
     QString sessionSurvivalNote() const {
         if (m_index.shown().isLeaderless()) return {};
         return tr("A session survives a reconnect, along with its watches and ephemeral znodes.");
@@ -415,7 +416,7 @@ private:
         return {tr("%1 connected to node %2", "a client").arg(clientLabel, node()), nodeService(), status()};
     }
 
-    /// The service that the caption's node gives its clients at the moment shown.
+    /// Describes how the caption's node serves its clients at the cursor.
     QString nodeService() const {
         const NodeState& view = m_index.node(m_c.node);
         if (!view.alive || view.frozen) return tr("Node %1 is not responding.").arg(node());

@@ -1,6 +1,6 @@
-// Puts a caption into plain words: what happened, and why that is, or is not, safe. The text claims no more than the
-// caption's facts: a write without an answer has an unknown outcome and has not failed, an uncommitted proposal may
-// survive, and disks may have lied.
+// Formats a caption as text: what happened, and why it is or is not safe. The text claims only what the caption
+// supports. A write with no response has an unknown outcome, an uncommitted proposal may survive, and a disk may have
+// ignored fsync.
 #pragma once
 
 #include <QString>
@@ -12,14 +12,14 @@
 namespace qs::app {
 
 struct CaptionText {
-    QString title;    ///< the event in a few words, without a full stop
-    QString summary;  ///< the event in one sentence
-    /// A sentence on why the event is safe, or is not; after a fault or an election, the one that says who can write at
-    /// the moment that `index` shows. May be empty.
+    QString title;    ///< A short headline with no final period.
+    QString summary;  ///< What happened, in one sentence.
+    /// Why the event is or is not safe. After a fault or an election, this says which nodes accept writes at the
+    /// cursor. May be empty.
     QString explanation;
 };
 
-/// `requests`: names of the clients.
+/// `requests` provides the client names.
 CaptionText captionText(const Caption& caption, const TraceIndex& index, const RequestTracker& requests);
 
 }  // namespace qs::app

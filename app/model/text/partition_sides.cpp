@@ -18,7 +18,7 @@ bool isRunning(const NodeState& node) {
     return node.alive && !node.frozen;
 }
 
-/// The sides of `nodes`; empty if the cuts make none.
+/// Returns the sides that `nodes` form, or an empty list if there are no clean sides.
 std::vector<NodeSet> sidesOf(const std::set<std::pair<NodeId, NodeId>>& cuts, const std::vector<NodeId>& nodes) {
     if (cuts.empty()) return {};
     std::vector<NodeSet> sides;
@@ -39,7 +39,8 @@ std::vector<NodeSet> sidesOf(const std::set<std::pair<NodeId, NodeId>>& cuts, co
     return sides;
 }
 
-/// The sides of the ensemble. If only nodes that do not answer keep it together, they stand apart.
+/// Returns the sides of the ensemble. If only crashed or frozen nodes bridge the sides, those nodes form a separate
+/// group.
 std::vector<NodeSet> sidesOf(const ClusterState& state, const Membership& membership) {
     const std::vector<NodeId> all = membership.all().nodes();
     std::vector<NodeSet> sides = sidesOf(state.cuts(), all);
@@ -59,8 +60,8 @@ std::vector<NodeSet> sidesOf(const ClusterState& state, const Membership& member
     return sides;
 }
 
-/// Whether a serving leader of the island is followed by a quorum. Without leaders, enough servers for a write must
-/// run.
+/// Returns whether a quorum follows a serving leader on this side. For an AP store, returns whether enough servers are
+/// running for a write.
 bool canWrite(const PartitionSide& side, const ClusterState& state, const Membership& membership) {
     if (state.isLeaderless()) return side.runningVoters.size() >= state.store().writeQuorum;
     for (const NodeId leader : side.runningVoters.nodes()) {
@@ -99,7 +100,7 @@ std::uint64_t weightOf(NodeSet voters, const Membership& membership) {
     return sum;
 }
 
-/// Number of groups in which `voters` have a majority.
+/// Returns the number of groups in which `voters` have a majority.
 std::ptrdiff_t groupsOf(NodeSet voters, const Membership& membership) {
     return std::count_if(membership.groups.begin(), membership.groups.end(), [&](const NodeSet& group) {
         return Membership{group, {}, membership.weights, {}}.isQuorum(voters);
@@ -125,7 +126,7 @@ QString connectivityTitle(const ClusterState& state, const Membership& membershi
         .arg(nodeListPhrase(fullyConnected));
 }
 
-/// Without leaders, a server needs others only to have enough of them for a request.
+/// In an AP store, a server needs to reach only as many peers as a request requires.
 QString storeAvailability(const ClusterState& state) {
     const StoreRules& rules = state.store();
     if (rules.isAlwaysAvailable()) return PartitionText::tr("Each node serves requests on its own.");
@@ -166,7 +167,7 @@ std::optional<Connectivity> connectivityOf(const ClusterState& state, const Memb
 
 std::vector<PartitionSide> partitionSides(const ClusterState& state, const Membership& membership) {
     std::vector<PartitionSide> sides;
-    if (!state.paxos().rules().all().empty()) return sides;  // the roles of Paxos have places of their own
+    if (!state.paxos().rules().all().empty()) return sides;  // Paxos nodes are laid out by role
     for (const NodeSet& sideNodes : sidesOf(state, membership)) {
         PartitionSide side{sideNodes, sideNodes.intersect(state.runningVoters()), {}};
         side.state = stateOf(side, state, membership);

@@ -1,4 +1,4 @@
-// The sides of a partition, and how each of them serves its clients at the moment.
+// Computes the sides of a network partition and the availability of each.
 #pragma once
 
 #include <QString>
@@ -10,43 +10,42 @@
 namespace qs::app {
 
 enum class SideStatus {
-    HasQuorum,          ///< a quorum follows a serving leader
-    Electing,           ///< a quorum is there, but no leader serves it yet
-    LostLeader,         ///< a quorum is there, and has not noticed yet that its leader is not
-    CannotCommit,       ///< nodes still serve clients, because they have not noticed yet that their quorum is gone
-    ReadOnly,           ///< nodes serve reads without a leader
-    CannotAcknowledge,  ///< without leaders: too few nodes to answer, which keep what they are given all the same
-    NoQuorum,           ///< no node serves clients
+    HasQuorum,          ///< A quorum follows a serving leader.
+    Electing,           ///< The side has a quorum but no serving leader yet.
+    LostLeader,         ///< The side has a quorum but has not detected the loss of its leader yet.
+    CannotCommit,       ///< Nodes are still serving because they have not detected the loss of quorum yet.
+    ReadOnly,           ///< Nodes serve reads without a leader.
+    CannotAcknowledge,  ///< AP store: too few nodes to acknowledge writes, although they still store them.
+    NoQuorum,           ///< No node serves clients.
 };
 
 struct PartitionSide {
     NodeSet nodes;
-    NodeSet runningVoters;  ///< the voters among `nodes` that can vote: neither crashed nor frozen
+    NodeSet runningVoters;  ///< The voters in `nodes` that are neither crashed nor frozen.
     SideStatus state = SideStatus::NoQuorum;
     bool operator==(const PartitionSide&) const = default;
 };
 
-/// The sides into which cut links divide the nodes, the largest first. Nodes of one side reach each other, and no two
-/// nodes of different sides hear each other. Crashed and frozen nodes that stand on no side are together the last.
-/// Empty: no link is cut, or the cuts make no such sides, like a bridge or a cut in one direction; or the ensemble runs
-/// Paxos.
+/// Returns the sides of the partition, largest first. Nodes can communicate within a side but not across sides. Crashed
+/// and frozen nodes that belong to no side are grouped last. The result is empty if no link is cut, if the cuts do not
+/// form clean sides (a bridge or a one-way cut), or if the ensemble runs Paxos.
 std::vector<PartitionSide> partitionSides(const ClusterState& state, const Membership& membership);
 
-/// Part of the votes that the island has: "3 of 5". Counts voters; with weights their weight, and with groups the
-/// groups in which the island has a majority.
+/// Returns the side's share of the votes, such as "3 of 5". It counts voters, their weights if weights are configured,
+/// or the groups in which the side has a majority if groups are configured.
 QString sideShare(const PartitionSide& side, const Membership& membership);
-/// The state in words: "can write".
+/// Returns the status as text, such as "has quorum".
 QString sideStatusText(SideStatus state);
-/// Both: "3 of 5: can write".
+/// Returns the share and the status, such as "3 of 5: has quorum".
 QString sideTitle(const PartitionSide& side, const Membership& membership);
 
-/// How far the nodes reach each other where cuts make no sides, as with a bridge or a cut in one direction.
+/// Describes connectivity when the cuts do not form clean sides, as with a bridge or a one-way cut.
 struct Connectivity {
-    QString title;          ///< "Only node 3 reaches all others"
-    QString quorumSummary;  ///< sentence on the voters that reach a quorum
+    QString title;          ///< For example, "Only node 3 can reach all others".
+    QString quorumSummary;  ///< A sentence that says which voters can reach a quorum.
     bool operator==(const Connectivity&) const = default;
 };
-/// None: no link is cut, or the cuts make sides.
+/// Returns nullopt if no link is cut or the cuts form clean sides.
 std::optional<Connectivity> connectivityOf(const ClusterState& state, const Membership& membership);
 
 }  // namespace qs::app

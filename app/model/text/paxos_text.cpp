@@ -31,7 +31,7 @@ public:
 private:
     QString text(trace::TextRef ref) const { return toQString(m_tables.text(ref)); }
 
-    /// The chosen value stands for %1.
+    /// Returns a pattern in which %1 is the chosen value.
     QString learnersPattern(trace::TextRef value) const {
         constexpr int MaxNames = 3;
         const NodeSet knowing = m_paxos.nodesThatLearned(value);
@@ -63,7 +63,7 @@ private:
     const ChoosableValues m_outlook;
 };
 
-/// `lastTwo`: joins the last name to those before it.
+/// `lastTwo` is the pattern that joins the last name to the others.
 QString joinNames(NodeSet nodes, const trace::Tables& tables, const QString& lastTwo) {
     QStringList names;
     for (const NodeId node : nodes.nodes())
@@ -73,7 +73,7 @@ QString joinNames(NodeSet nodes, const trace::Tables& tables, const QString& las
     return lastTwo.arg(names.join(QCoreApplication::translate("Text", ", ", "between the numbers of nodes")), last);
 }
 
-/// Puts "node" before a number, and "nodes" before several.
+/// Prefixes numeric names with "node" or "nodes".
 QString withNodePrefix(NodeSet nodes, const QString& names) {
     if (names.isEmpty() || !names.front().isDigit()) return names;
     return (nodes.size() == 1 ? PaxosText::tr("node %1") : PaxosText::tr("nodes %1")).arg(names);

@@ -1,5 +1,5 @@
-// Words on a Paxos ensemble that several views share: the names of its nodes, and what is chosen, who knows it, and
-// what can still win.
+// Paxos text shared by several views: node names, the chosen value, who has learned it, and which values can still be
+// chosen.
 #pragma once
 
 #include <QString>
@@ -8,24 +8,25 @@
 
 namespace qs::app {
 
-/// The name of the node in its ensemble: "A2", or its number.
+/// Returns the node's display name, such as "A2", or its ID.
 QString nameOf(NodeId node, const trace::Tables& tables);
-/// The names of the nodes: "A1, A2 and A3", "1 and 3".
+/// Returns a list of node names, such as "A1, A2 and A3" or "1 and 3".
 QString nodeNames(NodeSet nodes, const trace::Tables& tables);
-/// The nodes as they stand in a sentence: "A1, A2 and A3", "node 2", "nodes 1 and 3".
+/// Returns node names for use in a sentence, such as "A1, A2 and A3", "node 2" or "nodes 1 and 3".
 QString nodesPhrase(NodeSet nodes, const trace::Tables& tables);
 QString nodePhrase(NodeId node, const trace::Tables& tables);
-/// The same with "or": "A1 or A2".
+/// Like nodesPhrase(), but joined with "or", such as "A1 or A2".
 QString anyNodePhrase(NodeSet nodes, const trace::Tables& tables);
 
 struct PaxosStatus {
-    QString text;               ///< without a full stop
-    trace::TextRef value = {};  ///< the one value that `words` are about; 0: there is none
-    bool isUnsafe = false;      ///< two values are chosen, or another one can still be
+    QString text;               ///< Has no final period.
+    trace::TextRef value = {};  ///< The single value that the text refers to, or 0.
+    bool isUnsafe = false;      ///< Whether a second value has been or can still be chosen.
 };
 PaxosStatus paxosStatus(const ClusterState& state, const trace::Tables& tables);
 
-/// One sentence on the ensemble at the moment shown: who leads and can write, or for Paxos what is chosen.
+/// Returns a one-sentence status of the ensemble at the cursor: the leader and the nodes that accept writes or, for
+/// Paxos, the chosen value.
 QString ensembleStatusText(const TraceIndex& index);
 
 }  // namespace qs::app

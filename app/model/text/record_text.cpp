@@ -36,8 +36,8 @@ public:
     bool explainsKeywords() const override { return true; }
 
 private:
-    const ClientInfo* m_clients;  ///< null if the clients are unknown
-    std::uint64_t m_seq;          ///< the record being described
+    const ClientInfo* m_clients;  ///< Null if the clients are unknown.
+    std::uint64_t m_seq;          ///< The record being described.
 };
 
 }  // namespace

@@ -1,4 +1,4 @@
-// Shows trace records in the GUI's language. The sentences are in engine/trace/text/describe.cpp.
+// Formats trace records in the UI language. The message patterns are in engine/trace/text/describe.cpp.
 #pragma once
 
 #include <QCoreApplication>

@@ -1,4 +1,4 @@
-// The role of a node in a word, which is the same in every view.
+// The role labels shared by all views.
 #pragma once
 
 #include <QString>
@@ -7,10 +7,10 @@
 
 namespace qs::app {
 
-/// The role of the node, or its state if it does not run: "Leading", "Crashed". A leader that does not serve yet
-/// is "Elected". `store`: rules of its store, if nobody leads there.
+/// Returns the node's role, such as "LEADING", or its state if it is not running, such as "Crashed". A leader that is
+/// not serving yet is a "Prospective leader". `store` is the configuration of an AP store.
 QString roleText(const NodeState& node, const StoreRules& store = {});
-/// All texts that roleText() gives.
+/// Returns every label that roleText() can return.
 QStringList allRoleLabels();
 
 }  // namespace qs::app

@@ -52,8 +52,8 @@ private:
 
     QString noLeaderText() const {
         const NodeSet running = m_state.runningVoters();
-        bool hasConnectedQuorum = false;  // a quorum of running voters hear each other
-        NodeId elected;                   // it leads, and does not serve yet
+        bool hasConnectedQuorum = false;  // some running voter can reach a quorum
+        NodeId elected;                   // the prospective leader, which is not serving yet
         for (const NodeId id : running.nodes()) {
             const NodeState& node = m_state.node(id);
             const bool reaches = m_membership.isQuorum(reachableVoters(id, m_state, m_state.cuts()));
@@ -69,7 +69,7 @@ private:
         return tr("Writes are unavailable: no %1 nodes can reach each other.").arg(m_membership.voters.size() / 2 + 1);
     }
 
-    /// The nodes that serve clients under this leader, and reach it.
+    /// Returns the serving nodes that follow this leader and can reach it.
     NodeSet servedBy(NodeId leader) const {
         NodeSet out;
         for (const auto& [id, node] : m_state.nodes()) {

@@ -1,4 +1,4 @@
-// One sentence that says who leads, and which nodes can write.
+// Returns one sentence that names the leader and the nodes that accept writes.
 #pragma once
 
 #include <QString>
@@ -9,7 +9,8 @@ namespace qs::app {
 
 QString statusSentence(const ClusterState& state, const Membership& membership);
 
-/// Part of the voters, like "2 of 5 nodes (a quorum is 3)". With weights or groups it names no number for a quorum.
+/// Describes a minority of the voters, such as "2 of 5 nodes (quorum is 3)". The quorum size is omitted if weights or
+/// groups are configured.
 QString minorityText(NodeSet nodes, const Membership& membership);
 
 }  // namespace qs::app

@@ -1,4 +1,4 @@
-// The row of up to four large buttons. It ends with a few words on the present state.
+// A row of up to four large buttons, followed by a short status text.
 #pragma once
 
 #include <QWidget>
@@ -15,17 +15,18 @@ class LargeButton;
 class ButtonRow : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Height = 64;         ///< in pixels, to be scaled
-    static constexpr int CompactHeight = 52;  ///< height in a low window
+    static constexpr int Height = 64;         ///< Unscaled pixels.
+    static constexpr int CompactHeight = 52;  ///< Height in a short window.
 
     explicit ButtonRow(QWidget* parent = nullptr);
 
-    /// Adds a button at the end of the row. `name`: its object name.
+    /// Appends a button with the object name `name`.
     LargeButton* add(Icon icon, const QString& name, const QString& text);
     void setStatusText(const QString& text);
 
 protected:
-    /// `why`: the reason for which the button is disabled; empty: it is enabled, with `tip`.
+    /// Disables the button and shows `disabledReason` as its tooltip. If the reason is empty, enables the button and
+    /// shows `tip`.
     static void setButtonState(LargeButton& button, const QString& disabledReason, const QString& tip);
 
     void paintEvent(QPaintEvent* event) override;

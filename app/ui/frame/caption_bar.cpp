@@ -22,10 +22,10 @@ namespace {
 constexpr int BarMargin = 16;
 constexpr int StepButtonSize = 32;
 constexpr int TitleGap = 8;
-/// A line with Chinese and Latin letters is higher than the font says.
+/// Do not clip: a line of mixed Chinese and Latin text is taller than the font metrics report.
 constexpr int TextFlags = Qt::AlignVCenter | Qt::TextDontClip;
 
-/// Offset behind the sentence that begins at `from`; the length of the text if it is the last one.
+/// Returns the offset just past the sentence that starts at `from`, or the text length for the last sentence.
 qsizetype endOfSentence(const QString& text, qsizetype from) {
     for (qsizetype i = from; i < text.size(); ++i) {
         if (text.at(i) == u'。') return i + 1;
@@ -108,7 +108,7 @@ QAbstractButton* CaptionBar::makeButton(QAction* action, const QString& name) {
     return button;
 }
 
-/// The button keeps its room, so that nothing moves when it comes and goes.
+/// The button retains its space while hidden, so the layout does not shift.
 QAbstractButton* CaptionBar::makeGoLiveButton(QAction* action) {
     QAbstractButton* button = makeButton(action, u"sentencePresent"_s);
     QSizePolicy policy = button->sizePolicy();
@@ -161,7 +161,7 @@ void CaptionBar::paintEvent(QPaintEvent*) {
     const int indent = title.isEmpty() ? 0 : QFontMetrics(bold).horizontalAdvance(title) + scaled(TitleGap);
     const QString what = firstLineOf(m_caption.what, box.width() - indent, QFontMetrics(plain));
     const QString rest = m_caption.what.startsWith(what) ? m_caption.what.mid(what.size()).trimmed() : QString();
-    const bool isLong = !rest.isEmpty();  // then the reason gives way to the end of the sentence
+    const bool isLong = !rest.isEmpty();  // The overflow replaces the explanation on the second line.
     const QString& why = isLong ? rest : m_caption.why;
 
     const int gap = scaled(m_topic.isEmpty() ? 4 : 1);

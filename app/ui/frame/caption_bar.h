@@ -1,5 +1,5 @@
-// The bar below the picture that says in one line what happened, and in a second one why. What the first line has no
-// room for goes on in the second. Its height never changes. The tooltip has the whole text.
+// The caption below the main view. The first line describes what happened, and the second explains why. Text that
+// overflows the first line continues on the second. The height is fixed, and the tooltip shows the full text.
 #pragma once
 
 #include <QWidget>
@@ -11,40 +11,40 @@ class QToolButton;
 namespace qs::app {
 
 struct CaptionContent {
-    QString title;  ///< the event in a few words; may be empty
+    QString title;  ///< Short summary of the event. May be empty.
     QString what;
-    QString why;  ///< may be empty
+    QString why;  ///< May be empty.
     bool operator==(const CaptionContent&) const = default;
 };
 
-/// The whole sentences at the beginning of the text that fit into `width`. If not even the first one fits, its
-/// beginning with an ellipsis.
+/// Returns the leading complete sentences of `text` that fit in `width`. If the first sentence does not fit, returns it
+/// elided.
 QString fitSentences(const QString& text, int width, const QFontMetrics& metrics);
 
-/// The same for a line that goes on in the next one: if not even the first sentence fits, as many of its parts or words
-/// as do.
+/// Like fitSentences(), but for text that continues on the next line. If the first sentence does not fit, breaks it
+/// after a clause or a word.
 QString firstLineOf(const QString& text, int width, const QFontMetrics& metrics);
 
 class CaptionBar : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Height = 76;         ///< in pixels, to be scaled
-    static constexpr int CompactHeight = 68;  ///< height in a low window
+    static constexpr int Height = 76;         ///< Unscaled pixels.
+    static constexpr int CompactHeight = 68;  ///< Height in a short window.
 
-    /// The actions get buttons; null: there is none. `present` has one only while it is enabled.
+    /// Each non-null action gets a button. The button for `goLive` is visible only while the action is enabled.
     struct Actions {
         QAction* back = nullptr;
         QAction* forward = nullptr;
         QAction* why = nullptr;
         QAction* goLive = nullptr;
-        QAction* pauseAtCaptions = nullptr;  ///< a switch beside the steps
+        QAction* pauseAtCaptions = nullptr;  ///< A toggle next to the step buttons.
     };
     CaptionBar(const Actions& actions, QWidget* parent = nullptr);
 
     void setCaption(const CaptionContent& caption);
-    /// The question that the run answers; it stands above every sentence. Empty: there is none.
+    /// Sets the question that the run answers, which is shown above every caption. An empty string hides it.
     void setTopic(const QString& question);
-    /// The place of the lines.
+    /// Returns the area in which the text is drawn.
     QRect textBox() const;
     const CaptionContent& caption() const { return m_caption; }
 
@@ -61,7 +61,7 @@ private:
 
     CaptionContent m_caption;
     QString m_topic;
-    QWidget* m_textArea;  ///< takes the room in which the lines are painted
+    QWidget* m_textArea;  ///< Placeholder that reserves the space for the painted text.
 };
 
 }  // namespace qs::app

@@ -9,8 +9,8 @@ namespace qs::app {
 
 namespace {
 
-constexpr int MinWidthForLabels = 1280;      ///< a narrower window has a rail without words
-constexpr int MinWidthForSideBySide = 1100;  ///< in a narrower window the panels lie over the picture
+constexpr int MinWidthForLabels = 1280;      ///< In a narrower window, the rail shows only icons.
+constexpr int MinWidthForSideBySide = 1100;  ///< In a narrower window, the panels overlay the main view.
 
 }  // namespace
 
@@ -65,8 +65,8 @@ QSize FrameBody::minimumSizeHint() const {
     return {scaled(MinPanelWidth) + scaled(Rail::Width), MinHeight};
 }
 
-/// Gives the picture all the room that rail and panels leave. The widths follow from the window alone, never from what
-/// a panel contains.
+/// Gives the main view all the space that the rail and the panels do not use. The widths depend only on the window
+/// size, never on a panel's content.
 void FrameBody::updateLayout() {
     m_rail->setShowLabels(width() >= scaled(MinWidthForLabels));
     const int rail = m_rail->isHidden() ? 0 : m_rail->preferredWidth();

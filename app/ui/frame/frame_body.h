@@ -1,5 +1,5 @@
-// The upper part of the window: the picture, the column of open panels and the rail. In a narrow window the column lies
-// over the picture.
+// The upper part of the window: the main view, the column of open panels and the rail. In a narrow window, the column
+// overlays the main view.
 #pragma once
 
 #include <QWidget>
@@ -13,7 +13,7 @@ namespace qs::app {
 class FrameBody : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int DefaultPanelWidth = 360;  ///< in pixels, to be scaled, like the next two
+    static constexpr int DefaultPanelWidth = 360;  ///< Unscaled pixels, as are the limits below.
     static constexpr int MinPanelWidth = 280;
     static constexpr int MaxPanelWidth = 640;
     static constexpr int MinHeight = 200;
@@ -23,13 +23,13 @@ public:
     PanelColumn& panels() { return *m_column; }
     Rail& rail() { return *m_rail; }
     void setPanels(const QList<Panel>& panels);
-    /// Shows this picture, and hides the one before it.
+    /// Shows `view` as the main view and hides the previous one.
     void setView(QWidget* view);
-    /// Notes the open panels, if the rail is shown. Returns the noted ones.
+    /// Saves the list of open panels if the rail is visible. Returns the saved list.
     QStringList saveOpenPanels();
-    /// The panels close when the rail goes. The noted ones open when it comes back.
+    /// Hiding the rail closes all panels. Showing it again reopens the saved ones.
     void setRailVisible(bool shown);
-    /// Width of the panels, not scaled; it is kept within its limits.
+    /// Sets the unscaled width of the panel column, clamped to its limits.
     void setPanelWidth(int width);
     int panelWidth() const { return m_panelWidth; }
 
@@ -46,7 +46,7 @@ private:
     Rail* m_rail;
     PanelColumn* m_column;
     Grip* m_grip;
-    QStringList m_savedPanels;  ///< see saveOpenPanels()
+    QStringList m_savedPanels;  ///< See saveOpenPanels().
     int m_panelWidth = DefaultPanelWidth;
 };
 

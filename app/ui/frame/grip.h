@@ -1,5 +1,4 @@
-// An edge between two areas that the user drags: a thin line, with some room around it for the mouse. A double click
-// gives both areas their usual size.
+// A draggable divider between two areas: a thin line with a wider hit area. Double-clicking restores the default sizes.
 #pragma once
 
 #include <QWidget>
@@ -11,11 +10,11 @@ class Grip : public QWidget {
 public:
     static constexpr int Thickness = 5;
 
-    /// `line`: direction of the line.
+    /// `orientation` is the direction of the line.
     Grip(Qt::Orientation orientation, QWidget* parent);
 
 signals:
-    /// `pixels`: distance since the last signal, to the right or down.
+    /// `pixels` is the distance moved since the last signal. Positive values mean right or down.
     void dragged(int pixels);
     void resetRequested();
 

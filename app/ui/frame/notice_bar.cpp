@@ -20,23 +20,23 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int OneLineHeight = 32;
-constexpr int TwoLineHeight = 36;  ///< height with two lines
+constexpr int TwoLineHeight = 36;
 constexpr int NoticeMargin = 12;
 constexpr int CloseButtonSize = 24;
-constexpr int MaxLineWidth = 400;  ///< a longer notice has two lines
-constexpr int WrapSlack = 60;      ///< room that the first of two lines may leave free
+constexpr int MaxLineWidth = 400;  ///< A longer notice wraps to two lines.
+constexpr int WrapSlack = 60;      ///< Space that word wrapping may leave unused on the first line.
 
 QFont noticeFont() {
     return uiFont(FontSize::Small);
 }
 
-/// The text, or as much of its begin as two lines of this width hold.
+/// Elides the text so that it fits in two lines of the given width.
 QString elideToTwoLines(const QString& text, int width) {
     const QFontMetrics metrics(noticeFont());
     const auto heightOf = [&](const QString& candidate, int available) {
         return metrics.boundingRect(QRect(0, 0, available, 10'000), Qt::TextWordWrap, candidate).height();
     };
-    const int line = heightOf(text, 100'000);  // more than the font says if the text is Chinese
+    const int line = heightOf(text, 100'000);  // Chinese text is taller than the font metrics report.
     const auto fits = [&](const QString& candidate) { return heightOf(candidate, width) <= 2 * line; };
     QString out = text;
     for (int available = 2 * width; !fits(out) && available > 0; available -= width / 16 + 1)

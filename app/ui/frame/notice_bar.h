@@ -1,5 +1,5 @@
-// The place for notices: sentences for the user that are about no event of the run, such as a port in use. It stands in
-// the strip of the tabs and has the same size with and without a notice, so that nothing moves.
+// Shows notices that are unrelated to the events of the run, such as a port being in use. The bar is part of the tab
+// strip. Its size is the same with or without a notice, so the layout never shifts.
 #pragma once
 
 #include <QWidget>
@@ -13,12 +13,12 @@ class NoticeBar : public QWidget {
 public:
     explicit NoticeBar(QWidget* parent);
 
-    /// Empty: there is no notice.
+    /// An empty string clears the notice.
     void setNotice(const QString& message);
     const QString& notice() const { return m_message; }
-    /// Width in which the whole notice stands in at most two lines; 0 without a notice.
+    /// Returns the width needed to show the whole notice in at most two lines, or 0 if there is no notice.
     int preferredWidth() const;
-    /// The place of the notice, at the right end of the bar. The widget around it is empty.
+    /// Returns the box around the notice, at the right end of the bar. The rest of the widget is blank.
     QRect noticeRect() const;
 
     QSize sizeHint() const override { return minimumSizeHint(); }

@@ -1,4 +1,4 @@
-// A panel of the rail: one of the things that can be looked at beside the picture.
+// Describes a side panel that can be opened from the rail.
 #pragma once
 
 #include <QString>
@@ -11,13 +11,13 @@ class QWidget;
 namespace qs::app {
 
 struct Panel {
-    QString name;  ///< name in settings and in code, such as "faults"
+    QString name;  ///< Identifier used in settings and in code, such as "faults".
     QString title;
     Icon icon;
-    QString tip;                       ///< the question that the panel answers
-    std::function<QWidget*()> create;  ///< makes the panel at its first opening
-    std::function<int()> badge = {};   ///< number on the icon; 0: none. Empty: there is never one
-    QString disabledReason = {};       ///< reason for which the panel cannot be opened in this window; empty: it can
+    QString tip;                       ///< Tooltip: the question that the panel answers.
+    std::function<QWidget*()> create;  ///< Creates the panel when it is first opened.
+    std::function<int()> badge = {};   ///< Returns the number shown on the icon, or 0 for none. Optional.
+    QString disabledReason = {};       ///< Why the panel is unavailable in this window. Empty if it is available.
 };
 
 }  // namespace qs::app

@@ -104,8 +104,8 @@ void PanelColumn::setOpenPanels(const QStringList& names) {
     }
 }
 
-/// Gives each panel the height that it needs, and more in proportion. If there is too little for two, the one that
-/// needs less has all it needs, up to half, and the list of the other one scrolls.
+/// Gives each panel its minimum height and distributes the rest proportionally. If two panels do not fit, the smaller
+/// one gets its minimum height (at most half of the column) and the other one scrolls.
 void PanelColumn::distributeHeight() {
     QList<int> heights;
     for (int i = 0; i < m_split->count(); ++i)
@@ -118,7 +118,7 @@ void PanelColumn::distributeHeight() {
     m_split->setSizes(heights);
 }
 
-/// Whether the keyboard is in a panel of the column that is not among `names`.
+/// Returns true if a docked panel that is not in `names` has focus.
 bool PanelColumn::closesFocusedPanel(const QStringList& names) const {
     const QWidget* focused = window()->focusWidget();
     return std::any_of(m_frames.begin(), m_frames.end(), [&](const PanelFrame* frame) {
@@ -132,8 +132,8 @@ void PanelColumn::open(const QString& name, bool focus) {
     if (focus) focusPanel(name);
 }
 
-/// Gives the keyboard to the first part of the panel that takes it. Fields for text come last: Space pauses the run
-/// everywhere else.
+/// Focuses the first focusable widget in the panel. Text fields are the last resort, because they consume Space, which
+/// otherwise pauses the run.
 void PanelColumn::focusPanel(const QString& name) {
     QWidget* content = panel(name);
     QWidget* other = ensureFrame(name);

@@ -1,5 +1,5 @@
-// The column beside the picture with the open panels: one, or two below each other. A panel can also have a window of
-// its own. Each panel is made at its first opening, and then kept.
+// The column next to the main view that holds one open panel, or two stacked panels. A panel can also float in a
+// separate window. Panels are created on first use and then reused.
 #pragma once
 
 #include <QList>
@@ -21,32 +21,32 @@ public:
     void setPanels(const QList<Panel>& panels) { m_panels = panels; }
     const QList<Panel>& panels() const { return m_panels; }
 
-    /// The panel of that name, which is made if it was never open. Requires: there is such a panel.
+    /// Returns the named panel, creating it if necessary. The name must be valid.
     QWidget* panel(const QString& name);
-    /// The same panel, for a picture that takes it as its child. The column takes it back when it is opened here.
+    /// Releases the named panel so that a view can embed it. The column reclaims the panel when it is next opened here.
     QWidget* releasePanel(const QString& name);
-    /// True: there is a panel of that name, and it can be opened.
+    /// Returns true if the named panel exists and is enabled.
     bool isAvailable(const QString& name) const;
-    /// True: the panel was made.
+    /// Returns true if the panel has been created.
     bool isCreated(const QString& name) const { return frameOf(name) != nullptr; }
-    /// Opens the panel alone, and gives it the keyboard if `focus`. A panel that is not offered stays closed.
+    /// Opens the panel in place of any others and, if `focus` is true, focuses it. Does nothing if the panel is
+    /// unavailable.
     void open(const QString& name, bool focus = false);
-    /// Handles a click on the rail: opens the panel alone, or closes it if it is open alone. `second`: opens it below
-    /// the open panel instead, or closes it if it is open.
+    /// Handles a click on the rail. Opens the panel in place of any others, or closes it if it is the only open panel.
+    /// If `stacked` is true, opens it below the current panel instead, or closes it if it is already open.
     void toggle(const QString& name, bool stacked);
     void closeAll();
-    /// Puts exactly these panels into the column. A panel that has a window of its own keeps it, unless it is among
-    /// them. If the keyboard was in a panel that goes, the opened panel gets it, or focusReleased() is emitted if none
-    /// is open.
+    /// Shows exactly these panels in the column. Floating panels stay floating unless they are listed. If a panel with
+    /// focus is closed, focus moves to the newly opened panel, or focusReleased() is emitted if none is open.
     void setOpenPanels(const QStringList& names);
     /// Names of the panels in the column, from top to bottom.
     QStringList openPanels() const;
 
 signals:
     void changed();
-    /// The user leaves a panel with Esc, or closes the panel that has the keyboard.
+    /// Emitted when the user presses Esc in a panel or closes the panel that has focus.
     void focusReleased();
-    /// The panel has a window of its own now.
+    /// Emitted when a panel has moved to a separate window.
     void windowOpened(QWidget* window);
 
 protected:

@@ -53,7 +53,7 @@ PanelFrame::PanelFrame(const QString& name, const QString& title, QWidget* conte
     row->addWidget(m_title, 1);
     row->addWidget(m_window);
     row->addWidget(m_close);
-    // A low or narrow column shows a part of the panel, and does not squeeze it.
+    // In a small column, scroll the panel instead of squeezing it.
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setFocusPolicy(Qt::NoFocus);
     m_scroll->setWidgetResizable(true);
@@ -93,7 +93,7 @@ void PanelFrame::updateAppearance() {
 void PanelFrame::setFloating(bool on, QWidget* owner) {
     if (isWindow() == on) return;
     for (QWidget* button : {m_window, m_close})
-        button->setVisible(!on);  // a window has its own
+        button->setVisible(!on);  // A floating panel uses the title bar's buttons.
     const QRect beside = owner->window()->frameGeometry();
     setParent(owner, on ? Qt::Window : Qt::Widget);
     if (!on) return;
@@ -112,7 +112,7 @@ void PanelFrame::keyPressEvent(QKeyEvent* event) {
     emit focusReleased();
 }
 
-/// A panel in its own window is not deleted with that window: it can be opened in the rail again.
+/// Closing a floating panel does not delete it, so it can be reopened from the rail.
 void PanelFrame::closeEvent(QCloseEvent* event) {
     event->accept();
     emit closeRequested();

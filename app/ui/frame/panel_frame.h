@@ -1,4 +1,4 @@
-// The frame of an open panel: its title, and buttons that close it or give it a window of its own.
+// The frame around an open panel, with a title and buttons to close the panel or move it to a separate window.
 #pragma once
 
 #include <QWidget>
@@ -11,26 +11,27 @@ namespace qs::app {
 class PanelFrame : public QWidget {
     Q_OBJECT
 public:
-    /// Takes the content as its child.
+    /// Takes ownership of `content`.
     PanelFrame(const QString& name, const QString& title, QWidget* content);
 
     const QString& name() const { return m_name; }
     QWidget* content() const { return m_content; }
-    /// Gives the content to another widget, which takes it as its child.
+    /// Releases the content so that another widget can embed it.
     QWidget* releaseContent();
     bool isContentReleased() const;
-    /// Shows the content here again.
+    /// Moves the content back into this frame.
     void reclaimContent();
-    /// Height in which the panel shows all of its parts.
+    /// Returns the height needed to show the whole panel.
     int requiredHeight() const { return m_header->height() + m_content->minimumSizeHint().height(); }
-    /// `on`: the frame becomes a window beside that of `home`, or over it. Off: it becomes a hidden child of `home`.
+    /// If `on` is true, turns the frame into a window next to (or on top of) the window of `owner`. Otherwise, makes it
+    /// a hidden child of `owner`.
     void setFloating(bool on, QWidget* owner);
 
 signals:
     void closeRequested();
     void floatRequested();
-    /// Esc was pressed, and nothing in the panel had a use for it. A panel in its own window closes that window
-    /// instead.
+    /// Emitted when Esc is pressed and no widget in the panel handles it. A floating panel also activates the main
+    /// window.
     void focusReleased();
 
 protected:

@@ -15,7 +15,7 @@ namespace {
 constexpr int MaxButtonHeight = 60;
 constexpr int RailMargin = 8;
 constexpr int RailIconSize = 20;
-constexpr int MarkWidth = 3;  ///< of the line beside an open panel
+constexpr int MarkWidth = 3;  ///< Width of the indicator line next to an open panel.
 constexpr int BadgeRadius = 9;
 
 }  // namespace
@@ -46,7 +46,7 @@ public:
     }
 
 protected:
-    /// The rail decides which panels are open.
+    /// Clicking does not toggle the button. The rail sets the checked state.
     void nextCheckState() override {}
     void paintEvent(QPaintEvent*) override {
         QPainter p(this);
@@ -135,7 +135,7 @@ int Rail::preferredWidth() const {
     return scaled(m_showLabels ? Width : NarrowWidth);
 }
 
-/// Stands the buttons close together if the rail is low.
+/// Packs the buttons more tightly if the rail is short.
 void Rail::updateLayout() {
     if (m_buttons.isEmpty()) return;
     const int available = height() - 2 * RailMargin;
@@ -156,7 +156,7 @@ void Rail::resizeEvent(QResizeEvent*) {
     updateLayout();
 }
 
-/// While it was hidden, the type may have changed.
+/// The font may have changed while the rail was hidden.
 void Rail::showEvent(QShowEvent*) {
     updateLayout();
 }

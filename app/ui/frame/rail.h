@@ -1,5 +1,5 @@
-// The rail at the right edge of the window: a button with icon and word for each panel, and a badge where something
-// waits.
+// The sidebar at the right edge of the window. Each panel has a button with an icon, a label and an optional badge for
+// items that need attention.
 #pragma once
 
 #include <QList>
@@ -16,22 +16,22 @@ class RailButton;
 class Rail : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Width = 76;        ///< in pixels, to be scaled
-    static constexpr int NarrowWidth = 48;  ///< width without the words
+    static constexpr int Width = 76;        ///< Unscaled pixels.
+    static constexpr int NarrowWidth = 48;  ///< Width without labels.
 
     explicit Rail(QWidget* parent);
 
     void setPanels(const QList<Panel>& panels);
-    /// Marks the panels that are open.
+    /// Highlights the buttons of the open panels.
     void setOpen(const QStringList& names);
-    /// Asks every panel for its badge.
+    /// Polls every panel for its badge count.
     void refreshBadges();
-    /// `words`: the buttons show their titles, if they are high enough; otherwise only their icons.
+    /// If `showLabels` is true, buttons that are tall enough show their titles. Otherwise, they show only icons.
     void setShowLabels(bool showLabels);
     int preferredWidth() const;
 
 signals:
-    /// `second`: the panel is wanted below the one that is open.
+    /// `stacked` is true if the panel should open below the current one.
     void panelClicked(const QString& name, bool stacked);
 
 protected:

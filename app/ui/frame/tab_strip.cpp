@@ -14,10 +14,10 @@ namespace qs::app {
 
 namespace {
 
-constexpr int TabMargin = 16;  ///< beside the title of a tab, and at both ends of the strip
+constexpr int TabMargin = 16;  ///< Padding around a tab title and at both ends of the strip.
 constexpr int LineHeight = 3;
 
-/// Tabs without frames: the current one has a bold title and a line below it.
+/// Frameless tabs. The current tab is bold and underlined.
 class Tabs : public QTabBar {
 public:
     explicit Tabs(QWidget* parent) : QTabBar(parent) {
@@ -29,7 +29,7 @@ public:
     }
 
 protected:
-    /// The width has room for the bold title, so that the tabs stay where they are.
+    /// Reserves space for the bold title, so that tabs do not shift when selected.
     QSize tabSizeHint(int index) const override {
         const int titleWidth = QFontMetrics(uiFont(FontSize::Body, true)).horizontalAdvance(tabText(index));
         return {titleWidth + 2 * scaled(TabMargin), scaled(TabStrip::Height)};
@@ -77,7 +77,7 @@ TabStrip::TabStrip(QWidget* parent)
 }
 
 void TabStrip::add(const QString& title, const QString& tip) {
-    const QSignalBlocker quiet(m_tabs);  // Qt chooses the first tab by itself
+    const QSignalBlocker quiet(m_tabs);  // Qt selects the first tab automatically.
     m_tabs->setTabToolTip(m_tabs->addTab(title), tip);
     m_tabs->updateGeometry();
 }

@@ -1,5 +1,5 @@
-// The tabs of the workspaces, with room for a notice and for a widget at the right end. Before an audience, a button
-// that leaves presenter mode takes their place.
+// The workspace tabs, with space for a notice and a corner widget on the right. In presenter mode, an exit button
+// replaces the tabs.
 #pragma once
 
 #include <QTabBar>
@@ -14,7 +14,7 @@ class NoticeBar;
 class TabStrip : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Height = 44;  ///< in pixels, to be scaled
+    static constexpr int Height = 44;  ///< Unscaled pixels.
 
     explicit TabStrip(QWidget* parent);
 
@@ -24,7 +24,7 @@ public:
     void setCorner(QWidget* corner);
     void setCornerVisible(bool shown);
     NoticeBar& notice() { return *m_notice; }
-    /// `on`: shows the notice and the button that leaves the stage, and nothing else.
+    /// In presenter mode, only the notice and the exit button are visible.
     void setPresenterMode(bool on);
 
 signals:

@@ -15,7 +15,7 @@ namespace qs::app {
 
 namespace {
 
-/// The area and its parts, as far as the Tab key reaches them, in the order that the area gave them.
+/// Returns the area and its descendants that accept tab focus, in their existing tab order.
 QList<QWidget*> inTabOrder(QWidget& area) {
     QList<QWidget*> out;
     QWidget* at = &area;
@@ -53,7 +53,7 @@ WindowFrame::WindowFrame(CaptionBar* captionBar, QWidget* diagram, QWidget* time
     connect(m_tabs, &TabStrip::currentChanged, this, [this](int tab) { open(tab); });
     connect(m_tabs, &TabStrip::exitPresenterModeRequested, this, &WindowFrame::exitPresenterModeRequested);
     connect(&m_tabs->notice(), &NoticeBar::closeRequested, this, &WindowFrame::noticeCloseRequested);
-    m_diagramGrip->setBackgroundRole(QPalette::Base);  // like the row below it
+    m_diagramGrip->setBackgroundRole(QPalette::Base);  // Match the time bar below.
     m_diagramGrip->setAutoFillBackground(true);
     m_diagramGrip->setToolTip(tr("Drag or double-click to open the sequence diagram"));
     connect(m_diagramGrip, &Grip::dragged, this, [this](int pixels) {
@@ -78,7 +78,7 @@ void WindowFrame::setCorner(QWidget* corner) {
 
 void WindowFrame::open(int workspace) {
     if (std::exchange(m_current, workspace) == workspace) return;
-    m_body->saveOpenPanels();  // before the new picture borrows one of them
+    m_body->saveOpenPanels();  // Do this before the new view embeds one of the panels.
     ensureView(workspace);
     const bool fromTabs = m_tabs->isAncestorOf(QApplication::focusWidget());
     m_body->setView(m_views.at(workspace));
@@ -133,7 +133,7 @@ void WindowFrame::updateBarVisibility() {
         if (m_rows.at(i)) m_rows.at(i)->setVisible(i == m_current);
     m_buttonArea->setVisible(m_rows.at(m_current) != nullptr);
     m_captionBar->setVisible(shown.hasTimeBar);
-    // On a low stage a lesson needs the height for its answers, and has buttons of its own that lead on.
+    // In presenter mode in a short window, a lesson needs the space for its answers and has its own navigation buttons.
     constexpr int ShortWindowHeight = 640;
     const bool isTight = m_presenterMode && !shown.showsEnsemble && window()->height() < scaled(ShortWindowHeight);
     for (QWidget* bar : {static_cast<QWidget*>(m_diagramGrip), m_timeBar})
@@ -158,7 +158,7 @@ int WindowFrame::defaultDiagramHeight() {
 }
 
 void WindowFrame::setDiagramHeight(int pixels) {
-    // Before the window is shown, its areas have no heights yet.
+    // The child widgets have no valid heights until the window is shown.
     const int spare = isVisible() ? m_body->height() - scaled(FrameBody::MinHeight) + m_diagramHeight : pixels;
     const int minHeight = scaled(MinDiagramHeight);
     const bool open = pixels >= minHeight / 2;
@@ -171,7 +171,7 @@ void WindowFrame::setDiagramHeight(int pixels) {
     if (open != wasOpen) emit diagramToggled(open);
 }
 
-/// The heights of the bars depend on the height of the window alone, never on what they say.
+/// Bar heights depend only on the window height, never on their content.
 void WindowFrame::setBarHeights() {
     const bool compact = window()->height() < scaled(CompactWindowHeight);
     m_captionBar->setFixedHeight(scaled(compact ? CaptionBar::CompactHeight : CaptionBar::Height));
@@ -180,7 +180,7 @@ void WindowFrame::setBarHeights() {
     m_timeBar->setFixedHeight(scaled(compact ? CompactTimeBarHeight : TimeBarHeight) - Grip::Thickness);
 }
 
-/// The parts of a bar follow a change of the type one after the other; the last one settles the height.
+/// The widgets in a bar react to a font change one at a time, so the heights are reapplied on each layout request.
 bool WindowFrame::event(QEvent* event) {
     if (event->type() == QEvent::LayoutRequest) setBarHeights();
     return QWidget::event(event);

@@ -1,5 +1,5 @@
-// The frame of the window: tabs, picture, rail and panels, and below them always in the same places the sentence, the
-// large buttons and the time. It knows no ensemble and no trace: the shell fills it.
+// Lays out the main window: tabs, main view, rail and panels, with the caption, the large buttons and the time bar in
+// fixed positions below. The frame is independent of the ensemble and the trace. The shell provides its content.
 #pragma once
 
 #include <QList>
@@ -18,13 +18,13 @@ class TabStrip;
 class WindowFrame : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int TimeBarHeight = 88;  ///< height of the row with the time, in pixels, to be scaled
+    static constexpr int TimeBarHeight = 88;  ///< Height of the time bar in unscaled pixels.
     static constexpr int CompactTimeBarHeight = 72;
-    static constexpr int CompactWindowHeight = 800;  ///< a window of less height has lower bars
-    static constexpr int MinDiagramHeight = 160;     ///< least height of the lanes, and their height at first
+    static constexpr int CompactWindowHeight = 800;  ///< Shorter windows use compact bars.
+    static constexpr int MinDiagramHeight = 160;     ///< Minimum height of the sequence diagram.
     static constexpr int DefaultDiagramHeight = 240;
 
-    /// Takes its children: `sentence`; `time`, the row with the time; and `lanes`, which opens above that row.
+    /// Takes ownership of the caption bar, the time bar, and the sequence diagram, which opens above the time bar.
     WindowFrame(CaptionBar* captionBar, QWidget* diagram, QWidget* timeBar, QWidget* parent = nullptr);
 
     void setPanels(const QList<Panel>& panels) { m_body->setPanels(panels); }
@@ -32,29 +32,29 @@ public:
     void setCorner(QWidget* corner);
 
     const QList<Workspace>& workspaces() const { return m_workspaces; }
-    /// Opens the workspace, and makes its picture at the first time.
+    /// Opens the workspace, creating its view on first use.
     void open(int workspace);
-    /// Requires: there is a workspace of that name.
+    /// The name must be valid.
     void open(const QString& name) { open(indexOf(name)); }
     int current() const { return m_current; }
-    /// The picture of the open workspace.
+    /// Returns the main view of the current workspace.
     QWidget* currentView() const { return m_views.at(m_current); }
-    /// The picture of the workspace of that name, which is made if it was never open. Requires: there is such a
-    /// workspace.
+    /// Returns the main view of the named workspace, creating it if necessary. The name must be valid.
     QWidget* view(const QString& name);
     PanelColumn& panels() { return m_body->panels(); }
     FrameBody& body() { return *m_body; }
     Rail& rail() { return m_body->rail(); }
 
-    /// Height of the lanes in pixels, which the user drags at their upper edge; 0: they are closed.
+    /// Returns the height of the sequence diagram in pixels, or 0 if it is closed. The user resizes it by dragging its
+    /// top edge.
     int diagramHeight() const { return m_diagramHeight; }
-    /// Less than half the least height closes them. They never take more than the picture can spare.
+    /// A value below half the minimum height closes the diagram. The height is limited so that the main view keeps its
+    /// minimum size.
     void setDiagramHeight(int pixels);
     void toggleDiagram() { setDiagramHeight(m_diagramHeight > 0 ? 0 : defaultDiagramHeight()); }
-    /// `on`: the window is shown to an audience, without tabs, rail and panels. Notices, and a button that leaves the
-    /// stage, stand in the place of the tabs.
+    /// Presenter mode hides the tabs, the rail and the panels. Notices and an exit button replace the tabs.
     void setPresenterMode(bool on);
-    /// Shows a sentence that is about no event of the run; empty: there is none.
+    /// Shows a notice that is unrelated to the events of the run. An empty string clears it.
     void setNotice(const QString& message);
 
 signals:
@@ -71,7 +71,7 @@ protected:
 private:
     int indexOf(const QString& name) const;
     void ensureView(int workspace);
-    /// The Tab key goes from the picture to the large buttons, the sentence, the time, the rail and the open panels.
+    /// Sets the tab order: main view, large buttons, caption, time bar, rail, open panels.
     void updateTabOrder();
     void setBarHeights();
     void updateBarVisibility();
@@ -81,16 +81,16 @@ private:
     TabStrip* m_tabs;
     FrameBody* m_body;
     CaptionBar* m_captionBar;
-    QWidget* m_buttonArea;  ///< holds the rows of large buttons, of which one is shown
+    QWidget* m_buttonArea;  ///< Holds the button rows. Only one row is visible at a time.
     Grip* m_diagramGrip;
     QWidget* m_diagram;
     QWidget* m_timeBar;
     QList<Workspace> m_workspaces;
     QList<QWidget*> m_views;
-    QList<QWidget*> m_rows;  ///< row of large buttons of each workspace; null: none, or not made yet
+    QList<QWidget*> m_rows;  ///< The button row of each workspace. Null if it has none or has not been created yet.
     int m_current = -1;
     int m_diagramHeight = 0;
-    int m_dragHeight = 0;  ///< height of the lanes as the mouse wants it
+    int m_dragHeight = 0;  ///< Unclamped diagram height during a drag.
     bool m_presenterMode = false;
 };
 

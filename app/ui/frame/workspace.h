@@ -1,4 +1,4 @@
-// A workspace: a tab of the window with one large picture.
+// A workspace is a tab of the main window with one main view.
 #pragma once
 
 #include <QString>
@@ -9,15 +9,15 @@ class QWidget;
 namespace qs::app {
 
 struct Workspace {
-    QString name;  ///< name in settings and in code, such as "explore"
+    QString name;  ///< Identifier used in settings and in code, such as "explore".
     QString title;
-    int number = 0;                        ///< Ctrl and this digit open the workspace
-    std::function<QWidget*()> createView;  ///< makes the picture at the first opening
-    std::function<QWidget*()>
-        createButtonRow;     ///< makes the row of large buttons at the first opening; empty: there is none
-    bool hasRail = true;     ///< rail and panels stand beside the picture
-    bool hasTimeBar = true;  ///< the sentence and the row of time stand below the picture
-    /// The picture is of the ensemble: the corner of the tabs names it, and the menus act on what the picture shows.
+    int number = 0;                             ///< Ctrl plus this digit opens the workspace.
+    std::function<QWidget*()> createView;       ///< Creates the main view on first use.
+    std::function<QWidget*()> createButtonRow;  ///< Creates the row of large buttons on first use. Optional.
+    bool hasRail = true;                        ///< Whether the rail and the panels are shown next to the view.
+    bool hasTimeBar = true;                     ///< Whether the caption and the time bar are shown below the view.
+    /// Whether the view shows the ensemble. If so, the tab strip's corner widget names the ensemble, and the menus act
+    /// on it.
     bool showsEnsemble = hasRail;
 };
 

@@ -31,15 +31,15 @@ constexpr int MaxComboBoxWidth = 440;
 constexpr qreal Radius = 6;
 constexpr int ControlHeight = 32;
 constexpr int MenuHeight = 28;
-constexpr int MenuInset = 4;       ///< between the frame of a menu and its entries
-constexpr int MenuGap = 20;        ///< between the words of the menu bar
-constexpr int MenuMargin = 16;     ///< before the first of them
-constexpr int FieldInset = 8;      ///< between the frame of a field and its text
-constexpr int BuiltInInset = 2;    ///< Qt's own part of FieldInset
-constexpr int CellInset = 6;       ///< between the edge of a cell in a list or table and its text
-constexpr int ItemRowPadding = 4;  ///< room above and below the text of a row together
+constexpr int MenuInset = 4;       ///< Between a menu's frame and its items.
+constexpr int MenuGap = 20;        ///< Between menu bar items.
+constexpr int MenuMargin = 16;     ///< Before the first menu bar item.
+constexpr int FieldInset = 8;      ///< Between an input field's frame and its text.
+constexpr int BuiltInInset = 2;    ///< The part of FieldInset that Qt already adds.
+constexpr int CellInset = 6;       ///< Between the edge of a list or table cell and its text.
+constexpr int ItemRowPadding = 4;  ///< Total vertical padding of a row.
 constexpr int MinSliderLength = 24;
-constexpr int ArrowSize = 12;  ///< side of the arrow that says that a menu opens
+constexpr int ArrowSize = 12;  ///< Size of the drop-down arrow.
 constexpr int LabelGap = 8;
 
 QColor borderColor(const QStyleOption& option) {
@@ -60,7 +60,7 @@ void paintButton(QPainter& painter, const QStyleOption& option) {
     paintRoundedBox(painter, option.rect, colors.color(fill), line, isDefault || focused ? 2 : 1);
 }
 
-/// A tool button without a frame of its own shows a plate only while it is pressed, checked or under the mouse.
+/// A frameless tool button has a background only while it is pressed, checked, hovered or focused.
 void paintToolButton(QPainter& painter, const QStyleOption& option) {
     const bool enabled = option.state & QStyle::State_Enabled;
     const bool active = option.state & (QStyle::State_Sunken | QStyle::State_On);
@@ -73,7 +73,7 @@ void paintToolButton(QPainter& painter, const QStyleOption& option) {
                     focused ? 2 : 1);
 }
 
-/// Gives check boxes and radio buttons a visible frame on a dark window, where Fusion's own is too dark.
+/// Outlines check boxes and radio buttons in dark themes, where Fusion's outline is too dark to see.
 void outlineBox(QPainter& painter, const QStyleOption& option, bool round) {
     if (option.palette.color(QPalette::Window).lightness() >= 128) return;
     const QColor line =
@@ -111,7 +111,7 @@ void paintMenuBarItem(QPainter& painter, const QStyleOptionMenuItem& item, const
                        item.state & QStyle::State_Enabled, item.text, QPalette::WindowText);
 }
 
-/// The area of a rounded popup.
+/// Returns the mask of a rounded popup.
 QRegion roundedRegion(const QRect& rect) {
     QPainterPath path;
     path.addRoundedRect(rect, Radius, Radius);
@@ -147,7 +147,7 @@ void paintSpinBox(QPainter& painter, const QStyleOptionSpinBox& box, const QRect
     arrow(down, QAbstractSpinBox::StepDownEnabled, 0);
 }
 
-/// Places the parts of a scroll bar that has no arrow buttons.
+/// Returns the geometry of a subcontrol of a scroll bar without arrow buttons.
 QRect scrollBarPart(const QStyleOptionSlider& bar, QStyle::SubControl part) {
     const bool horizontal = bar.orientation == Qt::Horizontal;
     const int length = horizontal ? bar.rect.width() : bar.rect.height();
@@ -193,7 +193,7 @@ bool opensMenu(const QStyleOptionToolButton& button) {
            !button.features.testFlag(QStyleOptionToolButton::MenuButtonPopup);
 }
 
-/// Whether such a button gets an arrow at its right end. One whose text is a single sign needs none.
+/// Returns true if the button needs a drop-down arrow. A button labeled with a single symbol does not.
 bool hasArrow(const QStyleOptionToolButton& button) {
     return opensMenu(button) && button.text.size() > 1;
 }
@@ -206,7 +206,7 @@ void paintDropDownArrow(QPainter& painter, const QStyleOption& option) {
     paintIcon(painter, Icon::DropDown, iconRect, option.palette.color(group, QPalette::ButtonText));
 }
 
-/// The icon and the text of a button, in its middle, with some room between them.
+/// Paints the button's icon and text centered, with a gap between them.
 void paintButtonLabel(QPainter& painter, const QStyleOptionButton& button, const QStyle& style) {
     const bool enabled = button.state & QStyle::State_Enabled;
     const int textWidth = button.fontMetrics.size(Qt::TextShowMnemonic, button.text).width();
@@ -252,8 +252,8 @@ void paintRoundedBox(QPainter& painter, const QRect& rect, const QColor& fill, c
 
 FlatStyle::FlatStyle() : QProxyStyle(QStringLiteral("Fusion")) {}
 
-/// Makes the label of a field as high as the field, so that both texts stand on one line. Makes the wheel pass over
-/// fields and tabs: see eventFilter().
+/// Makes a field's label as tall as the field so that their baselines align. Also installs eventFilter() on fields and
+/// tab bars.
 void FlatStyle::polish(QWidget* widget) {
     QProxyStyle::polish(widget);
     const bool isField = qobject_cast<QAbstractSpinBox*>(widget) || qobject_cast<QComboBox*>(widget);
@@ -274,8 +274,8 @@ void FlatStyle::polish(QWidget* widget) {
         label->setMinimumHeight(scaled(ControlHeight));
 }
 
-/// The wheel that scrolls a page changes nothing on its way: no closed list, no tab, and only the spin box that has the
-/// keyboard.
+/// Prevents accidental changes while scrolling a page. Combo boxes, tab bars and unfocused spin boxes ignore the mouse
+/// wheel.
 bool FlatStyle::eventFilter(QObject* watched, QEvent* event) {
     if (isToolTip(watched)) {
         if (event->type() == QEvent::Resize) wrapToolTip(*static_cast<QLabel*>(watched));
@@ -284,7 +284,7 @@ bool FlatStyle::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::Wheel) return QProxyStyle::eventFilter(watched, event);
     const auto* spinBox = qobject_cast<QAbstractSpinBox*>(watched);
     if (spinBox && spinBox->hasFocus()) return false;
-    event->ignore();  // what lies below gets it
+    event->ignore();  // Propagate the event to the parent.
     return true;
 }
 
@@ -296,11 +296,12 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption* opti
         case PE_PanelButtonTool:
             return paintToolButton(*painter, *option);
         case PE_FrameFocusRect:
-            return;  // what has the focus has a frame in the accent's colour
+            return;  // Focus is shown by an accent-colored border instead.
         case PE_FrameLineEdit:
             return paintRoundedBox(*painter, option->rect, Qt::transparent, borderColor(*option));
         case PE_PanelMenu:
-            // The steps of the mask (SH_Menu_Mask) lie a little outside of the round line, so they get its colour.
+            // The jagged corners of the mask (SH_Menu_Mask) extend slightly beyond the rounded outline, so fill them
+            // with the outline color.
             painter->fillRect(option->rect, option->palette.color(QPalette::Dark));
             return paintRoundedBox(*painter, option->rect, option->palette.color(QPalette::Base),
                                    option->palette.color(QPalette::Dark));
@@ -334,7 +335,7 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
         case CE_TabBarTabShape:
             return paintTab(*painter, *option);
         case CE_MenuEmptyArea:
-            return;  // PE_PanelMenu has painted it
+            return;  // Already painted by PE_PanelMenu.
         case CE_MenuBarEmptyArea:
             return painter->fillRect(option->rect, option->palette.color(QPalette::Window));
         case CE_MenuBarItem:
@@ -375,7 +376,7 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption* option, 
     QProxyStyle::drawControl(element, option, painter, widget);
 }
 
-/// Fusion paints the icon of a chosen entry as it is. The text beside it has the colour for chosen entries.
+/// Fusion does not recolor the icon of a selected menu item. Recolor it to match the highlighted text.
 void FlatStyle::drawMenuItem(const QStyleOptionMenuItem& item, QPainter& painter, const QWidget* widget) const {
     QStyleOptionMenuItem shown = item;
     const bool isSelected = (item.state & State_Selected) && (item.state & State_Enabled);
@@ -405,7 +406,7 @@ void FlatStyle::drawComplexControl(ComplexControl control, const QStyleOptionCom
         }
         return QProxyStyle::drawControl(CE_ToolButtonLabel, &label, painter, widget);
     }
-    // Qt asks for the plate of a button without a frame only while the mouse is over it.
+    // Qt paints the background of a frameless button only on hover, so paint it for focus here.
     if (control == CC_ToolButton && (option->state & State_AutoRaise) && (option->state & State_HasFocus))
         paintToolButton(*painter, *option);
     QProxyStyle::drawComplexControl(control, option, painter, widget);
@@ -416,7 +417,7 @@ QRect FlatStyle::subControlRect(ComplexControl control, const QStyleOptionComple
     if (const auto* bar = qstyleoption_cast<const QStyleOptionSlider*>(option); bar && control == CC_ScrollBar)
         return scrollBarPart(*bar, part);
     const QRect out = QProxyStyle::subControlRect(control, option, part, widget);
-    // The numbers of the parts count within their control only.
+    // Subcontrol values are unique only within one control type.
     const bool isText = (control == CC_ComboBox && part == SC_ComboBoxEditField) ||
                         (control == CC_SpinBox && part == SC_SpinBoxEditField);
     if (isText) return out.adjusted(option->rect.left() + FieldInset - BuiltInInset + 1 - out.left(), 0, 0, 0);
@@ -434,7 +435,7 @@ QRect FlatStyle::subElementRect(SubElement element, const QStyleOption* option, 
 QSize FlatStyle::sizeFromContents(ContentsType type, const QStyleOption* option, const QSize& size,
                                   const QWidget* widget) const {
     QSize out = QProxyStyle::sizeFromContents(type, option, size, widget);
-    // The line in a spin box or a combo box has no frame of its own, and gets its height from the box.
+    // The line edit inside a spin box or combo box is frameless and gets its height from the parent.
     const auto* line = qstyleoption_cast<const QStyleOptionFrame*>(option);
     const bool isInner = type == CT_LineEdit && line && line->lineWidth == 0;
     const bool isField = !isInner && (type == CT_ComboBox || type == CT_LineEdit || type == CT_SpinBox);
@@ -452,7 +453,8 @@ QSize FlatStyle::sizeFromContents(ContentsType type, const QStyleOption* option,
     if (type == CT_MenuItem) {
         const auto* item = qstyleoption_cast<const QStyleOptionMenuItem*>(option);
         if (!item || item->menuItemType != QStyleOptionMenuItem::Separator) out.rheight() += scaled(6);
-        // Qt counts the ampersand of a mnemonic in brackets, as Chinese has it, when it cuts a text, but not here.
+        // For a parenthesized mnemonic, as used in Chinese, Qt counts the ampersand when eliding the text but not in
+        // the size hint.
         if (item) out.rwidth() += item->fontMetrics.horizontalAdvance(u'&');
         out.setWidth(std::min(out.width(), scaled(MaxMenuItemWidth)));
     }
@@ -471,7 +473,7 @@ int FlatStyle::styleHint(StyleHint hint, const QStyleOption* option, const QWidg
     return QProxyStyle::styleHint(hint, option, widget, data);
 }
 
-/// A question needs no icon: it ends with a question mark.
+/// Question dialogs have no icon. The question mark in the text is enough.
 QIcon FlatStyle::standardIcon(StandardPixmap icon, const QStyleOption* option, const QWidget* widget) const {
     switch (icon) {
         case SP_MessageBoxQuestion:

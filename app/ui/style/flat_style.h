@@ -1,5 +1,5 @@
-// The look of all standard widgets: plain surfaces with thin frames, without gradients and shadows. It takes its
-// colours from the palette that applyTheme() sets.
+// The style of all standard widgets: flat surfaces with thin borders and no gradients or shadows. Colors come from the
+// palette set by applyTheme().
 //
 // The style also makes the standard widgets safe for external text: tooltips and message boxes show plain text, and
 // long text does not make them, menus or combo boxes arbitrarily large.
@@ -39,7 +39,7 @@ private:
     void drawMenuItem(const QStyleOptionMenuItem& item, QPainter& painter, const QWidget* widget) const;
 };
 
-/// Paints the plate of a button: a rounded rectangle with a thin line around it.
+/// Paints a button background: a rounded rectangle with a thin outline.
 void paintRoundedBox(QPainter& painter, const QRect& rect, const QColor& fill, const QColor& line, qreal width = 1);
 
 }  // namespace qs::app

@@ -10,7 +10,7 @@ namespace qs::app {
 
 namespace {
 
-constexpr qreal BaseFontPixels = 13;  ///< pixels of the desktop font for which all sizes are given
+constexpr qreal BaseFontPixels = 13;  ///< The desktop font size that all other sizes assume.
 constexpr qreal MaxDesktopScale = 1.5;
 
 void setApplicationFontSize(qreal pixels) {
@@ -19,15 +19,15 @@ void setApplicationFontSize(qreal pixels) {
     QApplication::setFont(font);
 }
 
-/// Lets Chinese signs that the usual fonts lack come from a font of the simplified script. Qt would take the Japanese
-/// one of a collection, in which colons and question marks stand in the middle of their square.
+/// Falls back to a Simplified Chinese font for characters that the default fonts lack. Otherwise, Qt picks the Japanese
+/// font of a collection, which centers colons and question marks in the em box.
 void preferSimplifiedChineseFonts() {
     const QStringList simplified{QStringLiteral("Noto Sans CJK SC"), QStringLiteral("Noto Sans SC"),
                                  QStringLiteral("Source Han Sans SC"), QStringLiteral("WenQuanYi Micro Hei")};
     for (const QString& family :
          {QApplication::font().family(), QFontDatabase::systemFont(QFontDatabase::FixedFont).family(),
           QStringLiteral("DejaVu Sans Mono"), QStringLiteral("monospace")})
-        // The family may be an alias, such as "Sans Serif"; the font that it stands for remains the first choice.
+        // The family may be an alias such as "Sans Serif". Keep the font it resolves to as the first choice.
         QFont::insertSubstitutions(family, QStringList{QFontInfo(QFont(family)).family()} + simplified);
 }
 

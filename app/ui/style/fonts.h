@@ -1,12 +1,12 @@
-// The type sizes of the window, and the measures that grow with them. Sizes are given for a desktop font of 13 pixels.
-// All of them follow the font of the application, so a change of that font changes the whole window.
+// Font sizes and the metrics that scale with them. Sizes assume a 13-pixel desktop font and scale with the application
+// font, so changing that font rescales the whole UI.
 #pragma once
 
 #include <QFont>
 
 namespace qs::app {
 
-/// Type sizes in pixels.
+/// Font sizes in pixels.
 enum class FontSize : int {
     Small = 12,
     Table = 13,
@@ -16,18 +16,18 @@ enum class FontSize : int {
     Heading = 20,
 };
 
-/// Gives the application the desktop's font: its size counts from 13 pixels up to one and a half times that. Requires:
-/// called once, before any widget.
+/// Sets the application font to the desktop font, with its size clamped to between 1 and 1.5 times 13 pixels. Must be
+/// called once, before any widget is created.
 void installFonts();
-/// The factor by which type and bars are larger than their sizes: the application's font / 13 pixels.
+/// Returns the UI scale factor: the application font size divided by 13 pixels.
 qreal fontScale();
-/// `pixels` times fontScale(), rounded.
+/// Returns `pixels` multiplied by fontScale(), rounded.
 int scaled(int pixels);
 QFont uiFont(FontSize size, bool bold = false);
-/// `font` in another size: `factor` times its own, but no smaller than FontSize::Small.
+/// Returns `font` scaled by `factor`, but no smaller than FontSize::Small.
 QFont scaledFont(const QFont& font, qreal factor);
 
-/// Multiplies the type of the whole application while it exists.
+/// Scales the application font for the lifetime of this object.
 class ScopedFontScale {
 public:
     explicit ScopedFontScale(qreal factor);

@@ -1,4 +1,4 @@
-// The line icons of the window. Each is drawn in the colour of the text beside it, so that it suits every theme, scale
+// The application's line icons. They are drawn in the color of the adjacent text, so they work with every theme, scale
 // and state.
 #pragma once
 
@@ -31,7 +31,7 @@ enum class Icon {
     Forward,
     Cause,
     Effect,
-    DropDown,  ///< a small arrow that points down: a menu opens here
+    DropDown,  ///< A small downward arrow that indicates a menu.
     Close,
     Checkmark,
     SeparateWindow,
@@ -41,10 +41,10 @@ enum class Icon {
     Clock,
     Search,
     Watch,
-    Question,    ///< a lesson that was not begun
-    InProgress,  ///< a lesson that was begun, and not ended
+    Question,    ///< A lesson that has not been started.
+    InProgress,  ///< A lesson that has been started but not finished.
     Compare,
-    Caption,  ///< a stop at each sentence
+    Caption,  ///< Pause at each caption.
     Simulator,
     Servers,
     Folder,
@@ -57,7 +57,7 @@ enum class Icon {
 
 /// Paints the icon into the square `box`.
 void paintIcon(QPainter& painter, Icon icon, const QRectF& box, const QColor& color);
-/// The icon for buttons and menus, in the text colours of the application's palette.
+/// Returns an icon for buttons and menus that follows the text colors of the application palette.
 QIcon lineIcon(Icon icon);
 
 }  // namespace qs::app

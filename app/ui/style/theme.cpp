@@ -11,7 +11,7 @@ namespace qs::app {
 
 namespace {
 
-/// Installs the style once, as a new style polishes every widget again and a change of theme does not need that.
+/// Installs the style only once. Setting a style repolishes every widget, which a theme change does not require.
 void installStyle() {
     static QPointer<QStyle> installed;
     if (installed) return;
@@ -54,7 +54,7 @@ void applyTheme(const Theme& theme) {
     p.setColor(QPalette::Mid, theme.border);
     p.setColor(QPalette::Dark, theme.edge);
     p.setColor(QPalette::Midlight, theme.soft);
-    // Lighter than any text that must be read.
+    // Disabled text has less contrast than any text that must be readable.
     const QColor disabled = theme.isDark() ? QColor(0x8a, 0x97, 0xa6) : QColor(0x75, 0x81, 0x8f);
     for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText})
         p.setColor(QPalette::Disabled, role, disabled);

@@ -9,13 +9,14 @@ class QPalette;
 
 namespace qs::app {
 
-/// The theme of a widget with this palette. Widgets that paint themselves use it.
+/// Returns the theme that matches the palette. Used by custom-painted widgets.
 Theme themeOf(const QPalette& palette);
-/// The scheme of the platform, by the lightness of the application's palette. Requires: called before applyTheme().
+/// Returns the platform's color scheme, based on the lightness of the application palette. Must be called before
+/// applyTheme().
 Scheme systemScheme();
-/// Gives the whole application the flat style, the type and the theme's palette.
+/// Applies the flat style, the fonts and the theme's palette to the application.
 void applyTheme(const Theme& theme);
-/// `base` as a monospace font.
+/// Returns a monospace variant of `base`.
 QFont numericFont(const QFont& base);
 
 }  // namespace qs::app

@@ -8,7 +8,7 @@ namespace qs::app {
 
 namespace {
 
-constexpr qreal SegmentGap = 6;  ///< between the pieces of a line, and between a mark and its name
+constexpr qreal SegmentGap = 6;  ///< Between segments, and between a marker and its name.
 
 }  // namespace
 

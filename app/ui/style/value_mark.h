@@ -1,5 +1,5 @@
-// The look of the values that a Paxos ensemble may choose. Each value has a shape of its own: the first a circle, the
-// second a square, the third a triangle, and further ones polygons with more and more corners.
+// Colors and markers for the values that a Paxos ensemble may choose. Each value has a distinct shape: a circle, a
+// square, a triangle, and then polygons with an increasing number of sides.
 #pragma once
 
 #include <QFont>
@@ -11,30 +11,30 @@
 
 namespace qs::app {
 
-/// A value with its place among the values of the run, which gives it shape and colour.
+/// A value and its index among the run's values. The index determines the shape and the color.
 struct ValueItem {
-    QString name;  ///< empty: there is no value
+    QString name;  ///< Empty if there is no value.
     int number = 0;
     explicit operator bool() const { return !name.isEmpty(); }
     bool operator==(const ValueItem&) const = default;
 };
 
-/// `number`: ValueItem::number.
+/// `number` is a ValueItem::number.
 QColor valueColor(int number, const Theme& theme);
-/// The fill below text and frames of the value's colour.
+/// Returns the background for text and outlines in the value's color.
 QColor valueFill(int number, const Theme& theme);
 void paintValueMark(QPainter& p, int number, QPointF center, qreal half, const QColor& color);
 
-/// A line of words and values. Values have their marks before their names.
+/// A line of text mixed with values. Each value's name is preceded by its marker.
 class ValueLine {
 public:
     explicit ValueLine(const Theme& theme) : m_theme(theme) {}
 
     ValueLine& add(const QString& text, const QFont& font, const QColor& color);
-    /// Adds the value in its colour, or in `ink` if that is valid. Long names are shortened.
+    /// Appends the value in its own color, or in `ink` if that color is valid. Long names are elided.
     ValueLine& add(const ValueItem& value, const QFont& font, const QColor& ink = {});
     qreal width() const;
-    /// `left`: the left end of the line, in the middle of its height.
+    /// `left` is the midpoint of the line's left edge.
     void paint(QPainter& p, QPointF left) const;
     void paintCentered(QPainter& p, QPointF middle) const { paint(p, middle - QPointF(width() / 2, 0)); }
 
@@ -44,7 +44,7 @@ private:
         QFont font;
         QColor color;
         qreal width;
-        int mark;  ///< ValueItem::number; -1: the piece has no mark
+        int mark;  ///< ValueItem::number, or -1 if the segment has no marker.
     };
     static qreal markerRadius(const QFont& font);
 

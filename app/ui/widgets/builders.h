@@ -12,7 +12,7 @@ class QToolButton;
 
 namespace qs::app {
 
-/// Sets the object name, by which tests find the object. Returns `object`.
+/// Sets the object name, which tests use to find the object. Returns `object`.
 template <class T>
 T* named(T* object, const QString& name) {
     object->setObjectName(name);

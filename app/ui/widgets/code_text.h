@@ -1,5 +1,5 @@
-// A command or a piece of code to be copied. It is broken into lines where the width ends, and as high as they are, so
-// that nothing of it is cut.
+// A read-only box for a command or code snippet that the user can copy. The text wraps, and the box grows so that
+// nothing is clipped.
 #pragma once
 
 #include <QPlainTextEdit>
@@ -13,8 +13,8 @@ class CodeText : public QPlainTextEdit {
 public:
     explicit CodeText(QWidget* parent = nullptr);
 
-    /// Makes a button that copies the text. It is grey while there is none. `tip` says what it copies. Requires: the
-    /// text has its object name already; that of the button ends in "Copy".
+    /// Creates a button that copies the text and is disabled while the text is empty. `tip` describes what is copied.
+    /// Set this widget's object name first, because the button uses that name with the suffix "Copy".
     QPushButton* makeCopyButton(const QString& tip);
 
 protected:

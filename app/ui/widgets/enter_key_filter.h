@@ -1,5 +1,5 @@
-// Keys of buttons and boxes outside dialogs. Enter presses the focused button, and opens the focused box. Neither takes
-// the space key, which belongs to the window: it pauses the run.
+// Keyboard handling for buttons and combo boxes outside dialogs. Enter clicks the focused button or opens the focused
+// combo box. Both ignore Space, which is the window's shortcut for pausing the run.
 #pragma once
 
 #include <QObject>
@@ -12,7 +12,7 @@ namespace qs::app {
 class EnterKeyFilter : public QObject {
     Q_OBJECT
 public:
-    /// Works for all windows of the application from construction on. Dialogs keep the keys of Qt.
+    /// Installs the filter for all windows of the application. Dialogs keep Qt's default behavior.
     explicit EnterKeyFilter(QObject* parent);
 
 protected:

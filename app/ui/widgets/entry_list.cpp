@@ -49,8 +49,8 @@ public:
     }
 
 private:
-    /// The question has the room that it needs. The note has what is left, up to a third of the row; where that is too
-    /// little for a word, only the tool tip has the note.
+    /// The main text has priority. The note gets the remaining space, up to a third of the row. If that is too narrow,
+    /// the note appears only in the tooltip.
     static void paintTexts(QPainter& painter, QRect inside, const QModelIndex& index, const Theme& theme) {
         const auto draw = [&](const QString& text, const QFont& font, const QColor& color, Qt::Alignment side) {
             const QString shown = QFontMetrics(font).elidedText(text, Qt::ElideMiddle, inside.width());
@@ -112,7 +112,7 @@ void EntryList::focusInEvent(QFocusEvent* event) {
     if (event->reason() != Qt::MouseFocusReason && !currentIndex().isValid()) moveSelection(0);
 }
 
-/// Keeps the viewport a whole number of rows high, so that a list that is not scrolled shows no part of a row.
+/// Keeps the viewport height a multiple of the row height, so that an unscrolled list shows no partial row.
 void EntryList::resizeEvent(QResizeEvent* event) {
     const QMargins margins(0, 0, 0, height() % rowHeight());
     if (margins != viewportMargins()) setViewportMargins(margins);

@@ -1,5 +1,5 @@
-// A list of questions or files: a click or Enter opens a row. The row under the mouse and the one that Enter opens
-// have grounds of their own.
+// A list of questions or files. Clicking a row or pressing Enter opens it. The hovered row and the current row are
+// highlighted.
 #pragma once
 
 #include <QListView>
@@ -9,7 +9,7 @@ namespace qs::app {
 class EntryList : public QListView {
     Q_OBJECT
 public:
-    /// Data of a row beside its text. NoteRole: smaller text at its right end. IconRole: an Icon as its number.
+    /// Additional item data. NoteRole is smaller, right-aligned text. IconRole is an Icon, stored as an integer.
     enum Role { NoteRole = Qt::UserRole, IconRole, FirstFreeRole };
 
     explicit EntryList(QWidget* parent = nullptr);
@@ -17,7 +17,7 @@ public:
     /// Height of a row in pixels.
     static int rowHeight();
 
-    /// Moves the choice by `rows`; without a choice, to the first row.
+    /// Moves the selection by `rows`, or selects the first row if nothing is selected.
     void moveSelection(int rows);
     void openCurrent();
 

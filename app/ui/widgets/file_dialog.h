@@ -1,28 +1,28 @@
-// The dialog for a file. It begins in the folder where the user last opened or saved one, whatever kind of file it was.
+// A file dialog that starts in the folder where the user last opened or saved a file of any type.
 #pragma once
 
 #include <QFileDialog>
 
 namespace qs::app {
 
-/// The folder in which a dialog for a file begins: the last one that rememberFolderOf() was called for, or else the
-/// user's documents.
+/// Returns the initial folder for file dialogs: the one last saved by rememberFolderOf(), or the user's documents
+/// folder.
 QString lastUsedFolder();
-/// True if rememberFolderOf() was called for a folder that still exists.
+/// Returns true if a folder has been remembered and still exists.
 bool hasLastUsedFolder();
-/// Makes the folder of the file the one in which the next dialog begins. The folder of the supplied scenarios is left
-/// out, because one does not save there.
+/// Remembers the file's folder for the next dialog. The folder of the built-in scenarios is ignored, because users do
+/// not save there.
 void rememberFolderOf(const QString& file);
 
 class FileDialog : public QFileDialog {
     Q_OBJECT
 public:
-    /// Asks for a file that exists.
+    /// Creates a dialog for opening an existing file.
     FileDialog(QWidget* parent, const QString& title, const QString& filter);
-    /// Asks where to save. `proposed`: name of the file; a name without suffix gets the suffix of this one.
+    /// Creates a dialog for saving a file. The extension of `suggestedName` is appended to names that have none.
     FileDialog(QWidget* parent, const QString& title, const QString& filter, const QString& suggestedName);
 
-    /// Waits for the answer. Empty: the user has cancelled.
+    /// Runs the dialog modally. Returns the selected file, or an empty string if the user canceled.
     QString getFileName();
 };
 

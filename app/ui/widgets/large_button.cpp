@@ -48,7 +48,7 @@ int LargeButton::menuWidth() const {
     return m_menu ? scaled(MenuWidth) : 0;
 }
 
-/// The width has room for the text in bold, so that no state of the button changes it.
+/// Reserves space for bold text, so that the width is the same in every state.
 QSize LargeButton::sizeHint() const {
     const QFontMetrics metrics(uiFont(FontSize::Button, true));
     const int textWidth = std::max(metrics.size(Qt::TextShowMnemonic, text()).width(),

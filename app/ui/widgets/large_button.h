@@ -1,5 +1,5 @@
-// A large button with an icon, for the few things that one does most. With a menu it has a second part at its right,
-// which opens the menu; so do the Down key and a right click.
+// A large button with an icon, used for the most common actions. With a menu, it becomes a split button. The menu opens
+// on clicking the arrow, right-clicking, or pressing Down.
 #pragma once
 
 #include <QAbstractButton>
@@ -13,18 +13,18 @@ namespace qs::app {
 class LargeButton : public QAbstractButton {
     Q_OBJECT
 public:
-    static constexpr int Height = 44;  ///< in pixels, to be scaled
+    static constexpr int Height = 44;  ///< Unscaled pixels.
 
     LargeButton(Icon icon, const QString& text, QWidget* parent = nullptr);
 
-    /// `primary`: the button is filled with the accent, as the first of its row.
+    /// A primary button is filled with the accent color.
     void setPrimary(bool primary);
-    /// The button takes the menu as its child.
+    /// Takes ownership of the menu.
     void setMenu(QMenu* menu);
     QMenu* menu() const { return m_menu; }
     /// Opens the menu above the button. Does nothing if the button is disabled, or has no menu.
     void openMenu();
-    /// Keeps room for another text that the button has at times, so that its width stays the same.
+    /// Reserves space for an alternative label, so that the width stays constant when the label changes.
     void reserveWidthFor(const QString& text);
 
     QSize sizeHint() const override;
@@ -38,7 +38,7 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    /// Width of the part that opens the menu; 0: there is none.
+    /// Returns the width of the drop-down section, or 0 if there is no menu.
     int menuWidth() const;
 
     const Icon m_icon;

@@ -18,7 +18,7 @@ constexpr int TagProperty = QTextFormat::UserProperty;
 constexpr QChar LineEnd = QChar::LineSeparator;
 constexpr QChar BlockEnd = QChar::ParagraphSeparator;
 
-/// Whether the line of the text goes on in the next block of the document.
+/// Returns true if the logical line continues in the next block.
 bool continuesInNextBlock(const QTextBlock& block) {
     return block.text().endsWith(LongLineEdit::ContinuationMark);
 }
@@ -27,9 +27,9 @@ QString splitIntoChunks(const QString& text) {
     const bool sharesBlocks = text.size() > LongLineEdit::LargeTextThreshold;
     QString out;
     out.reserve(text.size() + 2 * (text.size() / LongLineEdit::ChunkLength) + 1);
-    qsizetype block = 0;  // begin of the last block in `out`
+    qsizetype block = 0;  // Start of the last block in `out`.
     for (QStringView line : QStringTokenizer(text, u'\n')) {
-        // Qt takes a carriage return for the end of a block, and "\r\n" for one.
+        // Qt treats both "\r" and "\r\n" as a single block separator.
         if (line.endsWith(u'\r') && line.end() != QStringView(text).end()) line.chop(1);
         if (sharesBlocks && out.size() > block && out.size() - block + line.size() <= LongLineEdit::ChunkLength) {
             out.back() = LineEnd;
@@ -52,8 +52,7 @@ QString splitIntoChunks(const QString& text) {
     return out;
 }
 
-/// The text that the characters of a document stand for. A mark may stand alone, after the line break behind it was
-/// deleted.
+/// Converts raw document text to logical text. A marker may appear by itself if the line break after it was deleted.
 QString joinChunks(QString raw) {
     QChar* out = raw.data();
     QChar last;
@@ -66,7 +65,7 @@ QString joinChunks(QString raw) {
     return raw;
 }
 
-/// Calls `f` with the position of each line that begins within the block, but for the first.
+/// Calls `f` with the start position of every line in the block except the first.
 template <class F>
 void forEachInnerLine(const QTextBlock& block, const F& f) {
     const QString text = block.text();
@@ -75,7 +74,8 @@ void forEachInnerLine(const QTextBlock& block, const F& f) {
         f(position + static_cast<int>(end) + 1);
 }
 
-/// Selects the part of the cursor's line that lies in its block, from the cursor on or whole.
+/// Selects the part of the cursor's line that is in the current block: all of it if `wholeLine` is true, otherwise from
+/// the cursor onward.
 QTextCursor restOfLine(QTextCursor cursor, bool wholeLine) {
     const QString text = cursor.block().text();
     const int block = cursor.block().position();
@@ -92,7 +92,8 @@ LongLineEdit::LongLineEdit(QWidget* parent) : QPlainTextEdit(parent) {
     connect(document(), &QTextDocument::contentsChange, this, &LongLineEdit::updateLineCounts);
 }
 
-/// Tells the scroll bar the lines of new blocks. It would count one for each block that was never on the screen.
+/// Sets the line counts of new blocks for the scroll bar, which otherwise assumes one line for each block that has
+/// never been displayed.
 void LongLineEdit::updateLineCounts(int position, int, int added) {
     if (added <= ChunkLength) return;
     for (QTextBlock at = document()->findBlock(position); at.isValid() && at.position() < position + added;
@@ -116,7 +117,8 @@ void LongLineEdit::appendText(const QString& text) {
 }
 
 void LongLineEdit::replaceText(const QString& text, int tag) {
-    // Each block has the mark, so that it outlives the removal of any of them. New blocks take it from the one before.
+    // Store the tag in every block, so that it survives the removal of any block. New blocks inherit it from the
+    // previous one.
     QTextBlockFormat format;
     format.setProperty(TagProperty, tag);
     QTextCursor all(document());
@@ -147,13 +149,13 @@ void LongLineEdit::goTo(int line, int column) {
     int position = starts[index - 1] + std::max(column, 1) - 1;
     for (QTextBlock at = document()->findBlock(starts[index - 1]);
          continuesInNextBlock(at) && position >= at.position() + at.length() - 2; at = at.next())
-        position += 2;  // the mark and the line break
+        position += 2;  // Skip the marker and the line break.
     QTextCursor cursor(document());
     cursor.setPosition(std::min(position, starts[index] - 1));
     setTextCursor(cursor);
 }
 
-/// Text behind the mark of a piece would make the line break there a part of the text.
+/// Typing after a chunk's marker would turn the following line break into part of the text.
 void LongLineEdit::stepBeforeMark() {
     QTextCursor cursor = textCursor();
     const auto beforeMark = [this](int position) {
@@ -169,7 +171,7 @@ void LongLineEdit::stepBeforeMark() {
     setTextCursor(cursor);
 }
 
-/// The cursor steps over the end of a piece first, so that each key deletes a character of the text.
+/// Skips chunk boundaries first, so that Backspace and Delete always remove a real character.
 void LongLineEdit::keyPressEvent(QKeyEvent* event) {
     if (!event->text().isEmpty() || event->key() == Qt::Key_Delete) stepBeforeMark();
     QTextCursor cursor = textCursor();
@@ -189,7 +191,7 @@ void LongLineEdit::keyPressEvent(QKeyEvent* event) {
         rest.setPosition(restOfLine(end, false).position(), QTextCursor::KeepAnchor);
         return rest.deleteChar();
     }
-    // In an empty block Qt would drop the format, which holds tag(), instead of beginning a line.
+    // In an empty block, Qt would reset the format (which stores the tag) instead of inserting a line.
     if (event->matches(QKeySequence::InsertParagraphSeparator) && !isReadOnly()) {
         textCursor().insertBlock();
         return ensureCursorVisible();
@@ -202,7 +204,7 @@ void LongLineEdit::inputMethodEvent(QInputMethodEvent* event) {
     QPlainTextEdit::inputMethodEvent(event);
 }
 
-/// A triple click selects a line, also if it shares its block.
+/// A triple-click selects one line, even if the line shares a block with others.
 void LongLineEdit::mousePressEvent(QMouseEvent* event) {
     const QTextCursor at = cursorForPosition(event->pos());
     const int top = verticalScrollBar()->value();
@@ -225,7 +227,7 @@ QMimeData* LongLineEdit::createMimeDataFromSelection() const {
 void LongLineEdit::insertFromMimeData(const QMimeData* source) {
     if (!source->hasText()) return;
     stepBeforeMark();
-    // A paste is a step of its own for undo. Qt joins neighbouring insertions only in a modified document.
+    // Make each paste a separate undo step. Qt merges adjacent insertions only if the document is marked as modified.
     document()->setModified(false);
     textCursor().insertText(splitIntoChunks(source->text().remove(ContinuationMark)));
     document()->setModified(false);

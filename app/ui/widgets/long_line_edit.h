@@ -1,8 +1,9 @@
-// A text editor for lines of any length. Qt lays out a line as a whole for each key that is pressed in it, which takes
-// seconds for a megabyte. Here a long line is kept in pieces. Each piece but the last ends with a mark that the text
-// does not contain. The line break after it is no part of the text, and the view shows an arrow there.
-// Qt also takes microseconds for each block of a document that is filled, cleared or undone. The short lines of a long
-// text therefore share blocks, in which U+2028 separates them.
+// A text editor that handles lines of any length. Qt lays out a whole line on every keystroke, which takes seconds for
+// a megabyte, so long lines are split into chunks. Every chunk but the last ends with a marker character that never
+// occurs in the text. The line break after the marker is not part of the text and is drawn as an arrow.
+//
+// Qt also spends microseconds per block when a document is filled, cleared or undone. Short lines in a large text are
+// therefore grouped into blocks, separated by U+2028.
 #pragma once
 
 #include <QPlainTextEdit>
@@ -17,24 +18,26 @@ class LongLineEdit : public QPlainTextEdit {
     Q_OBJECT
 public:
     static constexpr QChar ContinuationMark = LinePieceMark;
-    static constexpr qsizetype ChunkLength = 1'000;  ///< length of a piece when it is made; typing makes it longer
-    static constexpr qsizetype LargeTextThreshold = 20'000;  ///< characters above which a text is long
+    static constexpr qsizetype ChunkLength = 1'000;  ///< Initial length of a chunk. Typing can make it longer.
+    static constexpr qsizetype LargeTextThreshold =
+        20'000;  ///< Number of characters above which short lines share blocks.
 
     explicit LongLineEdit(QWidget* parent = nullptr);
 
-    /// Replaces toPlainText() and setPlainText(), which know the pieces alone. Requires: `text` does not contain Mark.
+    /// Use these instead of toPlainText() and setPlainText(), which operate on the raw chunks. `text` must not contain
+    /// ContinuationMark.
     QString text() const;
     void setText(const QString& text);
     void appendText(const QString& text);
-    /// Like setText(), as an edit that the user can undo. `mark`: the number that tag() returns for this text, for a
-    /// caller who must know which of several texts undo and redo have brought back.
+    /// Like setText(), but undoable. tag() returns `tag` for this text, so that the caller can identify which text an
+    /// undo or redo has restored.
     void replaceText(const QString& text, int tag = 0);
-    /// 0 after setText().
+    /// Returns the tag passed to replaceText(), or 0 after setText().
     int tag() const;
-    /// For each line of the text its first position in the document, and at last the position behind the document's
-    /// end.
+    /// Returns the document position of the start of each line, followed by the position just past the end of the
+    /// document.
     std::vector<int> lineStarts() const;
-    /// Places the cursor. `line`, `column`: from 1; a place outside the text means its nearest end.
+    /// Moves the cursor. `line` and `column` are 1-based and are clamped to the text.
     void goTo(int line, int column);
 
 protected:

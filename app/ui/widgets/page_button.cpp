@@ -18,8 +18,8 @@ namespace {
 constexpr int ButtonHeight = 44;
 constexpr int CompactButtonHeight = 32;
 constexpr int ButtonPadding = 16;
-constexpr int MinPadding = 6;  ///< beside a text in the middle that needs the room
-constexpr int ButtonGap = 8;   ///< between icon, text and note
+constexpr int MinPadding = 6;  ///< Padding for a centered label that would not fit otherwise.
+constexpr int ButtonGap = 8;   ///< Between the icon, the label and the note.
 constexpr int ButtonIconSize = 18;
 
 int widthOf(const QFont& font, const QString& text) {
@@ -31,7 +31,7 @@ int widthOf(const QFont& font, const QString& text) {
 PageButton::PageButton(const QString& plainText, QWidget* parent) : QPushButton(parent) {
     setPlainText(plainText);
     setFont(uiFont(FontSize::Button));
-    setAutoDefault(true);  // Enter presses the button
+    setAutoDefault(true);  // Enter clicks the button.
     setAttribute(Qt::WA_Hover);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
 }
@@ -74,14 +74,13 @@ void PageButton::setNote(const QString& note) {
     updateGeometry();
 }
 
-/// Width of all but the text.
+/// Returns the width of everything except the label.
 int PageButton::nonTextWidth() const {
     const int icon = m_icon ? scaled(ButtonIconSize + ButtonGap) : 0;
     const int note = m_note.isEmpty() ? 0 : scaled(ButtonGap) + widthOf(uiFont(FontSize::Small), m_note);
     return 2 * scaled(ButtonPadding) + icon + note;
 }
 
-/// Greatest width of the text.
 int PageButton::availableTextWidth() const {
     return width() - nonTextWidth() + (m_note.isEmpty() ? 2 * scaled(ButtonPadding - MinPadding) : 0);
 }
@@ -90,7 +89,7 @@ bool PageButton::isElided() const {
     return widthOf(font(), plainText()) > availableTextWidth();
 }
 
-/// A button with a note has the name of a file, which may have any length.
+/// A button with a note shows a file name, which can be arbitrarily long.
 QSize PageButton::sizeHint() const {
     if (!m_note.isEmpty()) return minimumSizeHint();
     return {nonTextWidth() + widthOf(font(), plainText()), baseHeight()};

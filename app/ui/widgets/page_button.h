@@ -1,6 +1,6 @@
-// A button at least 44 pixels high, or 32 where room is scarce: an optional icon, a text, and at the right an optional
-// note in smaller type. If the button is higher, there is room for a picture above the text. A text without enough room
-// is cut in the middle and shown as the tooltip.
+// A button with an optional icon, a label and an optional right-aligned note in a smaller font. It is at least 44
+// pixels tall, or 32 in compact mode. Extra height is used for an illustration above the label. A label that does not
+// fit is elided in the middle and shown in the tooltip.
 #pragma once
 
 #include <QPushButton>
@@ -13,18 +13,18 @@ namespace qs::app {
 class PageButton : public QPushButton {
     Q_OBJECT
 public:
-    /// `words`: plain text; an & is an &, and makes no shortcut.
+    /// The label is plain text. An ampersand is shown literally and does not create a mnemonic.
     explicit PageButton(const QString& plainText, QWidget* parent = nullptr);
 
     QString plainText() const;
     void setPlainText(const QString& plainText);
     void setLineIcon(Icon icon);
-    /// With a note the text stands at the left, without one in the middle.
+    /// The label is left-aligned if there is a note, and centered otherwise.
     void setNote(const QString& note);
     QString note() const { return m_note; }
-    /// `primary`: while it is enabled, the button is filled with the accent, as the one that leads on.
+    /// A primary button is filled with the accent color while it is enabled.
     void setPrimary(bool primary);
-    /// `low`: the button is 32 pixels high.
+    /// A compact button is 32 pixels tall.
     void setCompact(bool compact);
     bool isElided() const;
 
@@ -34,7 +34,7 @@ public:
 protected:
     bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
-    /// Draws what stands above the text.
+    /// Draws the illustration above the label.
     virtual void paintIllustration(QPainter& /*painter*/, const QRectF& /*area*/) const {}
 
 private:

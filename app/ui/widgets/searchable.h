@@ -1,4 +1,4 @@
-// A view in which Ctrl+F finds something, while the keyboard is anywhere in it.
+// Interface for a view that handles Ctrl+F while the focus is inside it.
 #pragma once
 
 namespace qs::app {
@@ -6,7 +6,7 @@ namespace qs::app {
 class Searchable {
 public:
     virtual ~Searchable() = default;
-    /// Moves the keyboard to the field for the text to find.
+    /// Focuses the search field.
     virtual void find() = 0;
 };
 

@@ -1,9 +1,10 @@
-// The first click of a double click can put another button under the mouse, which the second one would press unread.
+// The first click of a double-click can bring a different button under the mouse, which the second click would then
+// activate by accident.
 #pragma once
 
 namespace qs::app {
 
-/// Drops a press at the present place of the mouse, in any window, if it comes within the time of a double click.
+/// Ignores mouse presses at the current mouse position, in any window, for the duration of the double-click interval.
 void ignoreSecondClick();
 
 }  // namespace qs::app

@@ -1,6 +1,5 @@
-// Scroll area whose widget fills the width and has word-wrapped text. QScrollArea handles a change of the widget's size
-// at once. Narrower text is higher, so handling one change can cause another without end. Here, a change during the
-// handling waits for the next event.
+// A scroll area for a full-width widget with word-wrapped text. QScrollArea reacts to size changes immediately, and
+// because narrower text is taller, this can recurse forever. This class ignores nested changes until the next event.
 #pragma once
 
 #include <QScrollArea>
@@ -12,14 +11,15 @@ class StableScrollArea : public QScrollArea {
 public:
     explicit StableScrollArea(QWidget* parent = nullptr) : QScrollArea(parent) {
         setWidgetResizable(true);
-        setFocusPolicy(Qt::NoFocus);  // a click on a button in it leaves the keyboard where it was
+        setFocusPolicy(Qt::NoFocus);  // Clicking a button inside must not move the focus.
         setFrameShape(QFrame::NoFrame);
         setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-        // A scroll bar shown only as needed would make the text narrower and so higher, which changes the need for it.
+        // An as-needed scroll bar would change the text width, and therefore its height and the need for the scroll
+        // bar.
         setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);
     }
 
-    /// Margins for the content of a panel: the scroll bar stands in the right one.
+    /// Returns the content margins for a panel. The scroll bar counts toward the right margin.
     QMargins panelMargins() const { return {16, 0, 16 - verticalScrollBar()->sizeHint().width(), 16}; }
 
 protected:

@@ -1,4 +1,4 @@
-// The base class of the time strips: rows of labeled bars along a time axis, in which a click moves the playhead.
+// Base class for time strips: rows of labeled bars along a time axis. Clicking a strip moves the playhead.
 #pragma once
 
 #include <QPainter>
@@ -30,7 +30,7 @@ struct BarStyle {
 /// Paints a bar inside `span`, and leaves the pen in the bar's color. Returns the bar's rectangle, or a null rectangle
 /// if the span is too narrow for a bar.
 QRectF paintBar(QPainter& p, const QRectF& span, const BarStyle& style);
-/// Paints the first of the labels that fits into one of the areas, in the first area that is wide enough.
+/// Paints the first label that fits in any of the areas, using the first area that is wide enough.
 void paintBarLabel(QPainter& p, const QStringList& labels, const std::vector<QRectF>& areas);
 
 }  // namespace qs::app

@@ -1,12 +1,12 @@
-// Keeps an open tool tip true.
+// Keeps a visible tooltip up to date.
 #pragma once
 
 class QWidget;
 
 namespace qs::app {
 
-/// Asks `widget` for its tool tip again, if one is open and the mouse rests there. For widgets that say something else
-/// at each moment: a tool tip stays open for as long as the mouse rests.
+/// Requests the tooltip of `widget` again if a tooltip is visible and the mouse is over the widget. Use it for widgets
+/// whose content changes while the user hovers.
 void refreshToolTip(QWidget& widget);
 
 }  // namespace qs::app

@@ -1,4 +1,5 @@
-// A page in the place of a workspace that the present ensemble cannot fill: it says why, and offers another ensemble.
+// A placeholder for a workspace that the current ensemble does not support. It explains why and offers to start a
+// suitable ensemble.
 #pragma once
 
 #include <QString>
@@ -11,11 +12,11 @@ namespace qs::app {
 struct UnavailableReason {
     QString title;
     QString explanation;
-    QString buttonText;  ///< text of the button
-    QString buttonName;  ///< object name of the button
+    QString buttonText;
+    QString buttonName;  ///< Object name of the button.
 };
 
-/// `begin`: begins the ensemble that the button offers.
+/// Clicking the button calls `startEnsemble`.
 QWidget* makeUnavailablePage(const UnavailableReason& reason, const std::function<void()>& startEnsemble);
 
 }  // namespace qs::app

@@ -1,4 +1,4 @@
-// The room that a screen has for a window, and the place of a window on it.
+// Helpers for sizing and positioning windows on a screen.
 #pragma once
 
 #include <QScreen>
@@ -8,17 +8,17 @@
 
 namespace qs::app {
 
-/// The greatest size at which `window` fits on its screen together with its title bar.
+/// Returns the largest size at which `window`, including its title bar, fits on its screen.
 inline QSize maxSizeOnScreen(const QWidget& window) {
     const int titleBar = window.style()->pixelMetric(QStyle::PM_TitleBarHeight, nullptr, &window);
     return window.screen()->availableSize() - QSize(0, titleBar);
 }
 
-/// Width of the border that a window manager draws at the sides and below a window, at most.
+/// Maximum width of the border that a window manager draws on the sides and the bottom of a window.
 inline constexpr int WindowBorder = 5;
 
-/// The place for the frame of a window of the size `size`: beside `other`, to the right or to the left, if `screen` has
-/// room there; else over the right part of `other`. The frame is wholly on the screen if it is not larger than that.
+/// Returns the position for a window frame of the given size: to the right or left of `other` if it fits on `screen`,
+/// otherwise over the right part of `other`. The frame is fully on screen unless it is larger than the screen.
 inline QPoint positionBeside(const QSize& size, const QRect& other, const QRect& screen) {
     const QPoint last(screen.right() + 1 - size.width(), screen.bottom() + 1 - size.height());
     int x = other.right() + 1;
@@ -27,8 +27,8 @@ inline QPoint positionBeside(const QSize& size, const QRect& other, const QRect&
     return {std::max(screen.left(), x), std::clamp(other.top(), screen.top(), std::max(screen.top(), last.y()))};
 }
 
-/// Makes the window small enough for its screen and moves it there, if more than its border is outside. The position is
-/// that of the area below the title bar, because a window manager tells the size of its frame only later.
+/// Shrinks and moves the window to fit its screen if more than its border is off screen. Positions the client area,
+/// because the window manager reports the frame size only later.
 inline void ensureOnScreen(QWidget& window) {
     if (window.isMaximized() || window.isFullScreen()) return;
     const QRect screen = window.screen()->availableGeometry();

@@ -21,8 +21,8 @@ void WrappedLabel::resizeEvent(QResizeEvent* event) {
 }
 
 void WrappedLabel::updateMinimumHeight() {
-    setMinimumHeight(0);                                     // heightForWidth never answers less than the minimum
-    setMinimumHeight(std::max(0, heightForWidth(width())));  // heightForWidth answers -1 before the first text
+    setMinimumHeight(0);  // heightForWidth() never returns less than the minimum height.
+    setMinimumHeight(std::max(0, heightForWidth(width())));  // heightForWidth() returns -1 until text is set.
 }
 
 }  // namespace qs::app

@@ -1,5 +1,5 @@
-// Word-wrapped label that is never lower than its text needs at its width. In a column that scrolls, the layout would
-// squeeze a plain QLabel to a single line.
+// A word-wrapped label that is always tall enough for its text. In a scrolling column, the layout would squeeze a plain
+// QLabel to a single line.
 #pragma once
 
 #include "app/ui/widgets/label.h"
@@ -9,7 +9,7 @@ namespace qs::app {
 class WrappedLabel : public Label {
 public:
     explicit WrappedLabel(QWidget* parent = nullptr);
-    /// Sets the text. Does nothing if the text is unchanged, because panels set the same text again and again.
+    /// Sets the text. Does nothing if it is unchanged, because panels set the same text on every refresh.
     void setWrappedText(const QString& newText);
 
 protected:

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int RefreshMs = 120;
-/// Key of the page that the user saw last; the panel of the next run begins with it.
+/// Settings key for the last selected tab, which is restored in the next run.
 const QString CurrentTabKey = u"clients/page"_s;
 
 }  // namespace
@@ -61,7 +61,7 @@ void ClientsPanel::refreshNow() {
     std::map<ConnectionId, SessionId> sessions;
     std::map<ConnectionId, QString> names;
     for (const auto& [connection, client] : index.live().clients()) {
-        // Server processes have their connections themselves, so that only the trace tells of them.
+        // Server processes own their connections, so those connections are known only from the trace.
         const bool isListed = std::ranges::find(clients, connection, &ExternalClient::connection) != clients.end();
         if (client.external && !isListed) clients.append(ExternalClient{connection, client.node, {}});
         sessions.emplace(connection, client.session);

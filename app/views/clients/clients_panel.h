@@ -1,4 +1,5 @@
-// The panel of clients: the sessions with what hangs on them, and how a program of one's own connects.
+// The Clients panel. It lists the sessions with their ephemerals and watches, and shows how to connect an external
+// client.
 #pragma once
 
 #include <QTabWidget>
@@ -15,14 +16,14 @@ class SessionView;
 class ClientsPanel : public QTabWidget {
     Q_OBJECT
 public:
-    /// `host`: the address at which the ensemble listens for programs outside.
+    /// `host` is the ensemble's listen address for external clients.
     ClientsPanel(const Context& context, const QString& host, QWidget* parent = nullptr);
 
     /// Shows and selects the session.
     void showSession(SessionId session);
 
 signals:
-    /// The user chose a znode that belongs to a session.
+    /// Emitted when the user selects a znode that a session owns or watches.
     void znodeSelected(const std::string& path);
 
 protected:
@@ -35,7 +36,7 @@ private:
     GuiClient m_client;
     SessionView* m_sessions;
     ConnectionPanel* m_connectionPanel;
-    NodeId m_replica;  ///< replica whose sessions are shown: the leader, or the last one
+    NodeId m_replica;  ///< The replica whose sessions are shown: the current or most recent leader.
     QTimer m_timer;
 };
 

@@ -22,7 +22,7 @@ struct ClientSnippet {
     QString code;     ///< Code or a shell command that is ready to paste.
 };
 
-/// Returns one line per client library, with `connect` as the connect string.
+/// Returns one snippet per client library, with `connect` as the connect string.
 QList<ClientSnippet> clientSnippets(const QString& connect) {
     return {
         {u"zkCli.sh"_s, u"zkCli.sh -server %1"_s.arg(connect)},
@@ -52,7 +52,7 @@ ConnectionPanel::ConnectionPanel(const QString& host, QWidget* parent)
       m_noClients(named(wrappingLabel(this), u"noClients"_s)),
       m_list(named(new QTreeWidget(this), u"clientList"_s)) {
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 8, 6, 16);  // a scroll bar stands at the right
+    column->setContentsMargins(16, 8, 6, 16);  // leave space for the scroll bar on the right
     column->setSpacing(8);
     auto* name = new Label(tr("Connect string"), this);
     name->setForegroundRole(QPalette::PlaceholderText);
@@ -81,7 +81,7 @@ ConnectionPanel::ConnectionPanel(const QString& host, QWidget* parent)
     updateClientList();
 }
 
-/// Adds the text below its head, at whose right a button copies it.
+/// Adds `text` below a header row that contains `head` and a Copy button.
 void ConnectionPanel::addCopyableText(QBoxLayout& column, QWidget* head, CodeText* text, const QString& tip) {
     column.addLayout(hbox({{head, 1}, text->makeCopyButton(tip)}));
     text->setPlaceholderText(tr("not listening yet"));

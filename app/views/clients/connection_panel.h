@@ -1,5 +1,5 @@
-// Panel for outside clients: the connect string, the line with which the chosen client library connects, and a list of
-// the connected clients.
+// Panel for external clients. It shows the connect string, a code snippet for the selected client library, and the
+// connected clients.
 #pragma once
 
 #include <QWidget>
@@ -19,11 +19,11 @@ class CodeText;
 class ConnectionPanel : public QWidget {
     Q_OBJECT
 public:
-    /// `host`: the address at which the ensemble listens.
+    /// `host` is the ensemble's listen address.
     explicit ConnectionPanel(const QString& host, QWidget* parent = nullptr);
 
-    /// A node that does not listen at present keeps its last port in the lines, since a program needs all nodes to find
-    /// the ensemble after a crash.
+    /// A node that is not listening keeps its last port in the connect string, because a client needs the address of
+    /// every node to reconnect after a crash.
     void setEndpoints(const QList<Endpoint>& endpoints);
     /// `sessions` and `names` have an entry for each connection that has a session or a name.
     void setClients(const QList<ExternalClient>& clients, const std::map<ConnectionId, SessionId>& sessions = {},
@@ -35,7 +35,7 @@ private:
     void updateClientList();
 
     const QString m_host;
-    QList<Endpoint> m_endpoints;  ///< port 0: the node has never listened
+    QList<Endpoint> m_endpoints;  ///< Port 0 means that the node has never listened.
     QList<ExternalClient> m_clients;
     std::map<ConnectionId, SessionId> m_sessions;
     std::map<ConnectionId, QString> m_names;

@@ -11,7 +11,7 @@ namespace qs::app {
 
 namespace {
 
-/// Internal id of the index of a session. The index of a row below it has the session's id instead, which stays valid
+/// Internal ID of a session's model index. The index of a child row stores the session ID instead, which stays valid
 /// when rows move.
 constexpr quintptr SessionRow = 0;
 static_assert(sizeof(quintptr) >= sizeof(SessionId));
@@ -52,7 +52,7 @@ SessionModel::Session SessionModel::makeSession(SessionId id, std::int32_t timeo
     return out;
 }
 
-/// Adds the session that expired last of each client that is cut off and has none in `sessions`.
+/// Adds the most recently expired session of each isolated client that has no entry in `sessions`.
 void SessionModel::addIsolatedClients(std::vector<Session>& sessions) const {
     const RequestTracker& requests = m_clientState.requests;
     for (const auto& [then, fault] : m_index.shown().clientFaults()) {
@@ -68,9 +68,10 @@ void SessionModel::addIsolatedClients(std::vector<Session>& sessions) const {
     }
 }
 
-/// Sorts the sessions so that a client which comes back with a new session has the place of its old one.
+/// Sorts the sessions so that a client that reconnects with a new session keeps its position.
 void SessionModel::sortSessions(std::vector<Session>& sessions) const {
-    using Age = std::tuple<VirtualTime, bool, SessionId>;  // its expiry, whether it is its program's newest, its id
+    // Expiry time, whether it is the program's newest session, session ID.
+    using Age = std::tuple<VirtualTime, bool, SessionId>;
     const RequestTracker& requests = m_clientState.requests;
     std::map<std::string, Age> firsts;
     const auto consider = [&](SessionId session, VirtualTime expired) {
@@ -223,8 +224,8 @@ QString SessionModel::detailText(const SessionDetail& detail, int column) const 
     return {};
 }
 
-/// The znodes that the session owns or watches, each once. The shortest path comes first: it often names the client,
-/// while that of a lock is a long number.
+/// Returns the distinct paths that the session owns or watches. The shortest path comes first because it often
+/// identifies the client, whereas a lock's path ends in a long sequence number.
 QStringList SessionModel::pathsOf(const Session& session, int column) {
     const auto wanted = column == EphemeralsColumn ? SessionDetail::Kind::Ephemeral : SessionDetail::Kind::Watch;
     QStringList out;
@@ -236,7 +237,7 @@ QStringList SessionModel::pathsOf(const Session& session, int column) {
     return out;
 }
 
-/// The node of the session's newest connection.
+/// Returns the name of the node that has the session's newest connection.
 QString SessionModel::serverText(const Session& session) {
     NodeId node;
     for (const SessionDetail& detail : session.details)

@@ -1,6 +1,6 @@
-// Item model of the sessions in one replica's tree. Below each session are its connection, its ephemerals and its
-// watches. For a wide view, columns of the session's own row have the same. A client that is cut off keeps the row of
-// its expired session, because it has not heard of the end.
+// Item model of the sessions in one replica's tree. The child rows of a session are its connection, ephemerals and
+// watches. Wide views show the same details as columns of the session's row. An isolated client keeps the row of its
+// expired session, because the client has not been notified of the expiry.
 #pragma once
 
 #include <QAbstractItemModel>
@@ -13,15 +13,15 @@
 
 namespace qs::app {
 
-/// One row below a session.
+/// A child row of a session.
 struct SessionDetail {
     enum class Kind { Connection, Ephemeral, Watch };
     Kind kind = Kind::Connection;
-    NodeId node;              ///< for Connection: the replica that the connection leads to
-    ConnectionId connection;  ///< for Connection: number of the connection
-    std::string path;         ///< for Ephemeral and Watch: path of the znode
+    NodeId node;              ///< Connection only: the replica that the client is connected to.
+    ConnectionId connection;  ///< Connection only: the connection ID.
+    std::string path;         ///< Ephemeral and Watch only: the znode path.
     tree::WatchKind watch{};
-    tree::WatcherType tables{};  ///< for Watch: the server's tables that have it
+    tree::WatcherType tables{};  ///< Watch only: the server's watch tables that contain the watch.
     bool operator==(const SessionDetail&) const = default;
 };
 
@@ -29,28 +29,28 @@ class SessionModel : public QAbstractItemModel {
     Q_OBJECT
 public:
     enum Column { NameColumn, StateColumn, ServerColumn, EphemeralsColumn, WatchesColumn, ColumnCount };
-    /// FractionRole: part of the session timeout that is left, a double from 0 to 1; invalid: the session does not run
-    /// out, because it has a connection, there is no leader, or it has expired. PathsRole: a QStringList of the znodes
-    /// that the cell names, in the columns Owns and Watches.
+    /// FractionRole is the remaining fraction of the session timeout, a double from 0 to 1. It is invalid if the
+    /// session is connected, has already expired, or there is no leader. PathsRole is a QStringList of the znode paths
+    /// in an Ephemerals or Watches cell.
     enum ExtraRole { FractionRole = Qt::UserRole, PathsRole };
 
     SessionModel(const TraceIndex& index, const ClientInfo& clientState, QObject* parent = nullptr);
 
-    /// Shows the sessions of `replica` at the moment that the index shows.
+    /// Loads the sessions of `replica` at the displayed time.
     void refresh(NodeId replica);
 
-    /// Number of rows whose sessions the replica has.
+    /// Returns the number of listed sessions that are still open on the replica.
     int openSessionCount() const { return m_openSessionCount; }
-    /// Whether the row is that of a session which has expired.
+    /// Returns true if the row belongs to an expired session.
     bool hasExpired(const QModelIndex& index) const;
     SessionId sessionAt(const QModelIndex& index) const;
-    /// The connection of the session, if a program outside has it; else none.
+    /// Returns the session's connection if it belongs to an external client, or a null ID otherwise.
     ConnectionId externalConnectionOf(SessionId session) const;
-    /// The connection, ephemeral or watch in that row; null: the row is a session.
+    /// Returns the connection, ephemeral or watch in the row, or null for a session's row.
     const SessionDetail* detailAt(const QModelIndex& index) const;
-    /// Index of the session's row; invalid: there is no such session.
+    /// Returns the session's row, or an invalid index if the session is not listed.
     QModelIndex indexOf(SessionId session) const;
-    /// Index of the row of that client's newest session; invalid: it has none.
+    /// Returns the row of the client's newest session, or an invalid index if the client has no session.
     QModelIndex indexOf(const std::string& client) const;
 
     QModelIndex index(int row, int column, const QModelIndex& parent = {}) const override;
@@ -59,23 +59,23 @@ public:
     int columnCount(const QModelIndex& = {}) const override { return ColumnCount; }
     QVariant data(const QModelIndex& index, int role) const override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
-    /// Outside clients that are connected can be renamed.
+    /// Connected external clients can be renamed.
     Qt::ItemFlags flags(const QModelIndex& index) const override;
     bool setData(const QModelIndex& index, const QVariant& value, int role) override;
 
 signals:
-    /// The user gives the outside client of this connection another name.
+    /// Emitted when the user renames the external client on `connection`.
     void renameRequested(qs::ConnectionId connection, const std::string& name);
 
 private:
     struct Session {
         SessionId id;
         QString name;
-        std::int32_t timeoutMs = 0;  ///< 0: the replica no longer has the session
+        std::int32_t timeoutMs = 0;  ///< 0 if the replica no longer has the session.
         SessionLifetime life;
-        ClientLink link = ClientLink::Good;  ///< the fault between the client and its node
+        ClientLink link = ClientLink::Good;  ///< State of the link between the client and its node.
         std::vector<SessionDetail> details;
-        SessionId first = {};  ///< the first session of its client, which gives the row its place
+        SessionId first = {};  ///< The client's first session, which determines the row's position.
 
         std::pair<SessionId, SessionId> sortKey() const { return {first, id}; }
     };
@@ -85,9 +85,9 @@ private:
                         const Connections& connections) const;
     void addIsolatedClients(std::vector<Session>& sessions) const;
     void sortSessions(std::vector<Session>& sessions) const;
-    /// Row of the session; m_sessions.size() if there is none.
+    /// Returns the session's row, or m_sessions.size() if the session is not listed.
     std::size_t rowOf(SessionId session) const;
-    /// The connection of an outside client; none: another client, or it is not connected.
+    /// Returns the session's connection, or a null ID unless it belongs to a connected external client.
     ConnectionId activeExternalConnection(SessionId session) const;
     void setDetails(std::size_t row, std::vector<SessionDetail> details);
     static QStringList pathsOf(const Session& session, int column);
@@ -97,9 +97,9 @@ private:
 
     const TraceIndex& m_index;
     const ClientInfo& m_clientState;
-    std::vector<Session> m_sessions;                 ///< all sessions, sorted by sortKey()
-    std::map<SessionId, SessionId> m_firstSessions;  ///< Session::first of each of m_sessions
-    int m_openSessionCount = 0;                      ///< see openSessionCount()
+    std::vector<Session> m_sessions;                 ///< Sorted by sortKey().
+    std::map<SessionId, SessionId> m_firstSessions;  ///< Maps each session in m_sessions to its Session::first.
+    int m_openSessionCount = 0;
 };
 
 }  // namespace qs::app

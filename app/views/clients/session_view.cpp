@@ -22,7 +22,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Draws the text, and below it a bar for the part of the session timeout that is left.
+/// Draws the text above a bar that shows the remaining session timeout.
 class SessionTimeoutDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -42,7 +42,7 @@ public:
     }
 };
 
-/// Lets only the characters of a client's name into a field, and shows the rule for any other.
+/// Accepts only valid client names, and shows a tooltip with the naming rule when input is rejected.
 class NameValidator : public QValidator {
 public:
     explicit NameValidator(QLineEdit* field) : QValidator(field) {
@@ -57,7 +57,8 @@ public:
     }
 };
 
-/// Keeps what is typed into a name. The rows change several times a second, and Qt would fill the field anew each time.
+/// Preserves the text being edited. The rows change several times per second, and Qt would otherwise reset the editor
+/// each time.
 class NameDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -123,7 +124,7 @@ SessionView::SessionView(const TraceIndex& index, const ClientInfo& clientState,
     refreshActions();
 }
 
-/// The state has room for all its words, so that the column does not move with them.
+/// Sizes the State column for its longest text, so that its width does not change with the state.
 void SessionView::fitColumns() {
     using enum SessionLifetime::State;
     constexpr VirtualTime Long = VirtualTime::ofMs(39'900);
@@ -144,7 +145,7 @@ void SessionView::changeEvent(QEvent* event) {
     if (event->type() == QEvent::FontChange) fitColumns();
 }
 
-/// Takes F2 before the menu of the window does, which renames a znode with it.
+/// Intercepts F2 before the main menu, which uses it to rename a znode.
 bool SessionView::event(QEvent* event) {
     const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
     if (!isKey || static_cast<QKeyEvent*>(event)->keyCombination() != m_rename->shortcut()[0])
@@ -170,7 +171,7 @@ void SessionView::createActions() {
 
 void SessionView::setWideMode(const QString& placeholder) {
     m_placeholder = placeholder;
-    layout()->setContentsMargins(10, 0, 0, 0);  // the text of the first column stands below the title
+    layout()->setContentsMargins(10, 0, 0, 0);  // aligns the first column's text with the title
     m_count->setContentsMargins(6, 0, 16, 0);
     m_count->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_count->setForegroundRole(QPalette::PlaceholderText);
@@ -187,7 +188,7 @@ void SessionView::setWideMode(const QString& placeholder) {
     for (const int column : {SessionModel::EphemeralsColumn, SessionModel::WatchesColumn})
         header.setSectionResizeMode(column, QHeaderView::Stretch);
     connect(&header, &QHeaderView::geometriesChanged, this, [this] {
-        constexpr int MinCharsForAllColumns = 72;  // a narrower list leaves the room to what a session owns
+        constexpr int MinCharsForAllColumns = 72;  // a narrower list gives the space to the ephemerals
         for (const int column : {SessionModel::ServerColumn, SessionModel::WatchesColumn})
             m_view->setColumnHidden(column, width() < MinCharsForAllColumns * fontMetrics().averageCharWidth());
     });
@@ -206,7 +207,7 @@ void SessionView::refresh(NodeId replica) {
     if (!m_placeholder.isEmpty()) {
         m_count->setText(m_placeholder);
         m_count->setVisible(sessions == 0);
-        if (sessions == 0 && m_view->hasFocus()) m_view->clearFocus();  // else the keyboard jumps to a text field
+        if (sessions == 0 && m_view->hasFocus()) m_view->clearFocus();  // otherwise focus jumps to a text field
         m_view->setVisible(sessions > 0);
         return refreshActions();
     }
@@ -224,7 +225,8 @@ void SessionView::select(SessionId session) {
     m_view->setFocus();
 }
 
-/// Chooses the row of the selected client. If it has no session now, no row is chosen, so that nothing hits another.
+/// Selects the row of the selected client. If the client has no session, clears the selection so that no action targets
+/// another client.
 void SessionView::syncWithViewState() {
     const std::string& client = m_state.selectedClient();
     if (client.empty() || client == currentClientName()) return;
@@ -238,7 +240,7 @@ void SessionView::setReadOnly(const QString& reason) {
     refreshActions();
 }
 
-/// The menu shows tooltips, because they say why an entry is grey.
+/// The menu shows tooltips because they explain why an item is disabled.
 void SessionView::openMenu(QPoint pos) {
     QMenu menu(this);
     menu.setToolTipsVisible(true);
@@ -247,7 +249,7 @@ void SessionView::openMenu(QPoint pos) {
         clientActions(currentClientName(), m_model->externalConnectionOf(currentSession()), m_index.live());
     menu.addSeparator();
     for (const ClientAction& item : clientItems) {
-        // The menu has these two already, and for a session without a client, too.
+        // The menu already has these two actions, even for a session without a client.
         if (std::holds_alternative<command::ExpireSession>(item.command) || &item == &clientItems.front()) continue;
         QAction* action = menu.addAction(item.text, this, [this, item] { m_client.submit(item.command); });
         action->setEnabled(m_readOnlyReason.isEmpty());
@@ -257,7 +259,7 @@ void SessionView::openMenu(QPoint pos) {
     menu.exec(m_view->viewport()->mapToGlobal(pos));
 }
 
-/// Adds the ways to the znodes of the chosen session, in a wide view.
+/// In wide mode, adds a "Go to" action for each znode of the selected session.
 void SessionView::addPathActions(QMenu& menu) {
     constexpr qsizetype MaxPaths = 12;
     const QModelIndex row = m_view->currentIndex();
@@ -270,7 +272,7 @@ void SessionView::addPathActions(QMenu& menu) {
                            [this, path] { emit znodeSelected(path.toStdString()); });
 }
 
-/// The command that breaks the connection of the chosen session; none: it has no connection that could be broken.
+/// Returns the command that breaks the selected session's connection, or nullopt if there is no such connection.
 std::optional<command::Command> SessionView::disconnectCommand() const {
     const ConnectionId external = m_model->externalConnectionOf(currentSession());
     const std::string client = external ? currentClientName() : currentClient();
@@ -285,7 +287,7 @@ std::string SessionView::currentClient() const {
     return m_clientState.requests.clientOf(currentSession());
 }
 
-/// The name of the chosen session's client, be it one of this program or not.
+/// Returns the name of the selected session's client, whether built-in or external.
 std::string SessionView::currentClientName() const {
     return m_clientState.requests.nameOf(currentSession());
 }

@@ -1,6 +1,6 @@
-// View of the sessions with their remaining time, connections, ephemerals and watches. Activating a row below a session
-// selects its znode or its server. A wide view has all of a session in one row, where a click on a path selects the
-// znode. The client of the chosen session is selected in all views.
+// Shows the sessions with their remaining time, connections, ephemerals and watches. Activating a child row selects its
+// znode or server. In wide mode each session is a single row, and clicking a path selects the znode. Selecting a
+// session selects its client in all views.
 #pragma once
 
 #include <QWidget>
@@ -22,11 +22,11 @@ public:
     SessionView(const TraceIndex& index, const ClientInfo& clientState, ViewState& state, GuiClient& client,
                 QWidget* parent = nullptr);
 
-    /// Shows each session in one row. `placeholder`: the text that stands here while there is no session.
+    /// Switches to wide mode, with one row per session. `placeholder` is shown while there are no sessions.
     void setWideMode(const QString& placeholder);
     void refresh(NodeId replica);
     void select(SessionId session);
-    /// `why`: reason that nothing can be written, as a sentence; empty: writing is possible.
+    /// Disables the editing actions and shows `reason` as their tooltip. An empty reason enables them.
     void setReadOnly(const QString& reason);
 
 signals:
@@ -46,7 +46,7 @@ private:
     SessionId currentSession() const;
     std::string currentClient() const;
     std::string currentClientName() const;
-    /// The command that lets the chosen session expire; without a session, if none is chosen.
+    /// Returns the command that expires the selected session. Its session ID is null if nothing is selected.
     command::ExpireSession expireCommand() const { return {{}, currentSession()}; }
     void openMenu(QPoint pos);
     std::optional<command::Command> disconnectCommand() const;
@@ -63,8 +63,8 @@ private:
     QAction* m_close;
     QAction* m_expire;
     QString m_readOnlyReason;
-    QString m_placeholder;      ///< not empty: the view is wide
-    bool m_refreshing = false;  ///< the current row may change without the user
+    QString m_placeholder;      ///< Non-empty only in wide mode.
+    bool m_refreshing = false;  ///< True while the current row changes programmatically.
 };
 
 }  // namespace qs::app

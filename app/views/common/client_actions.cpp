@@ -16,7 +16,7 @@ struct ClientActions {
     Q_DECLARE_TR_FUNCTIONS(ClientActions)
 };
 
-/// The fault between the client and the nodes; without a cut and a delay if there is none.
+/// Returns the fault between the client and the nodes, or a value with no cut and no delay if there is none.
 trace::ClientLinkChanged faultOf(const std::string& client, const ClusterState& state) {
     const auto known = state.clientFaults().find(client);
     return known == state.clientFaults().end() ? trace::ClientLinkChanged{} : known->second;

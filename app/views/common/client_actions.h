@@ -1,5 +1,4 @@
-// Deeds that every menu of a client offers for its connection and its session, whether the client is one of this
-// program or a program outside.
+// The connection and session actions in every client context menu, for both built-in and external clients.
 #pragma once
 
 #include <QString>
@@ -16,18 +15,18 @@ struct ClientAction {
     Icon icon;
     QString text;
     command::Command command;
-    QString hint = {};  ///< what follows from it or, for the end of a fault, the fault; empty: the words say it
+    QString hint = {};  ///< The effect of the action, or the fault that it clears. Empty if `text` is enough.
 };
 
-/// The deeds, in the order of the menu. A fault that is in force can be ended. `client`: name of the client.
-/// `outside`: its connection, if it is a program outside; its name may then be none that commands know.
+/// Returns the actions for the named client in menu order, including those that clear its active faults. `external` is
+/// the connection of an external client, whose name might not be valid in commands.
 std::vector<ClientAction> clientActions(const std::string& client, ConnectionId external, const ClusterState& state);
-/// Whether the client is cut off from every node.
+/// Returns true if the client is cut off from every node.
 bool isClientIsolated(const std::string& client, const ClusterState& state);
-/// Cuts the client off from all nodes; or connects it again if it is cut off from all.
+/// Returns the action that isolates the client from all nodes, or reconnects it if it is already isolated.
 ClientAction isolateClientAction(const std::string& client, const ClusterState& state);
-/// Cuts the client off from that node alone, so that it goes to another one; or connects it with all nodes again if it
-/// is cut off from some, but not from all.
+/// Returns the action that cuts the client off from `node` only, which makes it fail over. If the client is already cut
+/// off from some nodes but not all, the action reconnects it instead.
 ClientAction cutFromNodeAction(const std::string& client, NodeId node, const ClusterState& state);
 
 }  // namespace qs::app

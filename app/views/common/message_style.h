@@ -1,4 +1,5 @@
-// The look of roles and messages, which is the same in every view. Families of messages share a shape and a colour.
+// Colors and shapes of roles and messages, shared by all views. Messages in the same category have the same shape and
+// color.
 #pragma once
 
 #include "app/ui/style/theme.h"
@@ -6,7 +7,7 @@
 
 namespace qs::app {
 
-/// Families of messages that look alike.
+/// Message categories. All messages in a category are drawn the same way.
 enum class MessageShape { Vote, Sync, Proposal, Ack, Commit, Request, Heartbeat };
 inline constexpr std::size_t MessageShapeCount = 7;
 MessageShape shapeOf(MessageKind kind);

@@ -10,16 +10,16 @@ namespace qs::app {
 
 namespace {
 
-constexpr int MaxExtraCuts = 2;  ///< greatest number of further cuts that a ring or a chain counts among its own
+constexpr int MaxExtraCuts = 2;  ///< Maximum number of extra cuts that are reported as part of a ring or chain.
 
-/// Nodes that are cut off from the nodes of another set, each from each.
+/// Two sets of nodes such that every node in `from` is cut off from every node in `to`.
 struct CutSets {
     NodeSet from;
     NodeSet to;
 };
 
-/// Makes sets of the cut links, so that each link is in one of them. A command cuts the links between two sets: its
-/// cuts stay together. `bidirectional`: `links` has each link in both directions.
+/// Groups the cut links so that each link is in exactly one group. Links that one command cut between two sets stay
+/// together. If `bidirectional` is true, `links` contains both directions of each link.
 std::vector<CutSets> groupCuts(std::set<std::pair<NodeId, NodeId>> links, bool bothWays) {
     std::vector<CutSets> out;
     while (!links.empty()) {
@@ -107,7 +107,7 @@ QString delayText(const trace::LinkDelayed& d) {
     return {};
 }
 
-/// The cuts that divide the ensemble into `sides`, as one fault.
+/// Describes the cuts that partition the ensemble into `sides` as a single fault.
 ActiveFault partitionFault(const std::vector<PartitionSide>& sides, const TraceIndex& index) {
     const command::Selection all{command::NodeSelector::all()};
     QStringList sizes;
@@ -215,8 +215,8 @@ void addClientFaults(const TraceIndex& index, QList<ActiveFault>& faults) {
 QList<ActiveFault> activeFaults(const TraceIndex& index) {
     QList<ActiveFault> faults;
     const bool manual = isManualDelivery(index);
-    // Before the first record of the run, and at a moment of the past before its own first record, a replica is not
-    // dead but not started yet.
+    // A replica that has not started yet is not reported as crashed. This applies before the first record of the run,
+    // and when viewing history before the replica's own first record.
     const bool mayNotHaveStarted = !index.isLive() || index.shown().seq() == 0;
     for (const auto& [id, node] : index.nodes()) {
         if (node.alive || (mayNotHaveStarted && !node.started)) continue;

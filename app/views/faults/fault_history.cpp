@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t MaxEntries = 200;
 constexpr std::size_t MaxRunningCommands = 64;
 
-/// Whether a process ends at the next use of a disk with this fault.
+/// Returns true if this fault crashes the process on its next disk access.
 bool isFatal(trace::DiskState fault) {
     using enum trace::DiskState;
     return fault == Full || fault == Failing || fault == NoFiles;
@@ -40,7 +40,7 @@ QString commandLabel(const QString& command) {
     const auto action =
         std::ranges::find_if(ActionNames, [&verb](const auto& each) { return verb == fromLatin1(each.first); });
     if (action == std::end(ActionNames)) return command;
-    //: %1: the deed, %2: the command
+    //: %1 is the name of the action, %2 is the command
     return QCoreApplication::translate("FaultHistory", "%1 (%2)")
         .arg(QCoreApplication::translate("FaultHistory", action->second), command);
 }
@@ -73,7 +73,7 @@ void FaultHistory::redo() {
     revertLast(m_redoStack, Kind::Redo);
 }
 
-/// Takes back the newest entry that still makes a difference. A clog, for example, may have ended by itself.
+/// Reverts the newest entry that still has an effect. A clog, for example, may have expired already.
 void FaultHistory::revertLast(std::deque<Entry>& entries, Kind kind) {
     while (!entries.empty()) {
         const Entry entry = std::move(entries.back());
@@ -85,7 +85,7 @@ void FaultHistory::revertLast(std::deque<Entry>& entries, Kind kind) {
     }
 }
 
-/// Tries revertLast() on a copy of the faults.
+/// Performs a dry run of revertLast() on a copy of the fault state.
 bool FaultHistory::wouldKillNode(const std::deque<Entry>& entries) const {
     const auto killsNode = [](const command::Command& each) {
         return std::holds_alternative<command::Kill>(each) || std::holds_alternative<command::PowerOff>(each);
@@ -109,8 +109,8 @@ void FaultHistory::apply(const trace::Record& record) {
     if (const Renaming* named = m_requests.renamingAt(record.seq)) renameClient(programOf(named->from), named->to);
     const auto* link = trace::as<trace::ClientLinkChanged>(record);
     if (!link || !isCausedByRename(record, m_records)) return recordChanges(record);
-    // The first record sets the faults of the new name, and the second clears those of the old one. Neither is a
-    // change.
+    // The first record sets the faults of the new name, and the second clears those of the old name. Neither counts as
+    // a change.
     const std::string& name = m_records.tables().text(link->client);
     if (m_newName.empty()) {
         m_newName = name;
@@ -123,8 +123,8 @@ void FaultHistory::dropBefore(std::uint64_t seq) {
     m_running.erase(m_running.begin(), m_running.lower_bound(seq));
 }
 
-/// Finds the pending command for a CommandIssued record. Commands enter the trace in the order of submission, so
-/// commands that were submitted earlier and are still pending were refused.
+/// Finds the pending command for a CommandIssued record. Commands enter the trace in submission order, so any earlier
+/// command that is still pending was rejected.
 void FaultHistory::beginCommand(const trace::Record& record, const std::string& text) {
     Running running{++m_clicks, Kind::Do, QString::fromStdString(text)};
     for (std::size_t i = 0; i < m_pending.size(); ++i) {
@@ -151,7 +151,7 @@ void FaultHistory::recordChanges(const trace::Record& record) {
         return recordDiskCrash(record.node);
     auto running = m_running.find(record.cause);
     if (isArmed) {
-        // The command that lets a process die at its disk causes the death, too, though much may happen in between.
+        // Attribute the crash to the command that armed it, even if it happens much later.
         if (running == m_running.end()) running = m_running.find(m_diskCrashCommands[record.node]);
         m_diskCrashCommands[record.node] = record.cause;
     }
@@ -163,8 +163,8 @@ void FaultHistory::recordChanges(const trace::Record& record) {
         push(running->second, change);
 }
 
-/// Lets the undo of the command that made the disk faulty bring back the process, too. An entry of its own would
-/// restart it with that disk, and come back with the next death.
+/// Adds the crash to the entry that injected the disk fault, so that undoing that entry also restarts the process.
+/// Undoing a separate entry would restart the process with the faulty disk, and it would crash again.
 void FaultHistory::recordDiskCrash(NodeId node) {
     const auto faulty = m_faultyDisks.find(node);
     if (faulty == m_faultyDisks.end()) return;

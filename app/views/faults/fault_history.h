@@ -1,6 +1,6 @@
-// Undo and redo for faults. The history reads the effects of the user's commands from the trace. So undoing "kill
-// leader" restarts the replica that led at that time. One entry holds all changes of one click, and an undo makes the
-// faults that it changed what they were before. Lost messages, damaged disks and requests of clients are not undone.
+// Undo and redo for faults. The effects of the user's commands are read from the trace, so undoing "kill leader"
+// restarts the replica that was the leader at the time. One entry holds all changes from one click, and undo restores
+// the previous state of those faults. Dropped messages, disk corruption and client requests cannot be undone.
 #pragma once
 
 #include <QObject>
@@ -15,13 +15,13 @@
 
 namespace qs::app {
 
-/// The command with a word for its deed in the language of the window: "crash (kill leader)".
+/// Returns the command prefixed with the translated name of its action, such as "crash (kill leader)".
 QString commandLabel(const QString& command);
 
 class FaultHistory : public QObject, public CommandSink, private Projection {
     Q_OBJECT
 public:
-    /// Forwards commands to `sink`. Requires: `sink` and `requests` outlive this object.
+    /// Forwards commands to `sink`. Both `sink` and `requests` must outlive this object.
     FaultHistory(CommandSink& sink, const RecordStore& records, const RequestTracker& requests,
                  QObject* parent = nullptr);
 
@@ -34,10 +34,10 @@ public:
 
     bool canUndo() const { return !m_undoStack.empty(); }
     bool canRedo() const { return !m_redoStack.empty(); }
-    /// Name of the entry that undo() takes next, like "kill leader"; empty: there is none.
+    /// Returns the name of the next entry to undo, such as "kill leader", or an empty string if there is none.
     QString undoText() const { return canUndo() ? m_undoStack.back().text : QString(); }
     QString redoText() const { return canRedo() ? m_redoStack.back().text : QString(); }
-    /// Whether undo() or redo() would end the process of a node now.
+    /// Returns true if undo() or redo() would kill a node's process.
     bool undoKillsNode() const { return wouldKillNode(m_undoStack); }
     bool redoKillsNode() const { return wouldKillNode(m_redoStack); }
 
@@ -50,18 +50,18 @@ signals:
 
 private:
     enum class Kind { Do, Undo, Redo };
-    /// The changes of one click.
+    /// The changes caused by one click.
     struct Entry {
         quint64 click = 0;
         QString text;
-        std::vector<FaultSnapshot> before;  ///< each changed place once, in the order of the changes
+        std::vector<FaultSnapshot> before;  ///< The previous state of each changed target, in order of first change.
     };
-    /// A command that was submitted and is not in the trace yet.
+    /// A submitted command that has not appeared in the trace yet.
     struct Pending {
         std::string text;
         quint64 click = 0;
         Kind kind = Kind::Do;
-        QString entry;  ///< Undo, Redo: name of the entry that is reversed
+        QString entry;  ///< Undo and Redo only: the name of the entry being reverted.
     };
     /// A command that is in the trace and may still have effects.
     struct Running {
@@ -70,10 +70,10 @@ private:
         QString text;
     };
 
-    /// The last command that gave the disk of a node a fault at which processes end.
+    /// The last command that injected a fatal disk fault on a node.
     struct FaultyDisk {
         quint64 click = 0;
-        FaultSnapshot process;  ///< the node's process at that time
+        FaultSnapshot process;  ///< The state of the node's process at that time.
     };
 
     void apply(const trace::Record& record) override;
@@ -92,17 +92,19 @@ private:
     CommandSink& m_sink;
     const RecordStore& m_records;
     const RequestTracker& m_requests;
-    std::uint64_t m_recordsRead = 0;  ///< number of records read so far
+    std::uint64_t m_recordsRead = 0;
     quint64 m_clicks = 0;
     std::deque<Pending> m_pending;
-    /// The user's newest MaxRunningCommands commands in the trace, by seq of their CommandIssued records.
+    /// The user's most recent commands in the trace (at most MaxRunningCommands), keyed by the seq of their
+    /// CommandIssued records.
     std::map<std::uint64_t, Running> m_running;
     FaultState m_state;
-    std::string m_newName;  ///< Set between the two records by which a `name` command moves the faults of a client.
-    std::map<NodeId, std::uint64_t>
-        m_diskCrashCommands;  ///< by node: seq of the command that last let it die at its disk
+    /// Set between the two records with which a `name` command transfers a client's faults.
+    std::string m_newName;
+    /// For each node, the seq of the last command that armed a crash on disk access.
+    std::map<NodeId, std::uint64_t> m_diskCrashCommands;
     std::map<NodeId, FaultyDisk> m_faultyDisks;
-    std::uint64_t m_lastDiskFailure = 0;  ///< seq of the last DiskFailed record; 0: none
+    std::uint64_t m_lastDiskFailure = 0;  ///< The seq of the last DiskFailed record, or 0 if there is none.
     std::deque<Entry> m_undoStack;
     std::deque<Entry> m_redoStack;
 };

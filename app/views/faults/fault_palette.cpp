@@ -23,16 +23,16 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int ToolsPerRow = 3;  ///< few, because a panel is narrow
+constexpr int ToolsPerRow = 3;  ///< Kept small because the panel is narrow.
 
-/// The word of the command language for the nodes in the box: that of the chosen entry, or what was typed.
+/// Returns the node selector of the current item, or the typed text if it matches no item.
 QString nodeSelectorOf(const QComboBox* box) {
     const QString text = box->currentText().trimmed();
     const int entry = box->findText(text);
     return entry < 0 ? text : box->itemData(entry).toString();
 }
 
-/// `word`: a word of the command language that an entry of the box stands for.
+/// Selects the item whose node selector is `word`.
 void setNodes(QComboBox* box, const QString& word) {
     box->setCurrentText(box->itemText(box->findData(word)));
 }
@@ -209,7 +209,7 @@ void FaultPalette::makeForm() {
         connect(box, &QSpinBox::valueChanged, this, &FaultPalette::refresh);
 }
 
-/// Shows only the arguments that the chosen tool needs.
+/// Shows only the arguments of the selected tool.
 void FaultPalette::updateVisibleRows() {
     if (!m_tools->button(0)) return;
     const QString slow = m_slowKind->currentData().toString();
@@ -232,8 +232,8 @@ void FaultPalette::updateVisibleRows() {
     set(m_perMille, m_tool == FaultTool::Clock && !skew);
 }
 
-/// Enters the replica that is selected in the window as the faulty replica and as the sender of a faulty link. Leaves
-/// fields alone in which the user types.
+/// Fills in the selected replica as the target node and as the sender of the link. Skips fields that the user is
+/// editing.
 void FaultPalette::syncSelection() {
     const NodeId node = m_view.selectedNode();
     const QString number = node ? nameOf(node, m_index.tables()) : QString();
@@ -297,7 +297,7 @@ QGridLayout* FaultPalette::makeShapeButtons() {
         auto* button = toolButton(u"networkShape"_s, shapeName(shape), {}, this);
         button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
         button->setAccessibleDescription(shapeDescription(shape));
-        // The first two have long names. The others stand three in a row.
+        // The first two shapes have long names and share a row. The other three share the next row.
         const int position = static_cast<int>(m_shapes.size());
         if (position < 2) {
             grid->addWidget(button, 0, 3 * position, 1, 3);

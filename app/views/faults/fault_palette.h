@@ -1,5 +1,5 @@
-// Tools that inject faults into links, replicas, disks and clocks. Each tool builds one command from its arguments and
-// shows the command before it is given. Below the tools are shapes that the network can be cut into.
+// Tools that inject link, process, disk and clock faults. Each tool builds one command from its arguments and previews
+// the command before submitting it. Buttons for preset partition shapes appear below the tools.
 #pragma once
 
 #include <QWidget>
@@ -30,7 +30,7 @@ public:
     FaultPalette(const TraceIndex& index, const ViewState& view, CommandSink& sink, QWidget* parent = nullptr);
 
     void selectTool(FaultTool tool);
-    /// Enables the fault and the shapes that are possible at the shown moment.
+    /// Enables the selected fault and each shape if it is available at the displayed time.
     void refreshNow();
 
 private:
@@ -58,14 +58,14 @@ private:
     QComboBox* m_from;
     QComboBox* m_to;
     QCheckBox* m_bothWays;
-    QComboBox* m_crashKind;     ///< Hammer: the way in which the replica ends
-    QComboBox* m_slowKind;      ///< Snail: the thing that takes longer, a link or a replica
-    QLineEdit* m_time;          ///< Snail: the extra time; for a clog, the time in which nothing arrives
-    QComboBox* m_distribution;  ///< Snail: spread of a delay
+    QComboBox* m_crashKind;     ///< Crash tool: process crash or power loss.
+    QComboBox* m_slowKind;      ///< Slow tool: whether to delay a link, clog a link or slow down a replica.
+    QLineEdit* m_time;          ///< Slow tool: the added delay, or the duration of a clog.
+    QComboBox* m_distribution;  ///< Slow tool: the distribution of the delay.
     QComboBox* m_disk;
-    QSpinBox* m_factor;  ///< Disk: factor by which a slow sync takes longer
+    QSpinBox* m_factor;  ///< Disk tool: the slowdown factor for syncs.
     QComboBox* m_clock;
-    QLineEdit* m_skew;  ///< Clock: time by which the wall clock is ahead
+    QLineEdit* m_skew;  ///< Clock tool: how far the wall clock is ahead.
     QSpinBox* m_perMille;
     QLabel* m_preview;
     QPushButton* m_apply;

@@ -12,16 +12,17 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Height of one fault in lines. The panel is never lower, so that the first fault moves nothing below it.
+/// Height of one fault, in lines. This is the panel's minimum height, so the first fault does not shift the widgets
+/// below.
 constexpr int LinesPerFault = 3;
 
-/// Returns true if the command that ends the fault has one of these types.
+/// Returns true if the fault's recovery command has one of these types.
 template <class... Commands>
 bool isClearedBy(const ActiveFault& fault) {
     return (std::holds_alternative<Commands>(fault.recoveryCommand) || ...);
 }
 
-/// Whether `heal all` ends the fault.
+/// Returns true if `heal all` clears the fault.
 bool isClearedByHealAll(const ActiveFault& fault) {
     return isClearedBy<command::Heal, command::Release, command::Delay, command::Clog, command::ReleaseTimers,
                        command::ReleaseAll>(fault);
@@ -112,7 +113,7 @@ void FaultPanel::setFaults(const QList<ActiveFault>& faults) {
             return a.buttonLabel == b.buttonLabel && a.recoveryCommand == b.recoveryCommand;
         });
     m_faults = faults;
-    if (sameFaults) {  // only words have changed, such as a remaining time: buttons and focus stay
+    if (sameFaults) {  // only the text changed, such as a countdown, so keep the buttons and the focus
         for (qsizetype i = 0; i < faults.size(); ++i)
             m_labels[i]->setText(faults[i].label);
         return;
@@ -120,7 +121,7 @@ void FaultPanel::setFaults(const QList<ActiveFault>& faults) {
     m_labels.clear();
     while (QLayoutItem* item = m_rows->takeAt(0)) {
         item->widget()->hide();
-        item->widget()->deleteLater();  // not deleted at once, as its button may be the one that is being clicked
+        item->widget()->deleteLater();  // deferred, because its button may be handling the current click
         delete item;
     }
     for (const ActiveFault& fault : faults) {

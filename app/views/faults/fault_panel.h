@@ -1,5 +1,5 @@
-// List of the active faults, each with a button that ends it. Two more buttons submit `heal all` and `restart all`. A
-// fault that is armed for a later moment stands above the others.
+// Lists the active faults, each with a button that clears it. Two more buttons submit `heal all` and `restart all`. An
+// armed fault trigger is listed first.
 #pragma once
 
 #include <QWidget>
@@ -13,19 +13,19 @@ class QVBoxLayout;
 namespace qs::app {
 
 struct ActiveFault {
-    QString label;                     ///< the fault as text, like "Replica 2 is frozen"
-    QString buttonLabel;               ///< text of the button: "Heal", "Restart", "Thaw"
-    command::Command recoveryCommand;  ///< the command that ends the fault
-    QString summary = {};  ///< the fault in a few words, like "Split 2 | 2 | 1"; empty: `words` are brief enough
+    QString label;                     ///< For example, "Node 2 is frozen".
+    QString buttonLabel;               ///< For example, "Heal", "Restart" or "Thaw".
+    command::Command recoveryCommand;  ///< The command that clears the fault.
+    QString summary = {};  ///< A short form, such as "Partition 2 | 2 | 1". Empty if `description` is short enough.
     bool operator==(const ActiveFault&) const = default;
 };
-/// The active faults, in this order: dead nodes, frozen nodes, disk faults, held timers with slow nodes and wrong
-/// clocks, manual mode, then the cuts, holds, delays and clogs of links. Cuts that divide the ensemble into sides, or
-/// make a ring or a chain, are one fault. So are the cuts between two groups of nodes.
+/// Returns the active faults in this order: crashed nodes, frozen nodes, disk faults, timer and clock faults and slow
+/// nodes, manual delivery, and finally cut, held, delayed and clogged links. Cuts that form a partition, ring or chain
+/// count as one fault, as do the cuts between two groups of nodes.
 QList<ActiveFault> activeFaults(const TraceIndex& index);
-/// The commands that end all these faults, as few as possible.
+/// Returns a minimal list of commands that clears all of `faults`.
 std::vector<command::Command> recoveryCommandsFor(const QList<ActiveFault>& faults);
-/// Ends everything that is broken, and takes back what is armed.
+/// Clears all active faults and disarms the fault trigger.
 void healEverything(const Context& context);
 
 class FaultPanel : public QWidget {
@@ -34,7 +34,7 @@ public:
     explicit FaultPanel(CommandSink& sink, QWidget* parent = nullptr);
 
     void setFaults(const QList<ActiveFault>& faults);
-    /// `words`: the fault that is armed for a later moment; empty: there is none.
+    /// Shows `text` as the description of the armed fault trigger. An empty string hides the row.
     void setArmedTrigger(const QString& text);
 
 signals:
@@ -46,7 +46,7 @@ private:
 
     CommandSink& m_sink;
     QList<ActiveFault> m_faults;
-    QList<QLabel*> m_labels;  ///< label of each fault
+    QList<QLabel*> m_labels;  ///< One label per fault.
     QVBoxLayout* m_rows;
     QWidget* m_triggerRow;
     QLabel* m_triggerLabel;

@@ -37,14 +37,14 @@ command::DiskFault diskCommand(NodeId node, const trace::DiskChanged& disk) {
     return {command::selectNode(node), kind, kind == Disk::Slow ? disk.factor : 0, {}};
 }
 
-/// The clog with the time that is left of it, in place of the time of its end.
+/// Replaces the end time of a clog with its remaining duration.
 command::Command withTimeLeft(command::Command fault, VirtualTime now) {
     if (auto* clog = std::get_if<command::Clog>(&fault)) clog->time = std::max(clog->time - now, VirtualTime{});
     return fault;
 }
 
-/// If `there` is the command `added` for the opposite direction of a link, makes it one for both directions. Returns
-/// false otherwise.
+/// If `existing` is the same command as `added` for the opposite direction of a link, makes it bidirectional and
+/// returns true.
 template <class L>
 bool mergeLinkCommand(const command::Command& added, command::Command& existing) {
     const auto* forward = std::get_if<L>(&added);
@@ -55,7 +55,7 @@ bool mergeLinkCommand(const command::Command& added, command::Command& existing)
     return true;
 }
 
-/// If `there` is the command `added` for another node, makes it one for both nodes. Returns false otherwise.
+/// If `existing` is the same command as `added` for another node, extends it to both nodes and returns true.
 template <class C>
 bool mergeClientCommand(const command::Command& added, command::Command& existing) {
     const auto* one = std::get_if<C>(&added);
@@ -75,7 +75,7 @@ bool isDiskTarget(const FaultTarget& target, NodeId node) {
     return (target.kind == Kind::Disk || target.kind == Kind::DiskCrash) && target.from == node;
 }
 
-/// Whether the state of a client is that of a dead one, which no command brings back.
+/// Returns true if `state` describes a crashed client, which no command can restart.
 bool isDeadClient(const command::Command& state) {
     const auto* act = std::get_if<command::ClientAction>(&state);
     return act && act->kind == command::ClientAction::Kind::Kill;
@@ -85,12 +85,12 @@ bool isAlive(const command::Command& process) {
     return std::holds_alternative<command::Restart>(process) || std::holds_alternative<command::Freeze>(process);
 }
 
-/// Appends what turns a process that is as `now` says into one that is as `wanted` says.
+/// Appends the commands that move a process from state `now` to state `wanted`.
 void appendTransition(const command::Command& now, const command::Command& wanted, NodeId node,
                       std::vector<command::Command>& out) {
     const command::Selection only = command::selectNode(node);
     if (!isAlive(wanted)) {
-        if (!isAlive(now)) out.push_back(command::Restart{only});  // it died in another way
+        if (!isAlive(now)) out.push_back(command::Restart{only});  // it crashed in a different way
         out.push_back(wanted);
         return;
     }
@@ -260,8 +260,9 @@ std::vector<FaultSnapshot> FaultState::apply(const trace::Record& r, const trace
     return out;
 }
 
-/// Appends what gives the disk the wanted faults. Only `disk N ok` ends one of them, and it ends all, so that those
-/// which must stay are ordered again. `deaths`: the commands that let the process die at the disk.
+/// Appends the commands that restore the disk's faults. The only way to clear a disk fault is `disk N ok`, which clears
+/// all of them, so faults that must remain are injected again. Commands that arm a crash on disk access go to
+/// `crashes`.
 void FaultState::restoreDisk(NodeId node, const std::vector<FaultSnapshot>& wanted, Commands& out,
                              Commands& crashes) const {
     const command::Command none = command::DiskFault{command::selectNode(node), command::DiskFault::Kind::Ok, 0, {}};
@@ -284,8 +285,8 @@ void FaultState::restoreDisk(NodeId node, const std::vector<FaultSnapshot>& want
 
 std::vector<command::Command> FaultState::restore(const std::vector<FaultSnapshot>& wanted) {
     Commands out;
-    Commands starts;         // after everything that could keep a process from starting
-    Commands crashes;        // only a process that runs can be told to die at its disk
+    Commands starts;         // these go after every command that could affect startup
+    Commands crashes;        // a disk crash can be armed only on a running process
     std::set<NodeId> disks;  // nodes whose disks are restored
     for (auto it = wanted.rbegin(); it != wanted.rend(); ++it) {
         const auto& [target, fault] = *it;

@@ -1,6 +1,5 @@
-// The faults of an ensemble at one moment, for undo and redo: what each of them is now, and the commands that make it
-// what it was. A fault is written as the command that sets it, for one node or one direction of a link. Learns from the
-// trace.
+// Tracks the current faults of an ensemble from the trace, and computes the commands that restore an earlier state for
+// undo and redo. Each fault is represented by the command that injects it, for one node or one direction of a link.
 #pragma once
 
 #include <compare>
@@ -14,7 +13,7 @@
 
 namespace qs::app {
 
-/// One thing that can be faulty, such as the disk of a node.
+/// Something that can have a fault, such as a node's disk.
 struct FaultTarget {
     enum class Kind : std::uint8_t {
         Cut,
@@ -33,19 +32,19 @@ struct FaultTarget {
         ClientDelay
     };
     Kind kind = Kind::Process;
-    NodeId from;     ///< the node, or the sender of a link; Client, ClientDelay: none
-    NodeId to = {};  ///< the receiver of a link; none: the place concerns a node or a client
-    /// Hold: the messages, as text of the command `hold`. Disk: the fault, as trace::toString() names it. Client,
-    /// ClientCut, ClientDelay: the client's name
+    NodeId from;     ///< The node, or the sender of a link. Null for Client and ClientDelay.
+    NodeId to = {};  ///< The receiver of a link. Null if the target is a node or client.
+    /// For Hold, the text of the `hold` command. For Disk, the fault's name from trace::toString(). For Client,
+    /// ClientCut and ClientDelay, the client's name.
     std::string detail = {};
     auto operator<=>(const FaultTarget&) const = default;
 };
 
-/// The fault, or the absence of one, that a place had.
+/// The earlier state of a target, which is either a fault or the absence of one.
 struct FaultSnapshot {
     FaultTarget target;
-    /// The command that sets it. Clog: the time is what was left of the clog. Process: Restart if the process ran,
-    /// Freeze, Kill or PowerOff. Client: Thaw if it ran, or Freeze.
+    /// The command that restores this state. For Clog, its time is the remaining duration. For Process, it is Restart
+    /// (running), Freeze, Kill or PowerOff. For Client, it is Thaw (running) or Freeze.
     command::Command fault;
 };
 
@@ -54,22 +53,22 @@ void renameClient(FaultSnapshot& fault, const std::string& from, const std::stri
 
 class FaultState {
 public:
-    /// Applies a record. Returns the places that it changed, with what they had before. The death of a client is left
-    /// out, because nothing undoes it.
+    /// Applies a record and returns the previous state of each target that it changed. Client crashes are omitted
+    /// because they cannot be undone.
     std::vector<FaultSnapshot> apply(const trace::Record& record, const trace::Tables& tables);
     /// Moves the faults of a client to its new name.
     void renameClient(const std::string& from, const std::string& to);
-    /// The process of the node as it is now.
+    /// Returns the current state of the node's process.
     FaultSnapshot processOf(NodeId node) const;
-    /// The commands that give these places back what they had, in the order in which they are possible. Leaves out
-    /// places that have it already. Supposes that the commands are carried out, for each place until a record tells of
-    /// it.
+    /// Returns the commands that restore the given snapshots, in a valid execution order. Targets that are already in
+    /// the wanted state are skipped. Each target is then assumed to be restored until a record reports its actual
+    /// state.
     std::vector<command::Command> restore(const std::vector<FaultSnapshot>& wanted);
 
 private:
     using Commands = std::vector<command::Command>;
 
-    /// A fault, and the absence of any fault at the same place, as commands.
+    /// The command that injects a fault, and the command that clears the same target.
     struct Fault {
         command::Command fault;
         command::Command none;
@@ -81,12 +80,13 @@ private:
     static void onClient(const trace::ClientChanged& changed, const trace::Tables& tables, Changes& out);
     void onClientLink(const trace::ClientLinkChanged& changed, const trace::Tables& tables, Changes& out) const;
     void restoreDisk(NodeId node, const std::vector<FaultSnapshot>& wanted, Commands& out, Commands& crashes) const;
-    /// The fault at the place now; `none` if the trace has told nothing about it.
+    /// Returns the target's current fault, or `none` if the trace has no record of the target.
     command::Command at(const FaultTarget& target, const command::Command& none) const;
 
-    std::map<FaultTarget, command::Command> m_faults;   ///< Clog: the time is that of the clog's end
-    std::map<FaultTarget, command::Command> m_assumed;  ///< what restore() ordered, and no record has told yet
-    /// A command that lets processes die at their disks; the Noted records that it causes name the nodes.
+    std::map<FaultTarget, command::Command> m_faults;  ///< For Clog, the time is when the clog ends.
+    /// States requested by restore() that no record has confirmed yet.
+    std::map<FaultTarget, command::Command> m_assumed;
+    /// A command that arms a crash on disk access. The Noted records that it causes identify the nodes.
     std::optional<command::DiskFault> m_diskCrashCommand;
     std::uint64_t m_diskCrashSeq = 0;
     VirtualTime m_now;

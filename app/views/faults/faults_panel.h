@@ -1,4 +1,4 @@
-// The panel of faults: the tools that break something, and below them the list of what is broken or armed.
+// The Faults panel. It combines the list of active and armed faults with the fault injection tools.
 #pragma once
 
 #include "app/model/run/context.h"

@@ -23,12 +23,12 @@ std::vector<NodeId> nodesOf(const TraceIndex& index) {
     return out;
 }
 
-/// Whether two of `n` nodes are neighbours in a ring or a chain. Requires: i < j; both are indices.
+/// Returns true if the nodes at indices i < j are neighbors in a ring or chain of `n` nodes.
 bool areNeighbors(NetworkShape shape, std::size_t i, std::size_t j, std::size_t n) {
     return j == i + 1 || (shape == NetworkShape::Ring && i == 0 && j + 1 == n);
 }
 
-/// Commands that cut the links between every two nodes that are no neighbours.
+/// Returns the commands that cut every link between non-adjacent nodes.
 std::vector<command::Command> ringOrChain(NetworkShape shape, const std::vector<NodeId>& nodes) {
     std::vector<command::Command> out;
     for (std::size_t i = 0; i < nodes.size(); ++i) {
@@ -139,7 +139,7 @@ std::optional<DetectedShape> detectShape(const TraceIndex& index) {
             }
         return out;
     };
-    // A chain is a ring with one more cut, so it goes first. In a ring of three no link is cut.
+    // Test for a chain first, because a chain is a ring with one more cut. A ring of three nodes has no cut links.
     if (const auto chain = find(NetworkShape::Chain)) return chain;
     return n > 3 ? find(NetworkShape::Ring) : std::nullopt;
 }

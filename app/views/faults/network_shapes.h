@@ -1,5 +1,5 @@
-// Shapes that the network can be cut into, each as a list of commands. Present cuts are healed first, so that the
-// network has exactly the chosen shape.
+// Preset partition shapes, each expressed as a list of commands. Existing cuts are healed first, so that the network
+// ends up in exactly the selected shape.
 #pragma once
 
 #include <QString>
@@ -19,19 +19,20 @@ inline constexpr std::array NetworkShapes{NetworkShape::IsolatedLeader, NetworkS
 command::Selection selectionOf(const std::vector<NodeId>& nodes);
 
 QString shapeName(NetworkShape shape);
-QString shapeDescription(NetworkShape shape);  ///< the shape described in a sentence
+QString shapeDescription(NetworkShape shape);  ///< Returns a one-sentence description.
 
 struct ShapePlan {
-    std::vector<command::Command> commands;  ///< commands that make the shape; empty: it is impossible
-    QString disabledReason;                  ///< the reason for which the shape is impossible
+    /// The commands that create the shape. Empty if the shape is unavailable.
+    std::vector<command::Command> commands;
+    QString disabledReason;  ///< Why the shape is unavailable.
 };
-/// `sink`: refuses what is impossible in this world or at this moment.
+/// Returns the commands for `shape`. `sink` decides whether the backend can currently run them.
 ShapePlan planShape(NetworkShape shape, const TraceIndex& index, const CommandSink& sink);
 struct DetectedShape {
     NetworkShape shape = NetworkShape::Ring;
-    int extraCuts = 0;  ///< number of further links that are cut, in one direction or both
+    int extraCuts = 0;  ///< Number of additional links that are cut in one or both directions.
 };
-/// The ring or the chain that the cut links make; none: they make neither.
+/// Returns the ring or chain that the cut links form, or nullopt if they form neither.
 std::optional<DetectedShape> detectShape(const TraceIndex& index);
 
 }  // namespace qs::app

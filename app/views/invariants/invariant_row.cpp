@@ -44,7 +44,7 @@ QString checkCountText(const trace::CheckerStatus& status) {
     return InvariantRow::tr("Checks so far: %1.").arg(status.premiseTrue);
 }
 
-/// The translation of a name or promise of a check (trace::CheckerStatus), which is a literal.
+/// Translates the name or description of an invariant. `literal` must be a string literal from trace::CheckerStatus.
 QString translateInvariant(std::string_view literal) {
     return QCoreApplication::translate("Checks", literal.data());
 }
@@ -143,7 +143,7 @@ void InvariantRow::refresh() {
     const QString description = tr("%1 %2").arg(translateInvariant(m_status.description), checkCountText(m_status));
     const QString sentence = m_violation ? translated(m_violation->text) : description;
     m_messageLabel->setWrappedText(sentence);
-    // The tooltip explains the property; the sentence below the name appears only for a finding.
+    // The tooltip describes the invariant. The message below the name appears only for a violation.
     m_messageLabel->setVisible(m_violation.has_value());
     m_jump->setVisible(m_violation.has_value());
     setAccessibleName(tr("%1: %2").arg(m_name->text(), m_stateLabel->text()));

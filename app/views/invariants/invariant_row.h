@@ -1,5 +1,5 @@
-// Row with the lamp of one checked safety property. It shows the state as shape, colour and word; if the property is
-// violated, also a sentence and a button that goes to the record that violated it.
+// A row that shows the status of one invariant as an icon, a color and a label. For a violated invariant, it also shows
+// the violation message and a button that jumps to the offending record.
 #pragma once
 
 #include <QWidget>
@@ -25,7 +25,7 @@ public:
     explicit InvariantRow(QWidget* parent = nullptr);
 
     void setStatus(const trace::CheckerStatus& status);
-    /// Shows the property as violated. Only the first finding is kept, because later ones may be its consequences.
+    /// Marks the invariant as violated. Only the first violation is kept, because later ones may be its consequences.
     void setViolation(const trace::Violation& violation);
     void setTheme(const Theme& theme);
     InvariantState state() const { return m_violation ? InvariantState::Violated : invariantState(m_status); }

@@ -63,7 +63,8 @@ void InvariantsPanel::positionRow(InvariantRow& row) {
     const bool untested = row.state() == InvariantState::NotExercised;
     const int fold = m_column->indexOf(m_untested);
     const int at = m_column->indexOf(&row);
-    if (untested && at < fold) m_column->insertWidget(fold, &row);  // below the fold, which moves up by the removal
+    // Ends up below the toggle, which moves up when the row is removed.
+    if (untested && at < fold) m_column->insertWidget(fold, &row);
     if (!untested && at > fold) m_column->insertWidget(fold, &row);
     row.setVisible(!untested || m_untested->isChecked());
 }

@@ -1,5 +1,5 @@
-// Panel with one lamp per checked safety property: first those that are violated, then those that hold. Those that had
-// nothing to judge yet are folded. The line above the lamps counts all three.
+// The Invariants panel. It lists violated invariants first, then those that hold. Invariants that have not been tested
+// yet are collapsed. A summary line above the list counts all three groups.
 #pragma once
 
 #include <QWidget>
@@ -24,14 +24,14 @@ class InvariantsPanel : public QWidget {
 public:
     explicit InvariantsPanel(QWidget* parent = nullptr);
 
-    /// Shows the checks and findings of the index from now on, those so far included.
+    /// Shows the invariants and violations in `index`, and keeps them up to date.
     void setTraceIndex(const TraceIndex& index);
     void setChecks(const std::vector<trace::CheckerStatus>& checks);
-    /// Marks each check that has a finding as violated, and moves it to the top. The button of a check goes to the
-    /// record of its first finding.
+    /// Marks each affected invariant as violated and moves it to the top. Its button jumps to the record of its first
+    /// violation.
     void addViolations(const std::vector<trace::Violation>& violations);
     void setTheme(const Theme& theme);
-    /// `past`: the window shows the past. The counts are still those of the whole run, and say so.
+    /// Sets whether the user is viewing history. The counts still cover the whole run, and the summary then says so.
     void setViewingHistory(bool viewingHistory);
 
 signals:
@@ -42,7 +42,8 @@ protected:
 
 private:
     void updateFromIndex();
-    /// Places the row by its state: what is not tested yet stands last, and is hidden unless the user wants to see it.
+    /// Positions the row according to its state. Untested invariants come last and are hidden unless their section is
+    /// expanded.
     void positionRow(InvariantRow& row);
     InvariantRow* rowOf(const std::string& id);
     void updateSummary();
@@ -50,13 +51,13 @@ private:
     QLabel* m_summary;
     StableScrollArea* m_scroll;
     QLabel* m_empty;
-    QToolButton* m_untested;  ///< shows and hides the rows below it
+    QToolButton* m_untested;  ///< Expands and collapses the untested rows.
     QVBoxLayout* m_column;
-    const TraceIndex* m_index = nullptr;  ///< set by setTraceIndex()
+    const TraceIndex* m_index = nullptr;  ///< Set by setTraceIndex().
     std::map<std::string, InvariantRow*> m_rows;
     Theme m_theme = lightTheme();
     bool m_viewingHistory = false;
-    std::size_t m_violationsRead = 0;  ///< number of findings taken from the index
+    std::size_t m_violationsRead = 0;  ///< Number of violations already read from the index.
 };
 
 }  // namespace qs::app

@@ -15,7 +15,7 @@ namespace qs::app {
 
 namespace {
 
-/// Context of this file's texts for translators.
+/// Translation context for this file.
 class Inbox {
     Q_DECLARE_TR_FUNCTIONS(Inbox)
 };
@@ -53,13 +53,14 @@ command::MessageSelector selectorByContent(const InboxItem& item) {
     return out;
 }
 
-/// Whether messages of the kind recur with the same content: a vote is sent again until an election ends.
+/// Returns true if messages of this kind are repeated with the same content. A vote, for example, is resent until the
+/// election ends.
 bool isRepeated(MessageKind kind) {
     return kind == MessageKind::Notification || trace::isHeartbeat(kind);
 }
 
-/// Selects the message of `item` alone. If another message may have the same sender, receiver, kind and zxid, the
-/// selector also names the MessageSent record of the item.
+/// Returns a selector that matches only the message in `item`. If another message could have the same sender, receiver,
+/// kind and zxid, the selector also names the item's MessageSent record.
 command::MessageSelector uniqueSelector(const InboxItem& item, const TraceIndex& index) {
     command::MessageSelector out = selectorByContent(item);
     const auto isIdentical = [&item](const auto& f) {
@@ -67,16 +68,16 @@ command::MessageSelector uniqueSelector(const InboxItem& item, const TraceIndex&
         return f.first != item.sent && flight.from == item.from && flight.message.to == item.node &&
                flight.message.kind == item.message.kind && flight.message.zxid() == item.message.zxid();
     };
-    // Messages without a zxid, such as forwarded requests, recur, too. Of messages that recur, another may be under way
-    // when the command runs.
+    // Messages without a zxid, such as forwarded requests, also repeat. Another copy of a repeated message may be in
+    // flight by the time the command runs.
     const bool unique = out.zxid && !isRepeated(item.message.kind) &&
                         std::none_of(index.inFlightMessages().begin(), index.inFlightMessages().end(), isIdentical);
     if (!unique) out.sentSeq = item.sent;
     return out;
 }
 
-/// Selects the message of `item`, the first that waits in its connection. If another connection of the same link holds
-/// a message of the same kind, the selector also names the MessageSent record of the item.
+/// Returns a selector for the message in `item`, which is first in its connection's queue. If another connection on the
+/// same link holds a message of the same kind, the selector also names the item's MessageSent record.
 command::MessageSelector queueHeadSelector(const InboxItem& item, const TraceIndex& index) {
     command::MessageSelector out = selectorOf(item);
     const bool isAmbiguous =
@@ -99,11 +100,12 @@ QString messagesOnlyReason() {
     return Inbox::tr("Only messages can be dropped or duplicated.");
 }
 
-/// Sender, channel and connection. A datagram overtakes others, so it has a lane of its own, by its seq.
+/// Identifies a FIFO queue by sender, channel and connection. Datagrams can be reordered, so each one gets its own
+/// lane, identified by its seq.
 using Lane = std::tuple<NodeId, trace::Channel, std::uint64_t>;
 
-/// Whether a timer of Paxos was cancelled, which the trace does not record: its time is over, or a quorum has accepted
-/// in the ballot whose messages it would repeat.
+/// Returns true if a Paxos timer was canceled, which the trace does not record. This is inferred if the timer is
+/// overdue, or if a quorum has accepted the ballot whose messages it would resend.
 bool wasCancelled(TimerKind kind, const TimerState& timer, NodeId node, const TraceIndex& index) {
     if (kind != TimerKind::Retransmit && kind != TimerKind::Backoff && kind != TimerKind::Ask) return false;
     if (timer.due < index.now()) return true;
@@ -156,7 +158,7 @@ std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewS
     return out;
 }
 
-// --- Offers --------------------------------------------------------------------------------------------------------
+// --- Actions -------------------------------------------------------------------------------------------------------
 
 InboxAction deliverAction(const InboxItem& item, const TraceIndex& index) {
     using enum InboxItem::State;
@@ -228,7 +230,7 @@ InboxAction ifPermitted(const InboxAction& action, const TraceIndex& index, cons
     return reason.isEmpty() ? action : InboxAction{{}, reason};
 }
 
-// --- Words ---------------------------------------------------------------------------------------------------------
+// --- Text ----------------------------------------------------------------------------------------------------------
 
 namespace {
 

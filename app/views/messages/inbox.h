@@ -1,7 +1,6 @@
-// The inbox of a replica: messages under way to it, and its timers. For each item and each possible action there is an
-// offer: a command, or the reason why there is none. ZAB's connections are first in, first out, so only the first
-// waiting message of a connection can be delivered. The fault model allows loss and repetition of single messages for
-// votes alone.
+// The inbox of a replica: its incoming messages in flight and its timers. Each action on an item yields either a
+// command or the reason why the action is unavailable. ZAB connections are FIFO, so only the first queued message of a
+// connection can be delivered. The fault model allows only votes to be dropped or duplicated individually.
 #pragma once
 
 #include <QString>
@@ -17,57 +16,57 @@ namespace qs::app {
 
 struct InboxItem {
     enum class State {
-        InFlight,             ///< a message that arrives next in its connection
-        InFlightQueued,       ///< a message on its way behind another one in its connection
-        ArrivedAtFrozenNode,  ///< a message that has arrived at a frozen process
-        Held,                 ///< a message kept by a hold, and the first in its connection
-        BehindHeld,           ///< a message that waits behind a held one in its connection
-        Cut,                  ///< a message that waits because the link is cut
-        TimerRunning,         ///< a timer that runs
-        TimerHeld,            ///< a timer that is held; its time may be over
+        InFlight,             ///< The next message to arrive on its connection.
+        InFlightQueued,       ///< A message in flight behind another on the same connection.
+        ArrivedAtFrozenNode,  ///< A message that has arrived at a frozen process.
+        Held,                 ///< A held message that is first on its connection.
+        BehindHeld,           ///< A message queued behind a held message.
+        Cut,                  ///< A message queued on a cut link.
+        TimerRunning,         ///< A running timer.
+        TimerHeld,            ///< A held timer, which may be overdue.
     };
-    NodeId node;             ///< the replica that the inbox belongs to
-    std::uint64_t sent = 0;  ///< seq of the MessageSent record; 0: a timer
+    NodeId node;             ///< The replica that owns the inbox.
+    std::uint64_t sent = 0;  ///< The seq of the MessageSent record, or 0 for a timer.
     trace::MessageSent message{};
     NodeId from;
     trace::TimerKind timer{};
     State state = State::InFlight;
-    VirtualTime due;  ///< time of arrival for InFlight, After and ArrivedAtFrozenNode; for a timer, the time at which
-                      ///< it runs out
+    /// The arrival time of a message that is in flight or has arrived, or the deadline of a timer.
+    VirtualTime due;
     bool isTimer() const { return sent == 0; }
 };
 
-/// Messages to `node` in the order of sending, then its timers. Messages of kinds that the view hides are left out
-/// unless they wait for a hold or a cut.
+/// Returns the messages to `node` in the order they were sent, followed by its timers. Message kinds that the view
+/// hides are omitted unless they are blocked by a hold or a cut.
 std::vector<InboxItem> inboxOf(const TraceIndex& index, NodeId node, const ViewState& view);
 
-/// A command, or the reason why there is none.
+/// An action on an inbox item: either a command or the reason why the action is unavailable.
 struct InboxAction {
     std::optional<command::Command> command = {};
-    QString disabledReason = {};  ///< the reason; empty: there is a command
+    QString disabledReason = {};  ///< Empty if `command` is set.
 };
 InboxAction deliverAction(const InboxItem& item, const TraceIndex& index);
 InboxAction holdAction(const InboxItem& item);
 InboxAction releaseAction(const InboxItem& item, const TraceIndex& index);
-/// `outside`: faults outside the fault model are allowed.
+/// `allowOutOfModel` permits faults outside the fault model.
 InboxAction dropAction(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel);
 InboxAction duplicateAction(const InboxItem& item, const TraceIndex& index, bool allowOutOfModel);
 bool isOutsideModel(const InboxItem& item);
-/// The offer, unless the window shows the past or `sink` refuses such commands.
+/// Returns `action`, or a disabled action if the user is viewing history or `sink` rejects the command.
 InboxAction ifPermitted(const InboxAction& action, const TraceIndex& index, const CommandSink& sink);
 
-/// The item in words, like "PROPOSAL 1:5 create /a", "vote for 3, round 2" or "timer syncLimit".
+/// Describes the item, such as "PROPOSAL 1:5 create /a", "vote for 3, round 2" or "timer syncLimit".
 QString inboxItemText(const InboxItem& item, const TraceIndex& index);
 /// Returns the sender and receiver of a message, such as "P2 to A2", or the node of a timer.
 QString inboxRouteText(const InboxItem& item, const TraceIndex& index);
-/// The state of the item in words, like "on its way, 0.006 s left".
+/// Describes the item's state, such as "0.006 s left".
 QString inboxStateText(const InboxItem& item, VirtualTime now);
 
 /// Returns the selector of the messages that a hold applies to.
 command::MessageSelector selectorOf(const trace::HoldChanged& hold, const trace::Tables& tables);
-/// Whether the hold keeps all messages of its link, not only those of one kind, zxid or path.
+/// Returns true if the hold applies to all messages on its link, rather than to one kind, zxid or path.
 bool holdsAll(const trace::HoldChanged& hold);
-/// Whether all messages and all timers are held.
+/// Returns true if all messages and timers are held.
 bool isManualDelivery(const TraceIndex& index);
 
 }  // namespace qs::app

@@ -1,5 +1,5 @@
-// The Inbox panel lists pending messages and timers, and lets the user schedule them manually. This class keeps the
-// model up to date and owns the manual delivery switch. NodeInbox and PaxosInbox add the view that suits a protocol.
+// The Messages panel lists pending messages and timers, and lets the user schedule them manually. This class keeps the
+// model up to date and owns the manual delivery switch. NodeInbox and PaxosInbox add the protocol-specific view.
 #pragma once
 
 #include <QTimer>

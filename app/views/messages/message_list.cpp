@@ -33,7 +33,7 @@ InboxAction permittedDrop(const InboxItem& item, const Context& context) {
     return ifPermitted(dropAction(item, context.run.index, false), context.run.index, context.sink);
 }
 
-/// Paints a message with its way below it or, in a low row, beside it, and its two buttons.
+/// Paints a message, its route and its two buttons. The route is below the message, or beside it in a compact row.
 class MessageDelegate : public QStyledItemDelegate {
 public:
     MessageDelegate(const Context& context, MessageList& list)
@@ -66,7 +66,7 @@ public:
     }
 
 private:
-    /// Returns the first line of a row: the message type, its ballot and value, and in a low row its route.
+    /// Returns the first line of a row: the message type, ballot and value, plus the route in a compact row.
     ValueLine titleOf(const InboxItem& item, const Theme& theme) const {
         const TraceIndex& index = m_context.run.index;
         const trace::Tables& tables = index.tables();
@@ -109,7 +109,7 @@ private:
     const MessageList& m_list;
 };
 
-/// A click that follows another one so soon was meant for what stood there before.
+/// A second click within this interval was probably aimed at the row that has just disappeared.
 constexpr int RepeatClickMs = 1000;
 
 }  // namespace
@@ -119,7 +119,7 @@ MessageList::MessageList(const Context& context, InboxModel& model, QWidget* par
     setObjectName(u"inbox"_s);
     setAccessibleName(tr("Pending messages and timers"));
     setFrameShape(QFrame::NoFrame);
-    viewport()->setBackgroundRole(QPalette::Window);  // no empty box where no message waits
+    viewport()->setBackgroundRole(QPalette::Window);  // avoids an empty box when there are no messages
     setModel(&model);
     setItemDelegate(new MessageDelegate(context, *this));
     setUniformItemSizes(true);
@@ -135,7 +135,7 @@ void MessageList::syncSelection() {
     const QModelIndex row = m_model.indexOf(m_context.run.state.selectedRecord());
     const InboxItem* current = m_model.itemAt(currentIndex());
     if (row.isValid() || (current && !current->isTimer())) setCurrentIndex(row);
-    viewport()->update();  // another message may come next
+    viewport()->update();  // the highlighted next message may have changed
 }
 
 void MessageList::setCompactRows(bool compact) {
@@ -176,8 +176,9 @@ void MessageList::mouseReleaseEvent(QMouseEvent* event) {
     }
 }
 
-/// Once a message is gone, the next one stands in its place, so that clicks at one place take them in turn. After the
-/// last one there is a timer or, in a scrolled list, an earlier message: a quick click was not meant for those.
+/// When a message disappears, the next one moves up, so repeated clicks at one position handle the messages in order.
+/// After the last message, a timer moves there (or an earlier message in a scrolled list). A quick click on such a row
+/// is ignored as accidental.
 void MessageList::handleButtonClick(const InboxItem& item, const InboxAction& action, QPoint at) {
     const bool isSoon = m_clickTimer.isValid() && m_clickTimer.elapsed() < RepeatClickMs;
     const bool isSamePosition = (at - m_clickPos).manhattanLength() < rowHeight() / 2;
@@ -214,7 +215,7 @@ void MessageList::contextMenuEvent(QContextMenuEvent* event) {
                                                             : viewport()->mapToGlobal(visualRect(row).center()));
 }
 
-/// The selected message stays in view when the hint below the list takes some of its room.
+/// Keeps the selected message visible when the hint below the list shrinks the list.
 void MessageList::resizeEvent(QResizeEvent* event) {
     QListView::resizeEvent(event);
     if (currentIndex().isValid()) scrollTo(currentIndex());
@@ -228,7 +229,7 @@ void MessageList::keyPressEvent(QKeyEvent* event) {
     QListView::keyPressEvent(event);
 }
 
-/// The tool tip of a button says what the button does, or the reason for which it does nothing.
+/// A button's tooltip describes its action, or explains why the button is disabled.
 bool MessageList::viewportEvent(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QListView::viewportEvent(event);
     const auto* help = static_cast<QHelpEvent*>(event);

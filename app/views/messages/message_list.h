@@ -1,6 +1,6 @@
-// The messages under way in a Paxos ensemble, and below them the timers that run: a list in which each row has a button
-// that delivers the message or fires the timer, and messages one that drops them. Enter, Delete and the menu of a row
-// do the same.
+// Lists the messages in flight in a Paxos ensemble, followed by the running timers. Each row has a button that delivers
+// the message or fires the timer. Message rows also have a Drop button. The Enter and Delete keys and the context menu
+// provide the same actions.
 #pragma once
 
 #include <QElapsedTimer>
@@ -18,7 +18,7 @@ public:
     MessageList(const Context& context, InboxModel& model, QWidget* parent = nullptr);
 
     const InboxModel& messages() const { return m_model; }
-    /// Low rows hold a message in one line, so that more of them are in view.
+    /// Compact rows show each message on a single line, so that more messages fit.
     void setCompactRows(bool compact);
     bool hasCompactRows() const { return m_isCompact; }
     int rowHeight() const;
@@ -30,7 +30,7 @@ public:
     };
     static Buttons buttonRects(const QRect& row);
 
-    /// A low panel has room for what stands below the list.
+    /// Asks for the minimum size, so that a short panel has space for the widgets below the list.
     QSize sizeHint() const override { return minimumSize(); }
 
 protected:
@@ -49,9 +49,9 @@ private:
     const Context m_context;
     const InboxModel& m_model;
     bool m_isCompact = false;
-    QElapsedTimer m_clickTimer;       ///< since a click on a button of a message; not valid: there was none
-    std::uint64_t m_clickedSent = 0;  ///< InboxItem::sent of that message
-    QPoint m_clickPos;                ///< place of that click, in the viewport
+    QElapsedTimer m_clickTimer;  ///< Time since the last click on a message's button. Invalid before the first click.
+    std::uint64_t m_clickedSent = 0;  ///< InboxItem::sent of the clicked message.
+    QPoint m_clickPos;                ///< Position of that click, in viewport coordinates.
 };
 
 }  // namespace qs::app

@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int CompactBelowHeight = 560;  ///< below this height, the messages and a part below them need low rows
+constexpr int CompactBelowHeight = 560;  ///< Below this height, a list with a footer uses compact rows.
 
 }  // namespace
 

@@ -1,5 +1,6 @@
-// The inbox of a Paxos ensemble: all messages under way in one list, because any of them may arrive next. A further
-// part, such as that of a challenge, can stand below it. In a low panel, the list then has low rows.
+// The inbox of a Paxos ensemble. All messages in flight share one list, because any of them may arrive next. An extra
+// widget, such as a challenge's controls, can be added below the list. The list then uses compact rows if the panel is
+// short.
 #pragma once
 
 #include "app/views/messages/inbox_panel.h"
@@ -15,9 +16,9 @@ public:
     explicit PaxosInbox(const Context& context, QWidget* parent = nullptr);
 
     void addFooter(QWidget* footer);
-    /// Without the messages, the part below has their room.
+    /// Shows or hides the message list. While it is hidden, the footer takes its space.
     void setMessagesVisible(bool on);
-    /// The program plays, so that no message waits for the user.
+    /// Hides the manual delivery switch. Used during automatic playback, when no message waits for the user.
     void hideManualDelivery();
 
 protected:
@@ -27,7 +28,7 @@ protected:
 private:
     const LiveStatus& m_live;
     bool m_hasFooter = false;
-    bool m_isAutoPlay = false;  ///< see hideManualDelivery()
+    bool m_isAutoPlay = false;  ///< Set by hideManualDelivery().
     QLabel* m_count;
     MessageList* m_list;
 };

@@ -22,8 +22,8 @@ FaultTrigger::FaultTrigger(PlaybackController& playback, CommandSink& sink, cons
         on.paused = false;
         m_playback.requestSpeed(on);
     });
-    // A change of pace cancels the goal, so it is set again. The call is queued, as the new pace must take effect
-    // first.
+    // A speed change cancels the goal, so set the goal again. The connection is queued because the new speed must take
+    // effect first.
     connect(
         &playback, &PlaybackController::speedRequested, this,
         [this](const Speed& pace) {
@@ -32,7 +32,7 @@ FaultTrigger::FaultTrigger(PlaybackController& playback, CommandSink& sink, cons
         Qt::QueuedConnection);
 }
 
-/// True: the ensemble runs in real time, and the user was told so. An arrangement needs time that can pause.
+/// If the ensemble runs in real time, notifies the user and returns true. A trigger must be able to pause time.
 bool FaultTrigger::rejectIfRealTime() {
     if (!m_playback.controlsTime())
         emit m_live.noticePosted(tr("This requires the simulator. A local cluster runs in real time."));
@@ -101,7 +101,8 @@ void FaultTrigger::checkGoal() {
     }
 }
 
-/// The living voter that wins an election by its epoch, last transaction and id; none: fewer than two voters can lead.
+/// Returns the running voter that would win an election by epoch, last zxid and ID, or a null ID if fewer than two
+/// voters can lead.
 NodeId FaultTrigger::bestCandidate() const {
     const auto rank = [](const NodeState& n) { return std::tuple(n.zab.epoch, n.logged, n.id); };
     const NodeState* best = nullptr;

@@ -1,6 +1,6 @@
-// Arranges events that chance seldom brings at the right moment, for demonstrations. An arrangement consists of
-// ordinary commands and a goal at which the run pauses for an instant, so the trace, the console and a recording show
-// all of it. Until its moment comes, an arrangement is a fault like others: LiveStatus::description() names it.
+// Triggers precisely timed faults for demonstrations, such as crashing the leader at its next ACK. A trigger consists
+// of ordinary commands and a goal at which the run pauses briefly, so it is fully visible in the trace, the console and
+// recordings. Until it fires, the trigger is listed with the active faults (see LiveStatus).
 #pragma once
 
 #include <QObject>
@@ -18,20 +18,22 @@ public:
     FaultTrigger(PlaybackController& playback, CommandSink& sink, const TraceIndex& index, LiveStatus& live,
                  QObject* parent = nullptr);
 
-    /// Kills the leader as soon as it counts the next acknowledgement. Unless a quorum has acknowledged by then, the
-    /// fate of the proposal is open.
+    /// Kills the leader as soon as it counts the next ACK. Unless a quorum has acknowledged the proposal by then, its
+    /// outcome is undecided.
     void killLeaderAtNextAck();
-    /// Holds the votes of the best candidate until another server has won an election. A present leader loses its
-    /// connections, which starts the election.
+    /// Holds the votes of the best candidate until another server wins an election. If there is a leader, its
+    /// connections are reset to start the election.
     void withholdBestVote();
-    /// Whether an arrangement waits for its goal. It survives a pause; another arrangement replaces it.
+    /// Returns true if a trigger is waiting for its goal. A trigger survives a pause, and is replaced by the next
+    /// trigger.
     bool isArmed() const { return !m_commands.empty(); }
 
-    /// Takes the arrangement back. Votes that it withholds go on.
+    /// Cancels the trigger and releases any votes that it holds.
     void disarm();
 
 private:
-    /// `trap`: the arrangement in words. `runOnDisarm`: disarm() submits `then`, which ends what has begun already.
+    /// `description` is shown to the user. If `runOnDisarm` is true, disarm() also submits `commands`, to clear a fault
+    /// that is already active.
     void arm(const RunGoal& goal, std::vector<command::Command> commands, const QString& description, bool runOnDisarm);
     bool rejectIfRealTime();
     void checkGoal();
@@ -42,11 +44,11 @@ private:
     const TraceIndex& m_index;
     LiveStatus& m_live;
     RunGoal m_goal;
-    std::vector<command::Command> m_commands;  ///< commands to submit when the goal is met
-    bool m_runOnDisarm = false;                ///< disarm() submits m_commands
-    std::uint64_t m_lastCheckedSeq = 0;        ///< sequence number of the last record checked against the goal
-    bool m_isRunningToGoal = false;            ///< the transport bar runs to m_goal and will pause there
-    bool m_resumeAfterGoal = false;            ///< the run must resume after the pause at the goal
+    std::vector<command::Command> m_commands;  ///< Submitted when the goal is reached.
+    bool m_runOnDisarm = false;                ///< Whether disarm() submits m_commands.
+    std::uint64_t m_lastCheckedSeq = 0;        ///< The last record that was checked against the goal.
+    bool m_isRunningToGoal = false;            ///< Playback is running to m_goal and will pause there.
+    bool m_resumeAfterGoal = false;
 };
 
 }  // namespace qs::app

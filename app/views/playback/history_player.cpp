@@ -10,8 +10,8 @@ namespace qs::app {
 namespace {
 
 constexpr int FrameMs = 20;
-constexpr double MaxIdleUs = 1'000'000;   ///< longest wall time of a wait in which no message is under way
-constexpr double MaxBacklogUs = 100'000;  ///< more wall time than this is dropped, so that the past never jumps
+constexpr double MaxIdleUs = 1'000'000;   ///< Maximum wall-clock duration of a period with no messages in flight.
+constexpr double MaxBacklogUs = 100'000;  ///< Any larger backlog is discarded, so that the replay never jumps.
 
 }  // namespace
 

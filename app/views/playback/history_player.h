@@ -1,6 +1,6 @@
-// Plays the recorded run again: moves the moment that the window shows from the past to the present. At the calm pace a
-// message takes as long as it did when it was new, and a wait takes a second at most. With "stop at each sentence" it
-// ends at the next sentence. The ensemble takes no part in it.
+// Replays the recorded run by moving the cursor from a point in history to the live state. In slow motion, a message
+// takes as long as it did live, and an idle period takes at most one second. With "Pause at each caption", the replay
+// stops at the next caption. The ensemble is not involved.
 #pragma once
 
 #include <QElapsedTimer>
@@ -19,19 +19,20 @@ public:
     HistoryPlayer(const TraceIndex& index, ViewState& state, const LiveStatus& live, QObject* parent);
 
     bool isPlaying() const { return m_frameTimer.isActive(); }
-    /// Requires: the window shows a moment of the past.
+    /// Requires that the user is viewing history.
     void play();
     void stop();
-    /// Plays as much as fits into the wall time, in microseconds. While playing, a timer calls it.
+    /// Advances the replay by `wallUs` microseconds of wall-clock time. A timer calls this during playback.
     void advance(qint64 wallUs);
 
 signals:
     void playingChanged();
 
 private:
-    /// Virtual time per wall time at the moment shown. `news`: the next event, which comes at `next`; 0: there is none.
+    /// Returns the ratio of virtual time to wall-clock time at the cursor. `eventSeq` is the next notable event, or 0
+    /// if there is none, and `next` is its time.
     double speed(quint64 eventSeq, VirtualTime next);
-    /// The first record after `seq` that is no routine; 0: there is none.
+    /// Returns the seq of the first non-routine record after `seq`, or 0 if there is none.
     quint64 nextNotableRecord(quint64 seq) const;
 
     const TraceIndex& m_index;
@@ -39,10 +40,10 @@ private:
     const LiveStatus& m_live;
     QTimer m_frameTimer;
     QElapsedTimer m_wallClock;
-    double m_backlogUs = 0;            ///< wall time that passed and was not played yet
-    qint64 m_holdUs = 0;               ///< wall time for which the moment still stands, at an event
-    std::optional<quint64> m_awaited;  ///< event for which m_waitSpeed was computed; none: none was
-    double m_waitSpeed = 1;            ///< speed at which the wait for it is played
+    double m_backlogUs = 0;            ///< Elapsed wall-clock time that has not been played yet.
+    qint64 m_holdUs = 0;               ///< Remaining wall-clock time for which the replay lingers on an event.
+    std::optional<quint64> m_awaited;  ///< The event for which m_waitSpeed was computed, if any.
+    double m_waitSpeed = 1;            ///< Playback speed for the idle period before that event.
 };
 
 }  // namespace qs::app

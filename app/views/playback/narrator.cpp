@@ -20,17 +20,17 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Time between two updates while the run goes on. Without it, captions would flicker past.
+/// Minimum interval between updates during a run. Without it, captions would change too quickly to read.
 constexpr int CaptionRefreshMs = 400;
-/// A notice stands at least so long, so that it can be read: a time, and more for each sign.
+/// Minimum display time of a notice: a base time plus a time per character.
 constexpr int MinNoticeMs = 4000;
 constexpr int NoticeMsPerChar = 100;
-/// An event stands at least so long, so that it can be read: a time, and more for each sign, Chinese ones more.
+/// Minimum display time of an event: a base time plus a time per character, which is longer for Chinese.
 constexpr int MinEventMs = 800;
 constexpr int EventMsPerChar = 30;
 constexpr int EventMsPerCjkChar = 90;
 constexpr int MaxEventMs = 8000;
-constexpr int SameActionMs = 500;  ///< answers to commands that were given together arrive within this time
+constexpr int SameActionMs = 500;  ///< Responses to commands that were submitted together arrive within this time.
 
 }  // namespace
 
@@ -55,7 +55,7 @@ Narrator::Narrator(const Context& context, QObject* parent)
     m_goToLiveAction->setToolTip(tr("Return to the live state and follow it (Ctrl+End)"));
     m_timer.setSingleShot(true);
     m_noticeTimer.setSingleShot(true);
-    m_noticeTimer.setTimerType(Qt::PreciseTimer);  // its remaining time tells how old the notice is
+    m_noticeTimer.setTimerType(Qt::PreciseTimer);  // the notice's age is derived from the remaining time
     connect(&m_timer, &QTimer::timeout, this, &Narrator::refreshWhenRead);
     connect(&m_noticeTimer, &QTimer::timeout, this, &Narrator::refreshNow);
     connect(&m_index, &TraceIndex::updated, this, &Narrator::refreshLater);
@@ -82,7 +82,7 @@ void Narrator::refreshLater() {
     if (m_index.isLive() && !m_timer.isActive()) m_timer.start(CaptionRefreshMs);
 }
 
-/// The reason often stays the same from event to event, and is read once.
+/// The explanation often stays the same from one event to the next, in which case it adds no reading time.
 int Narrator::readingMs(const Text& newText, const Text& before) {
     int out = MinEventMs;
     for (const QChar character : newText.title + newText.description +
@@ -91,9 +91,9 @@ int Narrator::readingMs(const Text& newText, const Text& before) {
     return std::min(out, MaxEventMs);
 }
 
-/// Lets the words stand until they can be read. Of the events that come meanwhile, only the newest is told. What a
-/// scenario says, and what follows a command of the user, is told at once, and so is the value that a proposer takes
-/// over: time stands for that sentence.
+/// Keeps the text on screen long enough to be read, then shows only the newest of the events that occurred in the
+/// meantime. Scenario narration and the result of a user command are shown immediately. So is a proposer adopting a
+/// value, because playback pauses for that caption.
 void Narrator::refreshWhenRead() {
     const quint64 seq = m_index.shown().seq();
     const Caption* caption = m_index.captions().at(seq);
@@ -125,12 +125,12 @@ void Narrator::refreshNow() {
     if (caption || displayedCommand()) {
         m_textAge.start();
     } else {
-        m_textAge.invalidate();  // that nothing has happened need not stand until it is read
+        m_textAge.invalidate();  // the placeholder text needs no reading time
     }
     emit changed();
 }
 
-/// In the present, the run itself goes on to the next sentence.
+/// When live, Forward advances the run itself to the next caption.
 void Narrator::refreshForward() {
     const bool live = m_index.isLive();
     m_forwardAction->setEnabled(!live || (m_live.capabilities().timeControl && m_live.failure().isEmpty()));
@@ -155,7 +155,7 @@ Narrator::Text Narrator::eventText(quint64 seq) const {
     if (!caption) return {{}, tr("Nothing has happened yet."), {}};
     const CaptionText text = captionText(*caption, m_index, m_requests);
     const QString violationText = latestViolationText(seq);
-    // The picture of Paxos has that sentence as its headline.
+    // The Paxos view already shows this sentence as its headline.
     const bool isHeadline =
         m_index.setting().protocol == Protocol::Paxos && text.explanation == ensembleStatusText(m_index);
     const QString why = isHeadline ? QString() : text.explanation;
@@ -163,19 +163,19 @@ Narrator::Text Narrator::eventText(quint64 seq) const {
             violationText.isEmpty() ? why : violationText};
 }
 
-/// The newest promise that was broken up to the record `seq`; empty: all hold.
+/// Describes the latest violation up to record `seq`. Returns an empty string if all invariants hold.
 QString Narrator::latestViolationText(quint64 seq) const {
     const std::vector<trace::Violation>& all = m_index.violations();
     const auto newest =
         std::find_if(all.rbegin(), all.rend(), [seq](const trace::Violation& each) { return each.record <= seq; });
     if (newest == all.rend()) return {};
-    // In Paxos, a promise is a message of an acceptor.
+    // Paxos lessons refer to the invariants as safety rules.
     const bool isPaxos = m_index.setting().protocol == Protocol::Paxos;
     return asSentence(
         (isPaxos ? tr("Safety violated: %1") : tr("Invariant violated: %1")).arg(translated(newest->text)));
 }
 
-/// The words for a command, at which the causes of most events end.
+/// Describes a command. Commands are the root cause of most events.
 Narrator::Text Narrator::describeCommand(const trace::CommandIssued& command) const {
     const auto title = [&] {
         switch (command.source) {
@@ -197,13 +197,13 @@ Narrator::Text Narrator::describeCommand(const trace::CommandIssued& command) co
     return {title(), effect, tr("Command: %1").arg(brief)};
 }
 
-/// Caption of the effect of the command `text`: the request of a client, or the first event that the command caused.
-/// Empty: the command caused none that has a caption.
+/// Describes the effect of the command `text`: a client request, or the first event that the command caused. Returns an
+/// empty string if the command caused no event with a caption.
 QString Narrator::effectOf(const std::string& text) const {
     const Result<command::Command> parsed = command::parse(text);
     const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
     if (request) return tr("Client %1 sent this request.").arg(toQString(request->client));
-    constexpr int MaxLookahead = 8;  // a command shows its effect soon
+    constexpr int MaxLookahead = 8;  // a command takes effect within a few captions
     const CaptionLog& log = m_index.captions();
     const quint64 seq = m_index.shown().seq();
     auto each = std::ranges::upper_bound(log.captions(), seq, {}, [](const Caption& c) { return c.record.seq; });
@@ -229,7 +229,7 @@ void Narrator::dismissNotice() {
     emit noticeChanged();
 }
 
-/// A command that was given together with the refused one does not take its refusal away.
+/// If one command in a batch is rejected, the other commands do not dismiss its notice.
 void Narrator::onCommandFinished() {
     m_textAge.invalidate();
     dismissStaleNotice();
@@ -239,13 +239,13 @@ void Narrator::dismissStaleNotice() {
     if (m_noticeTimer.interval() - m_noticeTimer.remainingTime() > SameActionMs) dismissNotice();
 }
 
-/// A notice ends when the user pauses or continues, having read it.
+/// Pausing or resuming dismisses the notice, since the user has read it by then.
 void Narrator::dismissOnPauseChange() {
     const bool paused = m_live.speedSetting().paused;
     if (std::exchange(m_wasPaused, paused) != paused) dismissNotice();
 }
 
-/// Installed while a notice stands. Esc keeps its meaning for the view that has the keyboard.
+/// Installed while a notice is shown. Esc is still delivered to the focused view.
 bool Narrator::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::KeyPress && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Escape) dismissNotice();
     return QObject::eventFilter(watched, event);
@@ -262,7 +262,7 @@ quint64 Narrator::displayedCause() const {
     return shown ? causeOf(*shown, m_index.captions(), m_index.records()) : 0;
 }
 
-/// Selects the event of which the sentence tells, not the messages that left after it.
+/// Selects the event that the caption describes, rather than the messages sent after it.
 void Narrator::goTo(const Cursor& cursor) {
     dismissNotice();
     const Caption* caption = m_index.captions().at(cursor.record);

@@ -1,7 +1,7 @@
-// Finds the words for the sentence bar: the newest notable event up to the shown moment, or what the scenario says
-// there. The actions walk from event to event: back, forward, to the cause, and to the present. In the present, forward
-// lets the run go on to its next event. The narrator also keeps the notice to the user, which goes with the next act of
-// the user, on Esc, and once it was read with the next event.
+// Provides the text of the caption bar: the latest notable event up to the displayed time, or the scenario's narration
+// at that point. Its actions navigate to the previous event, the next event, an event's cause and the live state. When
+// live, Forward runs to the next event. The narrator also owns the current notice. A notice is dismissed by the user's
+// next action, by Esc, or by the next event once there has been time to read it.
 #pragma once
 
 #include <QElapsedTimer>
@@ -17,7 +17,7 @@ namespace qs::app {
 class Narrator : public QObject {
     Q_OBJECT
 public:
-    /// Three parts of what there is to say: the event in a few words, in a sentence, and the reason. Each may be empty.
+    /// The parts of a caption: a short title, a one-sentence description and an explanation. Any of them may be empty.
     struct Text {
         QString title;
         QString description;
@@ -27,11 +27,11 @@ public:
 
     explicit Narrator(const Context& context, QObject* parent = nullptr);
 
-    /// Time in milliseconds for which `words` stand after `before`, so that they can be read.
+    /// Returns how long, in milliseconds, `newText` must stay on screen to be read when it replaces `before`.
     static int readingMs(const Text& newText, const Text& before);
 
     const Text& captionText() const { return m_captionText; }
-    /// A sentence that is about no event of the run; empty: there is none.
+    /// Returns the current notice, which is a message unrelated to any event, or an empty string.
     const QString& notice() const { return m_notice; }
     QAction* backAction() const { return m_backAction; }
     QAction* forwardAction() const { return m_forwardAction; }
@@ -39,7 +39,7 @@ public:
     QAction* goToLiveAction() const { return m_goToLiveAction; }
     void refreshNow();
     void dismissNotice();
-    /// Drops a notice that is not about the deed just done.
+    /// Dismisses the notice unless it concerns the action that was just performed.
     void dismissStaleNotice();
 
 signals:
@@ -60,9 +60,9 @@ private:
     QString latestViolationText(quint64 seq) const;
     Text describeCommand(const trace::CommandIssued& command) const;
     QString effectOf(const std::string& text) const;
-    /// The command, if the past is shown right after one; else null.
+    /// When viewing history right after a command, returns that command. Otherwise returns null.
     const trace::CommandIssued* displayedCommand() const;
-    /// Seq of the record that caused the shown event; 0: there is none.
+    /// Returns the seq of the record that caused the displayed event, or 0 if there is none.
     quint64 displayedCause() const;
     void showNotice(const QString& notice);
     void onCommandFinished();
@@ -82,11 +82,11 @@ private:
     QAction* m_whyAction;
     QAction* m_goToLiveAction;
     Text m_captionText;
-    int m_readingMs = 0;      ///< time that it takes to read m_captionText
-    QElapsedTimer m_textAge;  ///< since m_captionText changed; not valid: they may change at once
+    int m_readingMs = 0;      ///< Time needed to read the current text.
+    QElapsedTimer m_textAge;  ///< Time since the text changed. Invalid if the text may be replaced immediately.
     QString m_notice;
-    quint64 m_noticeCaptionSeq = 0;  ///< record of the caption at which the notice came
-    QTimer m_noticeTimer;  ///< runs while the notice is too new to give way to an event that the user did not cause
+    quint64 m_noticeCaptionSeq = 0;  ///< The record of the caption that was current when the notice appeared.
+    QTimer m_noticeTimer;  ///< While this timer runs, events that the user did not cause do not dismiss the notice.
     bool m_wasPaused;
     QTimer m_timer;
 };

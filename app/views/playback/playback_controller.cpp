@@ -19,11 +19,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The speeds to choose from: 1, 2 and 5 of each decade.
+/// The selectable speeds, in a 1-2-5 series.
 constexpr std::array<double, 16> Speeds{0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000};
 constexpr double Fast = 10;
 
-/// Makes one choice of the menu's entries: at most one of them is checked, and the menu shows that.
+/// Makes the menu's items mutually exclusive, so that they appear as radio items.
 void makeExclusive(QMenu& menu) {
     auto* group = new QActionGroup(&menu);
     for (QAction* action : menu.actions())
@@ -141,7 +141,7 @@ QAction* PlaybackController::addSpeedAction(QMenu& menu, const QString& title, c
         action->setChecked(same && !now.manualDelivery);
     };
     connect(&m_live, &LiveStatus::playbackChanged, action, show);
-    connect(action, &QAction::triggered, action, show);  // a click on the present pace must not uncheck it
+    connect(action, &QAction::triggered, action, show);  // clicking the current speed must not uncheck it
     show();
     return action;
 }
@@ -208,8 +208,8 @@ void PlaybackController::togglePause() {
     }
 }
 
-/// Time waits for whoever looks at the past, unless it is on its way to a goal, or a program from outside is connected,
-/// which would wait for its answers.
+/// Pauses the run while the user views history. The run continues if it is heading to a goal, or if an external client
+/// is connected and would be left waiting for responses.
 void PlaybackController::onCursorChanged() {
     if (m_index.isLive()) {
         if (std::exchange(m_isPausedForHistory, false)) setPaused(false);
@@ -221,7 +221,7 @@ void PlaybackController::onCursorChanged() {
     }
 }
 
-/// Shows the present again, and leaves the run paused if it is. False: the present is shown already.
+/// Goes to the live state without resuming a paused run. Returns false if the view was already live.
 bool PlaybackController::leaveHistory() {
     m_isPausedForHistory = false;
     m_historyPlayer->stop();
@@ -254,7 +254,7 @@ void PlaybackController::runToNextCaption() {
     requestSpeed(wanted);
 }
 
-/// A caption that only grows, such as one more follower that has joined, is no new sentence.
+/// A caption that is merely extended, for example by another follower joining, does not count as new.
 quint64 PlaybackController::latestCaptionSeq() const {
     const CaptionLog& log = m_index.captions();
     const quint64 caption = log.captions().empty() ? 0 : log.captions().back().first;
@@ -312,7 +312,7 @@ void PlaybackController::fastForwardTo(const RunGoal& goal) {
     m_speedAfterGoal = before;
 }
 
-/// A pace that is set anew cancels the goal.
+/// Setting the speed again cancels the goal.
 void PlaybackController::cancelGoal() {
     if (!pace().paused && controlsTime()) emit speedRequested(pace());
 }

@@ -1,6 +1,6 @@
-// Controls virtual time: pause, steps, pace, run until, record. It holds the actions for menus and buttons, and emits
-// what the user chooses. In the past, Continue plays the recorded run. If the pace asks for it, it pauses the run at
-// each new sentence. The pace itself stands in LiveStatus, so that it outlives a window.
+// Controls virtual time: pause, step, speed, run until and record. It owns the actions for menus and buttons, and emits
+// the user's requests as signals. When viewing history, Resume replays the recorded run. It can also pause the run at
+// each new caption. The speed is stored in LiveStatus so that it outlives the window.
 #pragma once
 
 #include <QObject>
@@ -27,51 +27,50 @@ public:
     const Speed& pace() const { return m_live.speedSetting(); }
     bool controlsTime() const { return m_live.capabilities().timeControl; }
     QAction* pauseAction() const { return m_pause; }
-    /// Pauses or, in a pause, goes to the next message.
+    /// Pauses, or advances to the next message if already paused.
     QAction* stepAction() const { return m_stepMessage; }
     QAction* recordAction() const { return m_record; }
-    /// Actions for the menu of the ensemble: pause or resume, both steps, run until, pace.
+    /// Returns the actions for the Ensemble menu: pause or resume, both step actions, run until and speed.
     QList<QAction*> actions() const;
     QMenu* speedMenu() const { return m_speedMenu; }
-    /// Lets time run as fast as it does for a program outside.
+    /// Switches to real time.
     QAction* realTimeAction() const { return m_realTime; }
-    /// The switch by which the run stops at each sentence.
+    /// Toggles pausing at each caption.
     QAction* pauseAtCaptionsAction() const { return m_pauseAtCaptions; }
 
 public slots:
-    /// Continuing also ends the delivery by hand, and leads from the past to the present at once.
+    /// Resuming also turns off manual delivery and jumps from history to the live state.
     void setPaused(bool paused);
-    /// `on`: pauses, and lets each message wait for the user. Off: lets the run go on at the pace before.
+    /// Turning this on pauses the run and holds every message for the user. Turning it off resumes at the previous
+    /// speed.
     void setManualDelivery(bool on);
-    /// Pauses the run or, if it is paused already, lets it go on to the next message. By hand no time passes, and with
-    /// Paxos the step is nextStep(). In the past: goes to the present.
+    /// Pauses the run, or advances to the next message if already paused. With manual delivery no time passes, and a
+    /// Paxos run takes the step given by nextStep(). When viewing history, goes to the live state instead.
     void step();
-    /// Lets the run go on until there is something new to say, and pauses it there.
+    /// Runs until the next caption, then pauses.
     void runToNextCaption();
     void requestSpeed(const qs::app::Speed& pace);
-    /// Shows the run as paused, because it has reached its goal, and emits goalReached().
+    /// Marks the run as paused at its goal, and emits goalReached().
     void handleGoalReached();
-    /// Emits goalRequested(), so that the run goes on until it meets the goal. Does nothing in real time.
+    /// Emits goalRequested() so that the run continues until it reaches `goal`. Does nothing on a real-time backend.
     void runUntil(const qs::app::RunGoal& goal);
-    /// Lets the run go to the goal as fast as it can, and on from there at the pace that it has now. Does nothing in
-    /// real time.
+    /// Runs to `goal` at full speed, then continues at the current speed. Does nothing on a real-time backend.
     void fastForwardTo(const qs::app::RunGoal& goal);
-    /// Gives up the goal of the run, which goes on at its pace.
+    /// Cancels the goal. The run continues at its current speed.
     void cancelGoal();
-    /// Takes the next speed of 1, 2 and 5 of each decade. `direction`: below 0 the next slower one, above 0 the next
-    /// faster one.
+    /// Selects the next speed in the 1-2-5 series: slower if `direction` is negative, faster if it is positive.
     void changeSpeed(int direction);
 
 signals:
     void speedRequested(const qs::app::Speed& pace);
     void stepEventRequested();
     void stepMessageRequested();
-    /// The user takes one step by hand, such as to let one message arrive, and no other.
+    /// Emitted when the user takes a single manual step, such as delivering one message.
     void manualStepRequested(const qs::command::Command& step);
     void goalRequested(const qs::app::RunGoal& goal);
-    /// The run has reached its goal, and is paused. Emitted by handleGoalReached() alone.
+    /// Emitted by handleGoalReached() when the run has paused at its goal.
     void goalReached();
-    /// `on`: record the user's commands from this moment on; off: end the recording and save it.
+    /// If `on` is true, starts recording the user's commands. Otherwise stops and saves the recording.
     void recordingRequested(bool on);
 
 private:
@@ -80,11 +79,11 @@ private:
     QAction* addSpeedAction(QMenu& menu, const QString& title, const Speed& pace);
     QAction* addToggleAction(const QString& title, bool Speed::*field, void (PlaybackController::*set)(bool));
     void setPauseAtCaptions(bool on);
-    /// First record of the newest sentence; 0: nothing is said yet.
+    /// Returns the first record of the latest caption, or 0 if there is no caption yet.
     quint64 latestCaptionSeq() const;
     void pauseIfNewCaption();
     void onCursorChanged();
-    /// Pauses or continues. In the past, plays the recorded run on from there; at the present the run itself goes on.
+    /// Pauses or resumes. When viewing history, replays the recorded run from the cursor.
     void togglePause();
     bool leaveHistory();
     void showRunUntilDialog();
@@ -105,16 +104,16 @@ private:
     QMenu* m_speedMenu;
     QAction* m_realTime = nullptr;
     QAction* m_pauseAtCaptions = nullptr;
-    quint64 m_latestCaptionSeq = 0;         ///< last value of latestCaptionSeq()
-    std::optional<Speed> m_speedAfterGoal;  ///< pace at which the run goes on after its goal; none: it stays paused
-    bool m_isRunningToGoal = false;         ///< the run goes on until it meets a goal, whatever is said on the way
-    bool m_pauseOnce = false;               ///< the run stops at the next sentence alone, not at each
-    bool m_isPausedForHistory = false;      ///< the run is paused only while the past is shown
+    quint64 m_latestCaptionSeq = 0;         ///< The last result of latestCaptionSeq().
+    std::optional<Speed> m_speedAfterGoal;  ///< The speed to resume at after the goal, or nullopt to stay paused.
+    bool m_isRunningToGoal = false;         ///< While set, captions do not pause the run.
+    bool m_pauseOnce = false;               ///< Pause only at the next caption, not at every caption.
+    bool m_isPausedForHistory = false;      ///< The run is paused only because the user is viewing history.
 };
 
-/// The speed as text: "1x", "1/20x", "2x"; "0x" for a paused run.
+/// Formats a speed factor, such as "1x", "1/20x" or "2x". A paused run is "0x".
 QString speedText(double speed);
-/// The pace in one or two words, like "calm pace" or "10x".
+/// Returns a short label for the speed setting, such as "slow motion" or "10x".
 QString speedLabel(const Speed& pace);
 
 }  // namespace qs::app

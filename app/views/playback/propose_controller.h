@@ -1,4 +1,4 @@
-// Hands values to the proposers of a Paxos ensemble: with one click the next value to the next proposer.
+// Submits values to the proposers of a Paxos ensemble. Each click gives the next value to the next proposer.
 #pragma once
 
 #include <QObject>
@@ -17,18 +17,18 @@ public:
 
     ProposeController(const Context& context, QObject* parent);
 
-    /// The proposer that takes the next value: of those that run, the one with the lowest ballot. None: none runs.
+    /// Returns the running proposer with the lowest ballot, or a null ID if no proposer is running.
     NodeId nextProposer() const;
-    /// The first of Values that no proposer has had yet; after the last one, the first again.
+    /// Returns the first of Values that has not been proposed yet, or the first value if all have been.
     std::string nextValue() const;
-    /// The reason for which nothing can be proposed now; empty: there is none.
+    /// Returns why nothing can be proposed, or an empty string if proposing is possible.
     QString disabledReason() const;
-    /// The command that proposeNext() gives. Requires: disabledReason().isEmpty().
+    /// Returns the command that proposeNext() submits. Requires disabledReason() to be empty.
     command::Propose nextCommand() const { return propose(nextProposer(), nextValue()); }
     void proposeNext();
-    /// The words for the deed of proposeNext(). Requires: disabledReason().isEmpty().
+    /// Returns the label for proposeNext(). Requires disabledReason() to be empty.
     QString nextLabel() const { return labelFor(nextProposer(), nextValue()); }
-    /// Adds an entry for each of the first values to the menu. `node`: a proposer.
+    /// Adds menu items that make the proposer `node` propose each of the first few values.
     void fillMenu(QMenu& menu, NodeId node);
 
 private:

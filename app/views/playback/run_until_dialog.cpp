@@ -93,7 +93,7 @@ RunUntilDialog::RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent)
     column->addWidget(m_fullSpeed);
     column->addWidget(m_errorLabel);
     column->addWidget(buttons);
-    int widest = 0;  // the fields of all forms stand below each other
+    int widest = 0;  // aligns the fields of all forms
     const auto labels = findChildren<QLabel*>();
     for (const QLabel* label : labels)
         if (label->buddy()) widest = std::max(widest, label->sizeHint().width());

@@ -1,5 +1,4 @@
-// Dialog that chooses where a run stops: at a moment, an event, a change of role, a commit, or a violation of a checked
-// property.
+// Dialog for choosing where a run pauses: at a time, an event, a role change, a commit or an invariant violation.
 #pragma once
 
 #include <QDialog>
@@ -20,7 +19,7 @@ namespace qs::app {
 /// A kind of event that a run can wait for.
 struct GoalEvent {
     QString label;
-    std::size_t event;  ///< index of the event in the variant trace::Event
+    std::size_t event;  ///< Index of the event type in the trace::Event variant.
 };
 QList<GoalEvent> goalEvents();
 
@@ -29,7 +28,7 @@ class RunUntilDialog : public QDialog {
 public:
     RunUntilDialog(NodeSet nodes, VirtualTime now, QWidget* parent = nullptr);
 
-    /// The goal as filled in; none: the input is missing or wrong, and the dialog says why.
+    /// Returns the goal, or nullopt if the input is missing or invalid. In that case the dialog shows an error.
     std::optional<RunGoal> goal() const;
 
 private:

@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int StepWidth = 88;
-constexpr int SpeedWidth = 100;  ///< the widest pace has an arrow beside it
+constexpr int SpeedWidth = 100;  ///< Fits the widest speed label and the menu arrow.
 
 }  // namespace
 
@@ -76,7 +76,7 @@ void TimeControls::refreshSpeed() {
     refreshTime();
 }
 
-/// The menu then opens from the menu of the ensemble alone.
+/// While real time is offered, the speed menu is available only from the Ensemble menu.
 void TimeControls::offerRealTime(bool offered) {
     if (offered == (m_speedButton->menu() == nullptr)) return;
     m_speedButton->setMenu(offered ? nullptr : m_speedMenu);
@@ -93,7 +93,7 @@ void TimeControls::refreshTimeSoon() {
     m_throttleTimer.start();
 }
 
-/// Shows tenths while time runs, because more could not be read, and thousandths while it stands.
+/// Shows tenths of a second while running, since more digits would be unreadable, and milliseconds while paused.
 void TimeControls::refreshTime() {
     const bool isPaused = m_live.speedSetting().paused || !m_index.isLive();
     m_isClockStale = false;

@@ -1,6 +1,6 @@
-// The buttons for time: pause, step and pace, and the virtual time that the window shows. Nothing in it changes its
-// width. While time runs, its text changes once a second. While a program outside waits for its answer because of a
-// slow pace, a click on the pace chooses real time.
+// The Pause, Step and speed buttons, and the virtual clock. All widths are fixed. While the run is playing, the clock
+// updates once per second. If a slow speed keeps an external client waiting for a response, clicking the speed button
+// switches to real time.
 #pragma once
 
 #include <QTimer>
@@ -33,8 +33,8 @@ private:
     QPushButton* m_step;
     QToolButton* m_speedButton;
     QMenu* const m_speedMenu;
-    QTimer m_throttleTimer;       ///< runs for a second after each change of the time shown
-    bool m_isClockStale = false;  ///< the time has changed since it was shown
+    QTimer m_throttleTimer;       ///< Runs for one second after each clock update.
+    bool m_isClockStale = false;  ///< The time has changed since the last clock update.
 };
 
 }  // namespace qs::app

@@ -68,8 +68,8 @@ const tree::Znode* Writer::find(const std::string& path) const {
 std::string Writer::nextValue() const {
     const tree::Znode* znode = find(DefaultPath);
     const std::string known = znode && znode->data ? std::string(*znode->data) : std::string();
-    // A value that was written and is not committed yet counts, so that two quick clicks write two values. A text that
-    // somebody typed has no successor, and counts least.
+    // Count an uncommitted write too, so that two quick clicks write different values. Free-form text has no successor
+    // and ranks lowest.
     const auto rank = [](const std::string& value) {
         return valueAfter(value) == "a" ? std::pair(std::size_t{0}, std::string()) : std::pair(value.size(), value);
     };
@@ -124,7 +124,7 @@ void Writer::write(const WriteRequest& params) {
     }
 }
 
-// --- Clients that stay at a node -----------------------------------------------------------------------------------
+// --- Pinned clients ------------------------------------------------------------------------------------------------
 
 void Writer::submitAt(NodeId node, command::ClientRequest request) {
     request.client = clientAt(node);
@@ -145,7 +145,7 @@ std::string Writer::newClientAt(NodeId node) const {
     return clientNameAt(node, count);
 }
 
-/// The client withdraws a request that the node has not taken after two ticks: an election takes less.
+/// The client withdraws a request that the node has not accepted within two ticks, which is longer than an election.
 command::ClientStart Writer::startCommand(NodeId node, const std::string& client) const {
     command::ClientStart out{client, command::selectNode(node)};
     out.readOnly = true;
@@ -172,7 +172,7 @@ void Writer::fillMenu(QMenu& menu, NodeId node) {
     put->setToolTip(commandText(startCommand(node, newClientAt(node))));
 }
 
-/// The reason for which a client of this program takes no requests at this moment; empty: it takes them.
+/// Returns why a built-in client cannot accept requests right now, or an empty string if it can.
 QString Writer::requestDisabledReason(const std::string& client) const {
     const auto& clients = m_context.run.index.live().recipes().clients();
     const auto known = clients.find(client);

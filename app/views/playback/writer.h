@@ -1,6 +1,6 @@
-// Writes and reads of one click: write the next value to /hello, at any node or at a certain one, or read it
-// there. A request at a certain node goes through a client that is connected to this node alone, and stays there while
-// the node does not serve it.
+// One-click writes and reads. Writes the next value to /hello through any node or a specific node, or reads /hello from
+// a node. A request to a specific node uses a client that is pinned to that node and does not fail over, even if the
+// node stops serving.
 #pragma once
 
 #include <QObject>
@@ -17,10 +17,10 @@ class QWidget;
 
 namespace qs::app {
 
-/// The value that follows: "a", "b", ... "z", "aa". A value that is not of this kind is followed by "a".
+/// Returns the next value in the sequence "a", "b", ... "z", "aa". Any other value is followed by "a".
 std::string valueAfter(const std::string& value);
 
-/// Name of a client that stays at the node: each node has its own. `count`: number of the client at this node, from 1.
+/// Returns the name of a client pinned to `node`. Each node has its own name, and `count` numbers its clients from 1.
 std::string clientNameAt(NodeId node, int count);
 
 class Writer : public QObject {
@@ -32,35 +32,35 @@ public:
     Writer(const Context& context, QWidget& window);
 
     void writeNext();
-    /// The node at which writeNext() writes; none: any node that serves.
+    /// Returns the node that writeNext() writes to, or a null ID for any serving node.
     NodeId nextNode() const;
-    /// Writes the next value at this node.
+    /// Writes the next value through `node`.
     void writeNextAt(NodeId node);
-    /// Reads DefaultPath at this node.
+    /// Reads DefaultPath from `node`.
     void readAt(NodeId node);
-    /// Starts one more client that stays at this node.
+    /// Starts another client pinned to `node`.
     void addClientAt(NodeId node);
-    /// Asks for path, data and node, and writes. `node`: the node offered first; none: the node of writeNext().
+    /// Opens a dialog for the path, data and node, then writes. `node` is preselected and defaults to nextNode().
     void showWriteDialog(NodeId node = {});
-    /// Adds to the menu what clients can do at the node.
+    /// Adds the client actions for `node` to the menu.
     void fillMenu(QMenu& menu, NodeId node);
-    /// Adds to the menu what the client can do, and what can be done to it.
+    /// Adds the requests and faults for `client` to the menu.
     void fillClientMenu(QMenu& menu, const SelectedClient& client);
-    /// The reason for which nothing can be written now; empty: there is none.
+    /// Returns why writing is unavailable, or an empty string if it is available.
     QString disabledReason() const;
 
 private:
     struct WriteRequest {
         std::string path;
         std::string data;
-        NodeId node;              ///< none: any node that serves
-        std::string client = {};  ///< the client that writes; empty: one that suits the node
+        NodeId node;              ///< A null ID means any serving node.
+        std::string client = {};  ///< The client to write with. If empty, a client is selected for the node.
     };
 
     void write(const WriteRequest& params);
-    /// Writes the next value to DefaultPath. `wanted`: where, and through which client.
+    /// Writes the next value to DefaultPath, using the node and client in `params`.
     void writeNextValue(WriteRequest params);
-    /// Submits the request of a client that stays at the node. Starts one if there is none.
+    /// Submits the request through a client pinned to `node`, starting one if necessary.
     void submitAt(NodeId node, command::ClientRequest request);
     std::string clientAt(NodeId node) const;
     std::string newClientAt(NodeId node) const;
@@ -68,14 +68,14 @@ private:
     std::string nextValue() const;
     QString requestDisabledReason(const std::string& client) const;
     void handleResponse(const RequestOutcome& response);
-    /// The data at the path as the newest node knows them; null: there is no such znode.
+    /// Returns the znode at `path` on the most up-to-date node, or null if it does not exist.
     const tree::Znode* find(const std::string& path) const;
 
     const Context m_context;
     QWidget& m_window;
     GuiClient m_client;
-    std::string m_lastValue;  ///< value that was written last to DefaultPath; empty: none was
-    /// Client and path of the last create, which may not be in any tree yet; empty: it has failed.
+    std::string m_lastValue;  ///< The last value written to DefaultPath, or empty if there is none.
+    /// The client and path of the last create, which may not have been applied yet. Empty if the create failed.
     std::pair<std::string, std::string> m_created;
 };
 

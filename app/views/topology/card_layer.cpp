@@ -31,8 +31,9 @@ std::vector<QRectF> cardObstacles(const Scene& scene, const Layout& layout, Node
     for (const NodeItem& node : scene.nodes) {
         const qreal r = layout.nodeRadius;
         occupied.emplace_back(layout.centers.at(node.id) - QPointF(r, 1.5 * r),
-                              QSizeF(2 * r, 2.5 * r));                      // With the crown.
-        if (withCards.contains(node.id) && node.clients.empty()) continue;  // The only client has the card.
+                              QSizeF(2 * r, 2.5 * r));  // Includes the crown.
+        // The node's only client is shown as a card.
+        if (withCards.contains(node.id) && node.clients.empty()) continue;
         NodeItem withClients = node;
         withClients.clients.resize(
             std::clamp(node.clients.size(), std::size_t{1}, MaxSatellites));  // A client may connect later.

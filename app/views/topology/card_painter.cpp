@@ -1,4 +1,4 @@
-// Places and paints the cards of clients.
+// Positions and paints client cards.
 #include <QFontMetricsF>
 #include <algorithm>
 #include <array>
@@ -15,39 +15,41 @@ namespace {
 
 // Lengths at scale 1.
 constexpr qreal CardHeight = 78;
-constexpr qreal MaxCardWidth = 290;                             ///< for a request with many words
-constexpr std::array<qreal, 4> CardWidths{230, 200, 170, 150};  ///< a card has the first that finds a good place
-constexpr qreal NarrowerCardDistanceRatio =
-    0.6;                          ///< a narrower card is better if its distance from the node is less than this part
-constexpr qreal CardGap = 10;     ///< least distance to nodes, labels, other cards and the rim of the island
-constexpr qreal CardStep = 12;    ///< distance between two places that are tried
-constexpr qreal LinkCost = 2000;  ///< a card on a link is as bad as one so much further away
-constexpr qreal LabelCost = 120;  ///< the same for a tie through a label
-constexpr qreal MessageHalfWidth = 18;  ///< half of the width of a message with its arrow
+constexpr qreal MaxCardWidth = 290;  ///< Used for long requests.
+/// Candidate widths. A card uses the first that has a good position.
+constexpr std::array<qreal, 4> CardWidths{230, 200, 170, 150};
+/// A narrower card wins if its distance to the node is below this fraction of the wider card's.
+constexpr qreal NarrowerCardDistanceRatio = 0.6;
+/// Minimum distance to nodes, labels, other cards and the frame of the partition side.
+constexpr qreal CardGap = 10;
+constexpr qreal CardStep = 12;          ///< Distance between candidate positions.
+constexpr qreal LinkCost = 2000;        ///< Penalty for covering a link, as an equivalent distance.
+constexpr qreal LabelCost = 120;        ///< Penalty for a connector that crosses a label.
+constexpr qreal MessageHalfWidth = 18;  ///< Half the width of a message, including its arrow.
 constexpr qreal CardPadding = 10;
 constexpr qreal PlugSize = 20;
 constexpr qreal StatusIconSize = 14;
 
-/// The width at which the request can be read to its end.
+/// Returns the width needed to show the whole request.
 qreal preferredWidth(const ClientCard& card, qreal scale) {
     const qreal textWidth = QFontMetricsF(uiFont(FontSize::Table)).horizontalAdvance(card.request) + 2;
     return std::clamp(textWidth + 2 * CardPadding * scale, CardWidths.front() * scale, MaxCardWidth * scale);
 }
 
-/// The least width at which the answer is not cut.
+/// Returns the minimum width at which the response is not elided.
 qreal minWidthOf(const ClientCard& card, qreal scale) {
     const qreal textWidth = QFontMetricsF(uiFont(FontSize::Table, true)).horizontalAdvance(card.response) + 2;
     return textWidth + (StatusIconSize + 5 + 2 * CardPadding) * scale;
 }
 
-/// Part of the scene in which a card of the node may stand.
+/// Returns the part of the scene in which the node's card may be placed.
 QRectF boundsFor(NodeId node, const Layout& layout, const QRectF& area) {
     const QRectF& box = layout.sideOf(node).box;
     return box.isNull() ? area.adjusted(CardGap, CardGap, -CardGap, -CardGap)
                         : box.adjusted(CardGap, SideTitleHeight * layout.scale, -CardGap, -CardGap);
 }
 
-/// Looks for the best free place for the card of one node.
+/// Searches for the best free position for one node's card.
 class PositionSearch {
 public:
     PositionSearch(NodeId node, const Layout& layout, const std::vector<QRectF>& occupied)
@@ -60,9 +62,9 @@ public:
 
     struct Candidate {
         QRectF rect;
-        bool isOnLink = false;  ///< the card hides messages
+        bool isOnLink = false;  ///< The card would hide messages.
     };
-    /// None: there is no room.
+    /// Returns the best position within `bounds`, or nullopt if the card does not fit.
     std::optional<Candidate> search(const QRectF& bounds, QSizeF size) {
         const qreal step = CardStep * m_layout.scale;
         for (qreal y = bounds.top(); y + size.height() <= bounds.bottom(); y += step)
@@ -80,11 +82,11 @@ private:
         if (m_best && cost >= m_cost) return;
         const auto hits = [&wide](const QRectF& box) { return box.intersects(wide); };
         if (std::any_of(m_occupied.begin(), m_occupied.end(), hits)) return;
-        // A tie through another node would seem to belong to that one.
+        // A connector that passes through another node would appear to belong to that node.
         const QLineF connector(m_center, rect.center());
         for (const auto& [id, center] : m_layout.centers)
             if (center != m_center && distanceToSegment(center, connector) < m_layout.nodeRadius + gap / 2) return;
-        // Messages travel along the links, and the tie should not run through labels.
+        // Avoid links, because messages travel along them. The connector should not cross labels either.
         const qreal half = MessageHalfWidth * m_layout.scale;
         const QRectF near = rect.adjusted(-half, -half, half, half);
         const bool isOnLink = std::ranges::any_of(m_links, [&](const QLineF& link) { return crosses(link, near); });
@@ -124,7 +126,7 @@ Icon iconOf(ResponseStatus sign) {
     return sign == ResponseStatus::Failure || sign == ResponseStatus::Outdated ? Icon::Close : Icon::Clock;
 }
 
-/// Writes one line of a card. Text that is too long is cut in the middle.
+/// Draws one line of a card, eliding long text in the middle.
 void drawCardLine(QPainter& p, const QRectF& line, const QString& text, const QFont& font, const QColor& color) {
     p.setFont(font);
     p.setPen(color);
@@ -161,8 +163,9 @@ void paintCard(QPainter& p, const ClientCard& card, const QRectF& rect, qreal sc
     drawCardLine(p, line(2, sign + 5 * scale), card.response, uiFont(FontSize::Table, true), color);
 }
 
-/// The place for a card: the widest that is on no link, unless a narrower one is much nearer to its node. No card is so
-/// narrow that its answer is cut, unless the island is. None: there is no room.
+/// Returns the widest position that covers no link, unless a narrower one is much closer to the node. A card is never
+/// so narrow that its response is elided, unless the partition side is narrower still. Returns nullopt if the card does
+/// not fit.
 std::optional<QRectF> findPosition(const ClientCard& card, const Layout& layout, const QRectF& bounds,
                                    const std::vector<QRectF>& occupied) {
     const QPointF node = layout.centers.at(card.node);

@@ -11,7 +11,7 @@ namespace qs::app {
 
 namespace {
 
-/// Time for which an answer is news. After it, the card is folded into the symbol of its client.
+/// How long a response counts as recent. The card then collapses into the client's symbol.
 constexpr VirtualTime RecentDuration = VirtualTime::ofMs(8000);
 
 struct CardText {
@@ -24,15 +24,15 @@ VirtualTime lastActivityAt(const PlacedClient& client) {
     return client.last->at.isNever() ? client.last->requestedAt : client.last->at;
 }
 
-/// The command of the request without the client's name: "set /hello "c"".
+/// Returns the request's command without the client name, such as `set /hello "c"`.
 QString requestText(const RequestOutcome& response, bool external) {
     QString text = GuiClient::text(response.request).section(QStringLiteral(": "), 1);
-    // The data that an outside client writes are not known.
+    // The data written by an external client is not known.
     if (external && text.endsWith(QStringLiteral(" \"\""))) text.chop(3);
     return text;
 }
 
-/// `hasRecovered`: the client is served again.
+/// `hasRecovered` is true if the client is being served again.
 QString refusalText(trace::AbandonReason reason, bool hasRecovered) {
     switch (reason) {
         case trace::AbandonReason::NoServer:
@@ -48,7 +48,7 @@ QString refusalText(trace::AbandonReason reason, bool hasRecovered) {
     return CardText::tr("outcome unknown");
 }
 
-/// A card has one line for the answer, so several lines of data, such as siblings, stand beside each other.
+/// The response must fit on one line, so multi-line data such as siblings is joined.
 QString readResultText(const ReadResult& read) {
     const QString text = QString::fromStdString(read.data.value_or("")).replace(u'\n', QStringLiteral(" | ")).left(40);
     const QString data = read.data ? QStringLiteral("\"%1\"").arg(text) : CardText::tr("a value");
@@ -61,7 +61,7 @@ bool isWrite(command::ClientVerb verb) {
     return verb == Create || verb == Set || verb == Delete || verb == Multi || verb == SetAcl;
 }
 
-/// Whether the client was refused, and has found a server since.
+/// Returns true if the client was refused and has since connected to a server.
 bool hasRecovered(const PlacedClient& client) {
     return client.connection && client.last->canceled && client.since > client.last->at;
 }
@@ -128,7 +128,8 @@ ClientCard cardOf(const PlacedClient& client, const CardContext& context) {
         return out;
     }
     if (!client.last) return out;
-    if (isWritten && client.last->at < context.cutAt) {  // on an island it would seem to be that island's answer
+    // Otherwise it would look like a response from this partition side.
+    if (isWritten && client.last->at < context.cutAt) {
         out.response = CardText::tr("committed before cut");
         out.status = ResponseStatus::Outdated;
         return out;
@@ -138,7 +139,7 @@ ClientCard cardOf(const PlacedClient& client, const CardContext& context) {
     return out;
 }
 
-/// Errors are nothing special to a program outside, which goes on by itself.
+/// Errors of external clients do not stay on screen, because those clients handle errors themselves.
 bool hasRecentActivity(const PlacedClient& client, VirtualTime now) {
     if (client.lostAt) return client.since <= *client.lostAt || now - client.since < RecentDuration;
     if (client.isFrozen || client.link != ClientLink::Good) return true;
@@ -158,7 +159,7 @@ ClientItem symbolOf(const PlacedClient& client) {
 }
 
 std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const CardContext& context, NodeId selected) {
-    std::map<NodeId, std::size_t> chosen;  // index of the client with the latest news, by node
+    std::map<NodeId, std::size_t> chosen;  // index of the most recently active client on each node
     std::map<NodeId, int> count;
     for (std::size_t i = 0; i < clients.size(); ++i) {
         const PlacedClient& client = clients[i];

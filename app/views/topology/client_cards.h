@@ -1,5 +1,5 @@
-// Cards beside nodes: the last request of a client, and its answer. A card has a place of its own, apart from nodes,
-// labels and other cards, and keeps it.
+// Client cards appear beside nodes and show a client's last request and its response. A card does not overlap nodes,
+// labels or other cards, and keeps its position.
 #pragma once
 
 #include <QPainter>
@@ -14,58 +14,59 @@
 
 namespace qs::app {
 
-/// Past: a refusal whose cause has ended, or a write from before a cut.
+/// Outdated marks a rejection whose cause has cleared, or a write from before a link was cut.
 enum class ResponseStatus { Pending, Success, Failure, Unknown, Outdated };
 
-/// The symbol of a client at its node.
+/// The symbol that represents a client next to its node.
 struct ClientItem {
-    ConnectionId connection;  ///< none: the client is not connected
+    ConnectionId connection;  ///< Null if the client is not connected.
     bool external = false;
-    bool isGuiClient = false;  ///< the client through which the window writes
+    bool isGuiClient = false;  ///< Whether this is the client `you`.
     bool operator==(const ClientItem&) const = default;
 };
 ClientItem symbolOf(const PlacedClient& client);
 
 struct ClientCard {
     NodeId node;
-    std::string name;   ///< name of the client, as in PlacedClient
-    ClientItem symbol;  ///< stands for the client where the card finds no room
-    QString client;     ///< "client ada, at node 4"
-    QString request;    ///< "set /hello "c""; empty: the client has asked nothing so far
-    QString response;   ///< "refused: no quorum"
+    std::string name;   ///< The client's name, as in PlacedClient.
+    ClientItem symbol;  ///< Shown instead of the card if the card does not fit.
+    QString client;     ///< For example, "client ada, on node 4".
+    QString request;    ///< For example, `set /hello "c"`. Empty if the client has sent no request.
+    QString response;   ///< For example, "refused: no quorum".
     ResponseStatus status = ResponseStatus::Pending;
-    int otherClients = 0;  ///< further clients of the node with news, which have no card
+    int otherClients = 0;  ///< Number of other recently active clients on the node, which get no card.
     bool operator==(const ClientCard&) const = default;
 };
 
-/// The moment for which cards are made.
+/// The point in the run that the cards describe.
 struct CardContext {
     VirtualTime now;
-    bool isPaused = false;                  ///< virtual time stands still
-    std::function<bool(Zxid)> isLost = {};  ///< whether the ensemble has lost the transaction; empty: it has lost none
-    VirtualTime cutAt = {};                 ///< time of the newest cut
+    bool isPaused = false;  ///< Whether virtual time is paused.
+    /// Returns true if the ensemble has lost the transaction. Unset if none was lost.
+    std::function<bool(Zxid)> isLost = {};
+    VirtualTime cutAt = {};  ///< Time of the most recent cut.
 };
 
-/// The cards of a moment, at most one for each node: that of the client with the latest news. A client without news has
-/// no card unless `selected` is its node. An answer is news for some seconds. A refusal stays news until some seconds
-/// after the client was served again, and a write without an answer until the client asks something else: both need an
-/// explanation. The clients that have cards are removed from `clients`.
+/// Returns at most one card per node, for the most recently active client, and removes those clients from `clients`. An
+/// inactive client gets a card only if its node is `selected`. A response counts as recent for a few seconds. A
+/// rejection stays until a few seconds after the client is served again, and a write with an unknown outcome stays
+/// until the client's next request, because both need an explanation.
 std::vector<ClientCard> takeCards(std::vector<PlacedClient>& clients, const CardContext& context, NodeId selected);
 
-/// Places of cards by node, in scene coordinates.
+/// The rectangle of each node's card, in scene coordinates.
 using CardPositions = std::map<NodeId, QRectF>;
-/// Finds a place for each card that has none in `places`, and forgets the places of cards that are gone. A card without
-/// room on its island gets none. `area`: the scene, for an ensemble that is whole; `taken`: boxes of nodes, labels
-/// and proposals.
+/// Positions each card that is not in `positions` yet, and removes the positions of cards that no longer exist. A card
+/// that does not fit on its partition side gets no position. `area` bounds the cards when there is no partition.
+/// `occupied` holds the boxes of nodes, labels and proposals.
 void placeCards(CardPositions& positions, const std::vector<ClientCard>& cards, const Layout& layout,
                 const QRectF& area, const std::vector<QRectF>& occupied);
 
 void paintCards(QPainter& p, const std::vector<ClientCard>& cards, const CardPositions& positions, const Layout& layout,
                 const Theme& theme);
-/// Paints the lines that tie the cards to their nodes, dotted for clients without a connection.
+/// Paints the lines that connect cards to their nodes. The line of a disconnected client is dotted.
 void paintConnectors(QPainter& p, const std::vector<ClientCard>& cards, const CardPositions& positions,
                      const Layout& layout, const Theme& theme);
-/// Bounding box of the card at `place` and of the line that ties it to its node.
+/// Returns the bounding box of the card at `rect` and its connector.
 QRectF cardBox(const QRectF& rect, QPointF node);
 
 }  // namespace qs::app

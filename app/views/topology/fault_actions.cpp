@@ -16,7 +16,7 @@ class FaultActions {
     Q_DECLARE_TR_FUNCTIONS(TopologyCanvas)
 };
 
-/// Whether no message passes between the node and any other.
+/// Returns true if the node is cut off from all other nodes in both directions.
 bool isIsolated(NodeId node, const ClusterState& state) {
     const auto& cuts = state.cuts();
     return state.nodes().size() > 1 && std::ranges::all_of(state.nodes(), [&](const auto& other) {
@@ -58,7 +58,7 @@ void addMenuTitle(QMenu& menu, const QString& title) {
     auto* action = new QWidgetAction(&menu);
     action->setDefaultWidget(label);
     action->setText(title);
-    action->setSeparator(true);  // the keyboard passes over it
+    action->setSeparator(true);  // keyboard navigation skips separators
     menu.addAction(action);
 }
 

@@ -1,4 +1,4 @@
-// The faults that the menu of a node offers first, and those of the link between two nodes, as values.
+// The main fault actions in a node's context menu.
 #pragma once
 
 #include <QString>
@@ -12,7 +12,7 @@ class QMenu;
 
 namespace qs::app {
 
-/// An entry of a menu: a fault, or the end of one that is active.
+/// A menu item that injects a fault or clears an active one.
 struct FaultAction {
     Icon icon;
     QString text;
@@ -20,10 +20,10 @@ struct FaultAction {
     bool isEnabled = true;
 };
 
-/// The four faults that are needed most, or the end of each that is active.
+/// Returns actions for the four most common faults. If a fault is active, its action clears it.
 std::vector<FaultAction> faultActionsFor(const NodeState& node, const ClusterState& state);
 
-/// Begins a menu with the name of the item that it acts on.
+/// Adds a title that names the item that the menu applies to.
 void addMenuTitle(QMenu& menu, const QString& title);
 
 }  // namespace qs::app

@@ -62,8 +62,8 @@ FlightLayer::Lane& FlightLayer::laneOf(DirectedLink link, const PaintContext& co
     return lane;
 }
 
-/// Finds out which label each link gets: that of the first message on its way. Each node says itself for whom it votes,
-/// so votes have labels only while time stands.
+/// Gives each link the label of its first message in flight. Nodes already show their own votes, so vote messages are
+/// labeled only while paused.
 void FlightLayer::assignLaneLabels(const PaintContext& context) {
     m_labeledLinks.clear();
     auto sprite = m_sprites.cbegin();
@@ -90,7 +90,7 @@ void FlightLayer::paintLabels(QPainter& p, const PaintContext& context) {
         paintLabel(p, link, m_lanes[laneIndex(link)], context);
 }
 
-/// Paints the label of a link, and the number of further messages. Equal votes of a node have a label only once.
+/// Paints a link's label and the number of additional messages. Identical votes from one node are labeled only once.
 void FlightLayer::paintLabel(QPainter& p, DirectedLink link, const Lane& lane, const PaintContext& context) {
     const PaintedLabel painted{link.first, lane.firstLabeled->label.cacheKey()};
     if (lane.firstLabeled->shape == MessageShape::Vote && std::ranges::count(m_paintedLabels, painted) > 0) return;

@@ -1,6 +1,6 @@
-// Paints the messages in flight on the topology canvas, as far as Passages shows them. Each message is a symbol that
-// moves along its link, and its label stands beside the link (label_placer.h). With reduced motion nothing moves:
-// badges with counts stand at the ends of the links. The messages of Paxos are cards (message_cards.h).
+// Paints the messages in flight that VisibleLinks allows. Each message is a symbol that moves along its link, with a
+// stationary label beside the link (label_placer.h). With reduced motion, badges with counts are drawn at the ends of
+// the links instead. Paxos messages are drawn as cards (message_cards.h).
 #pragma once
 
 #include <array>
@@ -28,58 +28,57 @@ public:
         const Layout& layout;
         Camera camera;
         VirtualTime time;
-        const std::vector<QRectF>& occupied;    ///< boxes that no label may cover, in scene coordinates
-        QRectF overlay;                         ///< a further one, empty: there is none
-        const std::vector<QLineF>& connectors;  ///< lines to the cards of clients, in scene coordinates
-        quint64 isHighlighted = 0;              ///< seq of the MessageSent record of a message that stands out; 0: none
-        bool isPaused = false;       ///< time stands: each message shows its direction, and votes their labels
-        bool reducedMotion = false;  ///< messages are counted badges that do not move
+        const std::vector<QRectF>& occupied;    ///< Boxes that labels must not cover, in scene coordinates.
+        QRectF overlay;                         ///< One more such box. May be empty.
+        const std::vector<QLineF>& connectors;  ///< Lines to client cards, in scene coordinates.
+        quint64 isHighlighted = 0;              ///< The seq of the highlighted message's MessageSent record, or 0.
+        bool isPaused = false;                  ///< While paused, messages show direction arrows and votes show labels.
+        bool reducedMotion = false;             ///< Draw messages as stationary badges with counts.
     };
     /// Paints all messages in flight, in view coordinates.
     void paint(QPainter& p, const PaintContext& context);
-    /// The message nearest to `scene`, a point in scene coordinates. Null if no message is close, and always with
-    /// reduced motion.
+    /// Returns the message nearest to `scene`, a point in scene coordinates. Returns null if no message is close, or
+    /// with reduced motion.
     const InFlightMessage* at(QPointF scene, const PaintContext& context) const;
-    /// Position of the message that the record `sent` (MessageSent) began, in view coordinates; nullopt if it is not in
-    /// flight.
+    /// Returns the view position of the message with the MessageSent record `sent`, or nullopt if it is not in flight.
     std::optional<QPointF> pointOf(quint64 sent, const PaintContext& context) const;
 
-    /// The messages that are shown.
+    /// A summary of the visible messages.
     struct Traffic {
-        std::uint64_t messages = 0;  ///< hash of the messages, and of which of them wait
-        VirtualTime until;           ///< time at which the last of them arrives; after it nothing moves
+        std::uint64_t messages = 0;  ///< Hash of the messages and their held state.
+        VirtualTime until;           ///< Arrival time of the last message. Nothing moves after that.
         bool operator==(const Traffic&) const = default;
     };
     Traffic traffic(const VisibleLinks& visibleLinks) const;
 
-    /// The labels that were painted last.
+    /// Returns the labels from the last paint.
     const std::vector<LabelPlacer::Label>& labels() const { return m_labelPlacer.labels(); }
 
     /// Discards the cached symbols and prepares for another theme, font, resolution or scale.
     void reset(const Theme& theme, const QFont& font, qreal devicePixelRatio, qreal scale);
 
 private:
-    /// The cached appearance of one message. The size is stored beside the pixmap, because asking thousands of pixmaps
-    /// for their size in each frame would cost more than painting them.
+    /// The cached appearance of one message. The size is stored separately because querying thousands of pixmaps for
+    /// their size on every frame would cost more than painting them.
     struct Sprite {
-        quint64 sent;  ///< seq of the message's MessageSent record
+        quint64 sent;  ///< The seq of the message's MessageSent record.
         MessageShape shape;
-        QPixmap label;  ///< null for a message without a label
-        QSizeF size;    ///< size of `label`, in device-independent pixels
+        QPixmap label;  ///< Null if the message has no label.
+        QSizeF size;    ///< Size of `label`, in device-independent pixels.
     };
-    /// One directed link during a frame.
+    /// Per-frame state of one directed link.
     struct Lane {
-        bool used = false;                     ///< the lane is initialised for this frame
-        QLineF line;                           ///< in view coordinates
-        const Sprite* firstLabeled = nullptr;  ///< the first message with a label; null: there is none
-        int others = 0;                        ///< number of messages with other labels
+        bool used = false;                     ///< Whether the lane has been initialized for this frame.
+        QLineF line;                           ///< In view coordinates.
+        const Sprite* firstLabeled = nullptr;  ///< The first message that has a label, or null.
+        int others = 0;                        ///< Number of messages with a different label.
     };
-    /// Number of messages on one link, by their shapes.
+    /// Message counts on one link, by shape.
     struct Badge {
         std::array<int, MessageShapeCount> moving{};
         std::array<int, MessageShapeCount> held{};
     };
-    /// Updates m_sprites to the messages in flight, and reuses the faces of those already known.
+    /// Updates m_sprites to match the messages in flight, reusing existing sprites.
     void updateSprites();
     Sprite makeSprite(const InFlightMessage& flight);
     Lane& laneOf(DirectedLink link, const PaintContext& context);
@@ -94,22 +93,21 @@ private:
     const TraceIndex& m_index;
     const ViewState& m_state;
     MessageGlyphs m_glyphs;
-    MessageCards m_cards;  ///< the messages of Paxos, as painted last
+    MessageCards m_cards;  ///< The Paxos messages from the last paint.
     Theme m_theme = lightTheme();
     QFont m_font;
-    /// One face for each message in flight, in the order of TraceIndex::flights(): a linear walk is fast enough for
-    /// thousands per frame.
+    /// One sprite per message in flight, in the order of TraceIndex::flights(). A linear scan is fast enough for
+    /// thousands of messages per frame.
     std::vector<Sprite> m_sprites;
     LabelPlacer m_labelPlacer;
-    std::vector<DirectedLink>
-        m_labeledLinks;  ///< the links whose messages have labels, by the age of the first message
+    std::vector<DirectedLink> m_labeledLinks;  ///< Links that have a label, ordered by the age of their first message.
     struct PaintedLabel {
         NodeId from;
-        qint64 label;  ///< QPixmap::cacheKey() of the label
+        qint64 label;  ///< The QPixmap::cacheKey() of the label.
         bool operator==(const PaintedLabel&) const = default;
     };
-    std::vector<PaintedLabel> m_paintedLabels;  ///< the labels of this frame, with the senders of their messages
-    std::vector<Lane> m_lanes;                  ///< one lane for each directed link, at index from * 64 + to
+    std::vector<PaintedLabel> m_paintedLabels;  ///< The labels painted in this frame, with their senders.
+    std::vector<Lane> m_lanes;                  ///< One lane per directed link, at index from * 64 + to.
 };
 
 }  // namespace qs::app

@@ -7,21 +7,21 @@ namespace qs::app {
 
 namespace {
 
-constexpr qreal LaneOffset = 6;  ///< distance of each direction from the line between the node centres
-constexpr qreal RimGap = 5;      ///< distance between the rim of a node and the end of its links
+constexpr qreal LaneOffset = 6;  ///< Offset of each direction from the line between the node centers.
+constexpr qreal RimGap = 5;      ///< Gap between the edge of a node and the ends of its links.
 
 qreal length(QPointF v) {
     return std::hypot(v.x(), v.y());
 }
 
-/// The box of the node; nullopt: it is a disc.
+/// Returns the node's box, or nullopt if the node is drawn as a disc.
 std::optional<QRectF> boxOf(const Layout& layout, NodeId node) {
     const auto size = layout.boxes.find(node);
     if (size == layout.boxes.end()) return {};
     return QRectF(layout.centers.at(node) - QPointF(size->second.width(), size->second.height()) / 2, size->second);
 }
 
-/// The end of the links between the node and `other`: the centre of a disc, or the middle of the side of a box that
+/// Returns the endpoint at `node` of its link to `other`: the center of a disc, or the midpoint of the box edge that
 /// faces the other node.
 QPointF endOf(const Layout& layout, NodeId node, NodeId other) {
     const QPointF c = layout.centers.at(node);

@@ -1,5 +1,5 @@
-// Geometry of the topology canvas: pure functions that place links, and find the node or link at a point. All lengths
-// are in device-independent pixels.
+// Geometry of the topology view: pure functions that position links and hit-test nodes and links. All lengths are in
+// device-independent pixels.
 #pragma once
 
 #include <QLineF>
@@ -26,29 +26,30 @@ struct Camera {
     QPointF toScene(QPointF view) const { return (view - shift) / scale; }
     QRectF toScene(const QRectF& view) const { return {toScene(view.topLeft()), toScene(view.bottomRight())}; }
     QTransform transform() const { return {scale, 0, 0, scale, shift.x(), shift.y()}; }
-    /// The camera with its scale multiplied by `factor`, within the limits. The scene point at `view` keeps its place.
+    /// Returns a camera zoomed by `factor`, clamped to the scale limits. The scene point under `view` stays fixed.
     Camera zoomed(qreal factor, QPointF view) const;
     bool operator==(const Camera&) const = default;
 };
 
-/// Distance between the point and the nearest point of the line, whose ends are its own.
+/// Returns the distance from the point to the line segment.
 qreal distanceToSegment(QPointF p, const QLineF& line);
 
-/// The one line between two nodes, from rim to rim.
+/// Returns the line between two nodes, from edge to edge.
 QLineF pairLine(const Layout& layout, NodeId a, NodeId b);
 
-/// The line along which messages travel from link.first to link.second. It ends near the rims of the nodes and runs
-/// beside the line between their centres, so that messages in opposite directions do not cover each other. Where nodes
-/// are boxes it is the pairLine(), and messages make way for each other (message_cards.h).
+/// Returns the line along which messages travel from link.first to link.second. It ends near the edges of the nodes and
+/// is offset from the center line, so that messages in opposite directions do not overlap. For nodes drawn as boxes it
+/// equals pairLine(), and the messages avoid each other instead (message_cards.h).
 QLineF linkLine(const Layout& layout, DirectedLink link);
 
-/// Whether the line between two points passes through the box, or ends in it.
+/// Returns true if the segment crosses the box or ends inside it.
 bool crosses(const QLineF& line, const QRectF& box);
 /// True if the box overlaps the disc of any node.
 bool coversNode(const Layout& layout, const QRectF& box);
-/// The node whose disc or rim contains the point.
+/// Returns the node whose disc or border contains the point, if any.
 std::optional<NodeId> nodeAt(const Layout& layout, QPointF point);
-/// The directed link nearest to the point, if it is closer than `reach`. Links between islands are in no place.
+/// Returns the directed link nearest to the point, if it is within `tolerance`. Links between partition sides are not
+/// drawn and never match.
 std::optional<DirectedLink> linkAt(const Layout& layout, QPointF point, qreal tolerance = 7);
 
 }  // namespace qs::app

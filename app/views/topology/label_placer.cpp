@@ -7,8 +7,8 @@ namespace qs::app {
 
 namespace {
 
-constexpr qreal LaneDistance = 10;  ///< distance of a label from the way of the messages, which have room beside it
-constexpr qreal Clearance = 3;      ///< least distance between a label and everything else
+constexpr qreal LaneDistance = 10;  ///< Distance from a label to the message lane, so that messages pass beside it.
+constexpr qreal Clearance = 3;      ///< Minimum distance between a label and anything else.
 
 /// True if the boxes overlap. Faster than QRectF::intersects(), which also handles empty boxes: thousands are compared
 /// in each frame.
@@ -17,8 +17,8 @@ bool overlap(const QRectF& a, const QRectF& b) {
            b.y() < a.y() + a.height();
 }
 
-/// The box of a label beside the point `at` of a link. The nearest corner of the box, or the middle of its nearest
-/// edge, stands in the direction `side` from there.
+/// Returns the box of a label beside the point `at` on a link. The box's nearest corner or edge midpoint is offset from
+/// that point in the direction `side`.
 QRectF boxBeside(QPointF at, QPointF side, QSizeF size) {
     const auto shift = [](qreal part) { return std::clamp(part * 2.5, -1.0, 1.0) / 2; };
     const QPointF middle =

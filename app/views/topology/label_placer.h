@@ -1,6 +1,6 @@
-// Places for the labels of messages on the topology canvas. A label stands still beside its link while its message
-// passes, because moving text cannot be read. It covers no node, no other text and no other label, and keeps off the
-// other lines if it can.
+// Positions message labels in the topology view. A label stays fixed beside its link while the message moves, because
+// moving text is unreadable. It never covers a node, other text or another label, and avoids other lines where
+// possible.
 #pragma once
 
 #include <QRectF>
@@ -14,20 +14,20 @@ namespace qs::app {
 class LabelPlacer {
 public:
     struct Label {
-        DirectedLink link;  ///< the link of its messages
-        QRectF box;         ///< in scene coordinates
+        DirectedLink link;  ///< The link that the label describes.
+        QRectF box;         ///< In scene coordinates.
     };
-    static constexpr std::size_t MaxLabels = 100;  ///< number of labels in a picture; nobody can read more
+    static constexpr std::size_t MaxLabels = 100;  ///< More labels per frame would be unreadable.
 
-    /// Forgets all labels. `taken` and `covered`: boxes that no label may cover, beside the nodes. `ties`: the lines
-    /// between nodes and the cards of their clients. Requires: the arguments outlive the calls of add().
+    /// Clears all labels. Labels will avoid the nodes, `occupied` and `overlay`. `connectors` are the lines from nodes
+    /// to client cards. The arguments must outlive all calls to add().
     void begin(const Scene& scene, const Layout& layout, const std::vector<QRectF>& occupied, const QRectF& overlay,
                const std::vector<QLineF>& connectors);
-    /// The place of a label of this size for messages on the link: on the side of its direction, and as near to the
-    /// middle of the link as there is room. All lengths are in scene coordinates. `isDuplicate`: the same words stand
-    /// elsewhere, so that no place is better than one on another line. nullopt: there is no room.
+    /// Places a label of `size` on the side of the link that matches its direction, as close to the middle as possible.
+    /// All lengths are in scene coordinates. If `isRepeated` is true, the same text already appears elsewhere, so the
+    /// label is omitted rather than drawn over another line. Returns nullopt if the label does not fit.
     std::optional<QRectF> add(DirectedLink link, QSizeF size, bool isRepeated);
-    /// The labels that have found a place. No two overlap.
+    /// Returns the labels placed so far. They never overlap.
     const std::vector<Label>& labels() const { return m_labels; }
 
 private:
@@ -38,7 +38,7 @@ private:
     const Layout* m_layout = nullptr;
     const std::vector<QRectF>* m_occupied = nullptr;
     QRectF m_overlay;
-    std::vector<QLineF> m_lines;  ///< the links of the scene, in their order, then the ties
+    std::vector<QLineF> m_lines;  ///< The scene's links in order, followed by the connectors.
     std::vector<Label> m_labels;
     std::size_t m_attempts = 0;
 };

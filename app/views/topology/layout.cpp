@@ -15,31 +15,31 @@ namespace {
 // Lengths at scale 1.
 constexpr qreal MaxRadius = 44;
 constexpr qreal MinRadius = 14;
-constexpr qreal RadiusToHeightRatio = 0.08;       ///< radius of a node, as part of the height of the canvas
-constexpr qreal MaxRadiusToDistanceRatio = 0.38;  ///< greatest radius, as part of the distance between two nodes
-constexpr int MaxFullSizeNodes = 6;               ///< number of nodes on an island above which they become smaller
-constexpr qreal LabelWidth = 110;                 ///< space for the label beside a node, with the gap between them
-constexpr qreal LabelHeight = 48;                 ///< space for the label below or above a node
+constexpr qreal RadiusToHeightRatio = 0.08;       ///< Node radius as a fraction of the canvas height.
+constexpr qreal MaxRadiusToDistanceRatio = 0.38;  ///< Maximum radius as a fraction of the distance between two nodes.
+constexpr int MaxFullSizeNodes = 6;               ///< Nodes shrink on a side that has more nodes than this.
+constexpr qreal LabelWidth = 110;                 ///< Space for a label beside a node, including the gap.
+constexpr qreal LabelHeight = 48;                 ///< Space for a label above or below a node.
 constexpr qreal ObserverWidth = 120;
-constexpr qreal SideGap = 52;         ///< space between two islands, where the cut is shown
-constexpr qreal SideBaseWidth = 104;  ///< part of an island's width that does not depend on its members
+constexpr qreal SideGap = 52;         ///< Space between two sides, where the cut is drawn.
+constexpr qreal SideBaseWidth = 104;  ///< The part of a side's width that is independent of its node count.
 constexpr qreal Margin = 12;
-constexpr qreal ProposalsHalfWidth = 112;  ///< half of the width of three proposals side by side, with a margin
-constexpr qreal MinWidthForCard = 340;     ///< width of an island that has room for proposals and a card side by side
-constexpr qreal MinWidthForCenteredCard = 640;  ///< the same with the proposals in the middle
+constexpr qreal ProposalsHalfWidth = 112;       ///< Half the width of three adjacent proposals, plus a margin.
+constexpr qreal MinWidthForCard = 340;          ///< Minimum width of a side that fits the proposals next to a card.
+constexpr qreal MinWidthForCenteredCard = 640;  ///< The same width when the proposals are centered.
 
 struct NodeSlot {
     QPointF center;
     LabelSide label;
 };
 
-/// Spots for nodes that reach each other, and the place between them.
+/// Slots for nodes that can reach each other, and the point between them.
 struct Group {
     std::vector<NodeSlot> nodeSlots;
     QPointF middle;
 };
 
-/// Places groups of nodes in an area. The crown of a leader and the labels of all nodes have their space there.
+/// Positions a group of nodes in an area, leaving space for the leader's crown and for all labels.
 class Placer {
 public:
     Placer(qreal radius, qreal scale) : m_nodeRadius(radius), m_scale(scale) {}
@@ -50,14 +50,14 @@ public:
         return count == 4 ? diamond(area) : ring(count, area);
     }
 
-    /// Width of the columns of `count` observers at the right of the area.
+    /// Returns the width of the columns needed for `count` observers.
     qreal observersWidth(std::size_t count, const QRectF& area) const {
         const auto columns = static_cast<qreal>(columnsOf(count, area));
         return std::min(ObserverWidth * m_scale, area.width() * 0.4 / columns) * columns;
     }
 
-    /// Places `count` observers at the right of the area. Their links should not run through voters, so the heights are
-    /// tried at which the fewest do, and of these the ones nearest to `preferred`, a part of the area's height.
+    /// Positions `count` observers on the right of the area. Picks the height at which the fewest observer links cross
+    /// a voter. Ties go to the height nearest to `preferred`, a fraction of the area's height.
     std::vector<NodeSlot> placeObservers(std::size_t count, const QRectF& area, const std::vector<NodeSlot>& voters,
                                          qreal preferred) const {
         std::vector<NodeSlot> best = observersAt(count, area, preferred, 1);
@@ -87,8 +87,8 @@ private:
         return (count + fit - 1) / fit;
     }
 
-    /// Seats in columns at the right of the area, around the height `part` of it. `spread`: distance of two seats, as a
-    /// multiple of the least.
+    /// Returns slots in columns on the right, centered at `fraction` of the area's height. `spread` is the slot spacing
+    /// as a multiple of the minimum.
     std::vector<NodeSlot> observersAt(std::size_t count, const QRectF& area, qreal fraction, qreal spread) const {
         const std::size_t columns = columnsOf(count, area);
         const std::size_t rows = (count + columns - 1) / columns;
@@ -106,8 +106,8 @@ private:
         return out;
     }
 
-    /// Number of times that a link between a voter and an observer runs through another voter. Those of the last voter
-    /// count more: if all logs are equal, it leads.
+    /// Counts how often a link between a voter and an observer crosses another voter. Links of the last voter weigh
+    /// more, because it becomes the leader when all logs are equal.
     int crossings(const std::vector<NodeSlot>& voters, const std::vector<NodeSlot>& observers) const {
         constexpr int LastVoterWeight = 4;
         int out = 0;
@@ -121,7 +121,7 @@ private:
     }
 
     qreal crownHeight() const { return m_nodeRadius * 0.62 + 5; }
-    /// Greatest distance of a node from the middle of the area that leaves space for a label beside it.
+    /// Returns the maximum distance from the area's center that leaves space for a label beside the node.
     qreal maxHorizontalOffset(const QRectF& area) const {
         return std::max(m_nodeRadius, area.width() / 2 - m_nodeRadius - LabelWidth * m_scale - Margin);
     }
@@ -133,8 +133,9 @@ private:
         Group out;
         for (std::size_t i = 0; i < count; ++i)
             out.nodeSlots.push_back({{area.center().x() + (i == 0 ? -offset : offset), y}, LabelSide::Above});
-        out.middle = {area.center().x(), y + m_nodeRadius * (count == 1 ? 3.1 : 2.4)};  // below the clients of one node
-        // On a small island, the proposals of a lone leader leave room for the card of a client beside them.
+        out.middle = {area.center().x(),
+                      y + m_nodeRadius * (count == 1 ? 3.1 : 2.4)};  // below the clients of a single node
+        // On a narrow side, shift the proposals of a lone leader to make space for a client card.
         const bool isSmall =
             area.width() > MinWidthForCard * m_scale && area.width() < MinWidthForCenteredCard * m_scale;
         if (count == 1 && isSmall) out.middle.setX(area.left() + ProposalsHalfWidth * m_scale);
@@ -159,7 +160,7 @@ private:
         const QPointF middle(area.center().x(), area.top() + m_nodeRadius + crownHeight() + free / 2);
         const qreal offset = std::min(std::max(half * 1.45, m_nodeRadius * 5),
                                       area.width() / 2 - m_nodeRadius - LabelWidth * m_scale / 2);
-        // In a low area the crown of the lowest node needs the place straight above it.
+        // In a short area, the bottom node's crown needs the space directly above it.
         const bool isLow = 2 * half < 2 * m_nodeRadius + crownHeight();
         const QPointF lean(isLow ? offset * 0.35 : 0, half);
         return {{{middle - QPointF(offset, 0), LabelSide::Below},
@@ -171,7 +172,7 @@ private:
 
     Group ring(std::size_t count, const QRectF& area) const {
         const auto nodes = static_cast<qreal>(count);
-        // Height of a ring of radius 1: with an odd number of nodes, no node stands at its bottom.
+        // Height of a ring of radius 1. With an odd number of nodes, there is no node at the bottom.
         const qreal whole = 1 + (count % 2 == 0 ? 1 : std::cos(M_PI / nodes));
         const qreal free = area.height() - 2 * m_nodeRadius - crownHeight() - Margin;
         const qreal radius = std::clamp(free / whole, m_nodeRadius, m_nodeRadius * std::max(5.4, nodes * 0.8));
@@ -192,7 +193,7 @@ private:
     qreal m_scale;
 };
 
-/// Places the nodes in the area, and returns the middle between the voters.
+/// Positions the nodes in the area and returns the center of the voters.
 QPointF placeNodes(Layout& out, NodeSet nodes, const Membership& membership, const QRectF& area) {
     const Placer placer(out.nodeRadius, out.scale);
     std::vector<NodeId> voters = nodes.intersect(membership.voters).nodes();
@@ -208,13 +209,13 @@ QPointF placeNodes(Layout& out, NodeSet nodes, const Membership& membership, con
     if (!observers.empty()) forVoters.setRight(area.right() - placer.observersWidth(observers.size(), area));
     const Group group = placer.place(voters.size(), forVoters);
     assignSlots(voters, group.nodeSlots);
-    const qreal preferred = voters.size() <= 2 ? 0.78 : 0.5;  // one or two voters stand above the middle
+    const qreal preferred = voters.size() <= 2 ? 0.78 : 0.5;  // one or two voters are placed above the center
     if (!observers.empty())
         assignSlots(observers, placer.placeObservers(observers.size(), area, group.nodeSlots, preferred));
     return group.middle;
 }
 
-/// Divides the area into one box for each side, from the left, in as many rows as they need.
+/// Divides the area into one box per side, from left to right, using as many rows as needed.
 std::vector<QRectF> boxesOf(const std::vector<NodeSet>& sides, const QRectF& area, qreal scale) {
     if (sides.empty()) return {};
     const qreal gap = SideGap * scale;
@@ -231,7 +232,7 @@ std::vector<QRectF> boxesOf(const std::vector<NodeSet>& sides, const QRectF& are
         const qreal members = std::accumulate(sides.begin() + static_cast<std::ptrdiff_t>(first),
                                               sides.begin() + static_cast<std::ptrdiff_t>(end), qreal{0},
                                               [](qreal sum, const NodeSet& side) { return sum + side.size(); });
-        // Each island has an equal part, and the rest of the width is divided by members.
+        // Each side gets the same base width. The remaining width is divided in proportion to node count.
         const qreal equal = std::min(std::max(SideBaseWidth * scale, width / count * 0.25), width / count);
         qreal x = area.left();
         for (std::size_t i = first; i < end; ++i) {
@@ -252,7 +253,7 @@ qreal minNodeDistance(const Layout& layout) {
     return minimum;
 }
 
-/// The radius of nodes in a canvas whose shorter side is `room` long.
+/// Returns the node radius for a canvas whose shorter edge has length `extent`.
 qreal radiusFor(const Membership& membership, const std::vector<NodeSet>& sides, qreal extent, qreal scale) {
     int maxNodes = sides.empty() ? membership.voters.size() : 0;
     for (const NodeSet& side : sides)

@@ -1,5 +1,5 @@
-// Places of the nodes on the topology canvas. They depend on numbers alone and never on roles, so that a new leader
-// moves nobody. All lengths are in device-independent pixels.
+// Node positions in the topology view. Positions depend only on node IDs and never on roles, so a leader change moves
+// no nodes. All lengths are in device-independent pixels.
 #pragma once
 
 #include <QPointF>
@@ -11,41 +11,42 @@
 
 namespace qs::app {
 
-/// The side of a node where its label stands.
+/// The side of a node on which its label appears.
 enum class LabelSide { Right, Left, Below, Above };
 
-/// The place of nodes that reach each other.
+/// The region of a group of nodes that can reach each other.
 struct SideRegion {
     NodeSet nodes;
-    QRectF box;      ///< frame of the island; null if the ensemble is whole
-    QPointF middle;  ///< place between the nodes, for the proposals of their leader
+    QRectF box;      ///< The frame of the side. Null if there is no partition.
+    QPointF middle;  ///< The point between the nodes where the leader's proposals are drawn.
 };
 
 struct Layout {
     std::map<NodeId, QPointF> centers;
     std::map<NodeId, LabelSide> labels;
-    std::vector<SideRegion> sides;   ///< the sides of a partition, from the left; one place if the ensemble is whole
-    std::map<NodeId, QSizeF> boxes;  ///< sizes of the nodes that are boxes; all others are discs
-    QRectF headline;                 ///< room for the headline; null: there is none
-    QRectF tallies;                  ///< room for the tallies of ballots; null: there are none
+    /// The partition sides from left to right, or a single region if there is no partition.
+    std::vector<SideRegion> sides;
+    std::map<NodeId, QSizeF> boxes;  ///< Sizes of the nodes that are drawn as boxes. All other nodes are discs.
+    QRectF headline;                 ///< Area for the headline. Null if there is none.
+    QRectF tallies;                  ///< Area for the ballot tallies. Null if there are none.
     qreal nodeRadius = 0;
-    qreal scale = 1;  ///< factor by which type is larger than its usual size
+    qreal scale = 1;  ///< Font scale relative to the default size.
 
     const SideRegion& sideOf(NodeId node) const;
 };
 
-/// The gaps between islands that stand side by side.
+/// Returns the gaps between horizontally adjacent partition sides.
 std::vector<QRectF> gapsOf(const Layout& layout);
 
-/// Height of the title of an island at scale 1.
+/// Height of a side's title at scale 1.
 constexpr qreal SideTitleHeight = 56;
 
-/// Places three voters as left, top and right, four as left, top, right and bottom, and five or more on a ring from its
-/// top; observers stand in columns at the right. `sides`: the sides of a partition; each gets an island, in which its
-/// members are placed by the same rules. Empty: the ensemble is whole.
+/// Computes the layout. Three voters go left, top and right. Four go left, top, right and bottom. Five or more form a
+/// ring that starts at the top. Observers form columns on the right. Each of `sides` gets its own region, which is laid
+/// out by the same rules. `sides` is empty if there is no partition.
 Layout layoutOf(const Membership& membership, const std::vector<NodeSet>& sides, QSizeF size, qreal scale = 1);
 
-/// The layout at part `done` (0 to 1) of the way of all nodes between two layouts.
+/// Interpolates between two layouts. `progress` ranges from 0 to 1.
 Layout interpolate(const Layout& from, const Layout& to, qreal progress);
 
 }  // namespace qs::app

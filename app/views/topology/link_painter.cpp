@@ -22,8 +22,8 @@ void paintArrow(QPainter& p, const QLineF& line, const QColor& color) {
     p.drawPolygon(QPolygonF{tip, wing(0.42), wing(-0.42)});
 }
 
-/// The places that the marks of links leave free: the room for proposals and, as a line of Paxos may pass below an
-/// acceptor, the boxes of nodes.
+/// Returns the areas that link markers must avoid: the space for proposals, and the node boxes, because a Paxos link
+/// may pass behind an acceptor.
 std::vector<QRectF> reservedAreas(const Scene& scene, const Layout& layout) {
     std::vector<QRectF> out = proposalAreas(scene, layout);
     for (const auto& [node, size] : layout.boxes)
@@ -31,7 +31,8 @@ std::vector<QRectF> reservedAreas(const Scene& scene, const Layout& layout) {
     return out;
 }
 
-/// The place of the scissors on a cut link: its middle or, if that is taken, a place further along.
+/// Returns the position of the scissors icon on a cut link: the midpoint, or another point on the link if the midpoint
+/// is occupied.
 QPointF scissorsPosition(const QLineF& line, const std::vector<QRectF>& occupied) {
     for (const qreal part : {0.5, 0.35, 0.65, 0.78, 0.22}) {
         const QPointF at = line.pointAt(part);
@@ -41,7 +42,7 @@ QPointF scissorsPosition(const QLineF& line, const std::vector<QRectF>& occupied
     return line.center();
 }
 
-/// Paints a cut link with scissors at `c`. A cut in one direction has an arrow that shows which.
+/// Paints a cut link with a scissors icon at `c`. A one-way cut also gets an arrow in the cut direction.
 void paintCut(QPainter& p, const LinkItem& link, const QLineF& line, QPointF c, const Theme& theme) {
     QPen pen(theme.bad, 2);
     pen.setDashPattern({4, 3});
@@ -61,7 +62,7 @@ void paintLine(QPainter& p, const LinkItem& link, const QLineF& line, const Them
     p.drawLine(line);
 }
 
-/// Paints the icon of a link fault: for a hold two bars, for a delay a clock face, for a clog a plugged pipe.
+/// Paints the icon of a link fault: two bars for a hold, a clock for a delay, and a blocked pipe for a clog.
 void paintFaultIcon(QPainter& p, LinkFaultKind kind, QPointF c, const QColor& color) {
     p.setPen(QPen(color, 1.8, Qt::SolidLine, Qt::RoundCap));
     p.setBrush(Qt::NoBrush);
@@ -83,9 +84,9 @@ void paintFaultIcon(QPainter& p, LinkFaultKind kind, QPointF c, const QColor& co
     }
 }
 
-/// The direction in which the labels of the link lean, of length 1: away from the place between the nodes, where
-/// proposals stand. Null: `labels`, the box of all labels in the middle of the link, leaves the proposals free, or the
-/// link runs through their place.
+/// Returns the unit vector along which the link's labels are shifted away from the proposals. Returns a null vector if
+/// `labels`, the bounding box of the centered labels, covers no proposal, or if the link itself runs through the
+/// proposal area.
 QPointF labelShiftDirection(const LinkItem& link, const Layout& layout, const QRectF& labels,
                             const std::vector<QRectF>& occupied) {
     if (std::ranges::none_of(occupied, [&labels](const QRectF& each) { return each.intersects(labels); })) return {};
@@ -94,8 +95,8 @@ QPointF labelShiftDirection(const LinkItem& link, const Layout& layout, const QR
     return length < layout.nodeRadius ? QPointF() : away / length;
 }
 
-/// The boxes of the link's faults: one below the other at the middle of the line, or below its scissors. `taken`: the
-/// room for proposals; labels that would cover it lean away from it, as far as the first icon stays on the line.
+/// Returns the boxes of the link's fault labels, stacked at the midpoint of the line or below its scissors icon. Labels
+/// that would cover `occupied` are shifted away, but the first icon stays on the line.
 std::vector<QRectF> faultBoxes(const LinkItem& link, const Layout& layout, const std::vector<QRectF>& occupied) {
     if (link.faults.empty()) return {};
     constexpr qreal Gap = 2;
@@ -139,7 +140,7 @@ void paintFault(QPainter& p, const LinkFault& fault, const QRectF& chip, const T
 void paintLinks(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme) {
     p.setRenderHint(QPainter::Antialiasing);
     const std::vector<QRectF> occupied = reservedAreas(scene, layout);
-    // Draws marked links last, so that they lie over the others.
+    // Draw cut and faulty links last, so that they appear on top.
     for (const bool marked : {false, true}) {
         for (const LinkItem& link : scene.links) {
             const QLineF line = pairLine(layout, link.from, link.to);

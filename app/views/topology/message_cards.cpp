@@ -15,12 +15,12 @@ namespace qs::app {
 
 namespace {
 
-constexpr std::size_t MaxCards = 60;  ///< number of cards in a picture; nobody can read more
+constexpr std::size_t MaxCards = 60;  ///< More cards per frame would be unreadable.
 constexpr qreal FlightCardGap = 3;
 constexpr qreal FlightCardPadding = 9;
 constexpr qreal MarkWidth = 18;
 constexpr qreal ArrowLength = 7;
-constexpr qreal ArrowShift = 4;  ///< the words make way for the arrow, which stands in the edge
+constexpr qreal ArrowShift = 4;  ///< Shifts the text away from the arrow, which is drawn in the padding.
 
 trace::TextRef valueIn(const InFlightMessage& flight) {
     const trace::SentBallot* ballot = flight.message.ballot();
@@ -33,7 +33,7 @@ QSizeF sizeOf(const QString& text, const InFlightMessage& flight) {
     return {metrics.horizontalAdvance(text) + 2 * FlightCardPadding + mark, metrics.height() + 8};
 }
 
-/// Whether one message repeats the other and is as far on its way, so that their cards would cover each other.
+/// Returns true if one message duplicates the other and has traveled as far, so that their cards would overlap.
 bool isDuplicate(const InFlightMessage& a, const InFlightMessage& b, VirtualTime time) {
     constexpr qreal Tolerance = 0.02;
     const trace::SentBallot* one = a.message.ballot();
@@ -43,13 +43,13 @@ bool isDuplicate(const InFlightMessage& a, const InFlightMessage& b, VirtualTime
            a.held == b.held && std::abs(a.fraction(time) - b.fraction(time)) < Tolerance;
 }
 
-/// The middle of the card when the message has done the part `done` of its way. The card covers neither end of the
-/// line.
+/// Returns the card's center when the message has traveled the fraction `progress` of the link. The card covers neither
+/// end of the line.
 QPointF cardCenter(const QLineF& line, QSizeF size, qreal progress) {
     const qreal wide = std::abs(line.dx()) > 1 ? (size.width() / 2 + FlightCardGap) / std::abs(line.dx()) : 1;
     const qreal high = std::abs(line.dy()) > 1 ? (size.height() / 2 + FlightCardGap) / std::abs(line.dy()) : 1;
-    const qreal rim = wide <= 0.5 ? wide : std::min(high, 0.5);  // the ends of steep lines are above and below nodes
-    constexpr qreal First = 0.2;  // a message that has just left is clear of the words at its sender
+    const qreal rim = wide <= 0.5 ? wide : std::min(high, 0.5);  // steep lines end above and below nodes
+    constexpr qreal First = 0.2;  // keeps a newly sent message clear of the sender's text
     return line.pointAt(rim + (1 - 2 * rim) * (First + (1 - First) * progress));
 }
 
@@ -57,7 +57,7 @@ QRectF boxAt(const QLineF& line, QSizeF size, qreal progress) {
     return {cardCenter(line, size, progress) - QPointF(size.width(), size.height()) / 2, size};
 }
 
-/// Whether the line of another link passes so near the middle of the card that the card may seem to stand on it.
+/// Returns true if another link passes so close to the card's center that the card could appear to belong to it.
 bool isOnOtherLine(const QRectF& box, const InFlightMessage& flight, const Scene& scene, const Layout& layout) {
     return std::ranges::any_of(scene.links, [&](const LinkItem& link) {
         const auto isEnd = [&](NodeId node) { return node == link.from || node == link.to; };
@@ -68,7 +68,7 @@ bool isOnOtherLine(const QRectF& box, const InFlightMessage& flight, const Scene
 
 }  // namespace
 
-/// The card that was placed before and that the box overlaps; end(): there is none.
+/// Returns an already placed card that overlaps the box, or end().
 std::vector<MessageCards::Card>::const_iterator MessageCards::findOverlapping(const QRectF& box) const {
     const QRectF rect = box.adjusted(-FlightCardGap, -FlightCardGap + 0.1, FlightCardGap, FlightCardGap - 0.1);
     return std::ranges::find_if(m_cards, [&](const Card& card) { return card.box.intersects(rect); });
@@ -79,8 +79,7 @@ bool MessageCards::isFree(const QRectF& box) const {
            std::ranges::none_of(m_occupied, [&box](const QRectF& text) { return text.intersects(box); });
 }
 
-/// The place of a card that has done the part `done` of its line, or the nearest one on the line that is free and, if
-/// there is a condition, suits.
+/// Returns the free box on the line that is nearest to `progress` and satisfies the optional predicate `accepts`.
 std::optional<QRectF> MessageCards::findFreeBox(const QLineF& line, QSizeF size, qreal progress,
                                                 const BoxPredicate& accepts) const {
     constexpr qreal Step = 0.1;
@@ -94,7 +93,7 @@ std::optional<QRectF> MessageCards::findFreeBox(const QLineF& line, QSizeF size,
     return {};
 }
 
-/// The box, moved to the left or to the right if it covers words.
+/// Moves the box left or right so that it covers no text.
 QRectF MessageCards::avoidText(QRectF box) const {
     for (const QRectF& text : m_occupied) {
         if (!text.intersects(box)) continue;
@@ -104,8 +103,8 @@ QRectF MessageCards::avoidText(QRectF box) const {
     return box;
 }
 
-/// The nearest place above or below the box that overlaps no card that was placed before; nullopt: there is none
-/// between the headline and the tallies. A place that covers words is the last choice.
+/// Returns the nearest position above or below the box that overlaps no placed card, preferring one that covers no
+/// text. Returns nullopt if there is none between the headline and the tallies.
 std::optional<QRectF> MessageCards::shiftVertically(const QRectF& box, const Layout& layout) const {
     const auto moved = [&](bool down) {
         QRectF out = avoidText(box);
@@ -122,16 +121,18 @@ std::optional<QRectF> MessageCards::shiftVertically(const QRectF& box, const Lay
     const bool fitsBelow = down.bottom() < layout.tallies.top();
     if (!fitsAbove && !fitsBelow) return {};
     if (fitsAbove != fitsBelow) return fitsAbove ? up : down;
-    if (isFree(up) != isFree(down)) return isFree(up) ? up : down;  // between words and a node there may be no room
+    // The card may not fit between the text and a node.
+    if (isFree(up) != isFree(down)) return isFree(up) ? up : down;
     return box.top() - up.top() < down.top() - box.top() ? up : down;
 }
 
-/// Places a card that has done the part `done` of its link. A card that stands keeps clear of other links: those of one
-/// proposer lie apart at the acceptors. Returns whether there is a place.
+/// Positions a card at `progress` along its link, and returns false if it does not fit. A stationary card avoids other
+/// links, which is easiest near the acceptors, where a proposer's links fan out.
 bool MessageCards::positionCard(Card& card, const InFlightMessage& flight, const Scene& scene, const Layout& layout,
                                 qreal progress, bool moves) const {
     const QLineF line = linkLine(layout, {flight.from, flight.message.to});
-    card.heading = std::round(std::atan2(line.dy(), line.dx()) / M_PI_2) * M_PI_2;  // a small arrow askew is no arrow
+    // A small slanted arrow is hard to recognize.
+    card.heading = std::round(std::atan2(line.dy(), line.dx()) / M_PI_2) * M_PI_2;
     const auto isClear = [&](const QRectF& box) { return moves || !isOnOtherLine(box, flight, scene, layout); };
     const std::optional<QRectF> own = findFreeBox(line, sizeOf(card.text, flight), progress, isClear);
     card.showsRoute = !own;
@@ -143,7 +144,7 @@ bool MessageCards::positionCard(Card& card, const InFlightMessage& flight, const
     card.text =
         QStringLiteral("%1→%2 %3").arg(nameOf(flight.from, tables), nameOf(flight.message.to, tables), card.text);
     const QSizeF size = sizeOf(card.text, flight);
-    // The links to the acceptors lie apart there, and meet at the others.
+    // Links fan out at the acceptors and converge at the other nodes.
     const bool isToAcceptor = scene.paxos->rules.acceptors.contains(flight.message.to);
     const qreal part = moves ? progress : isToAcceptor ? 1 : 0;
     std::optional<QRectF> wider = findFreeBox(line, size, part);
@@ -152,8 +153,8 @@ bool MessageCards::positionCard(Card& card, const InFlightMessage& flight, const
     return wider.has_value();
 }
 
-/// Leaves the card where it stood among the cards `before`, if its message has not moved and nothing else stands there
-/// now. So a click that delivers one message moves no other one. Returns whether the card has its place.
+/// Keeps the card's position from `before` if its message has not moved and the position is still free, so that
+/// delivering one message does not move the other cards. Returns true if the position was kept.
 bool MessageCards::keepPosition(Card& card, const std::vector<Card>& before) const {
     const auto was = std::ranges::find(before, card.sent, &Card::sent);
     if (was == before.end() || was->preferredBox.size() != card.preferredBox.size()) return false;
@@ -162,14 +163,14 @@ bool MessageCards::keepPosition(Card& card, const std::vector<Card>& before) con
     return true;
 }
 
-/// The messages of which the sentence on a past moment tells stand out. Those that have arrived by then stand at their
-/// receivers.
+/// When viewing history, collects the messages that the caption describes so that they are highlighted. Those that have
+/// already arrived are drawn at their receivers.
 void MessageCards::updateCaptionMessages() {
     m_captionMessages.clear();
     m_arrived.clear();
     const Caption* caption = m_index.isLive() ? nullptr : m_index.captions().at(m_index.shown().seq());
     if (!caption) return;
-    // The sentence on a command tells its effect, whose messages have not left yet.
+    // The caption of a command describes its effect, whose messages have not been sent yet.
     if (trace::as<trace::CommandIssued>(m_index.records().at(m_index.shown().seq()))) return;
     m_captionMessages = messagesOf(*caption, m_index.records(), m_index.shown().seq());
     for (const std::uint64_t sent : m_captionMessages) {
@@ -219,7 +220,7 @@ void MessageCards::placeAll(const Scene& scene, const Layout& layout, VirtualTim
             stacks.push_back({&flight, 1});
         }
     }
-    // The marked message has a card in any case.
+    // The highlighted message always gets a card.
     const auto isMarked = [highlighted](const Stack& stack) { return stack.first->sent == highlighted; };
     std::ranges::stable_partition(stacks, isMarked);
     const std::vector<Card> before = std::exchange(m_cards, {});
@@ -247,7 +248,7 @@ void MessageCards::placeAll(const Scene& scene, const Layout& layout, VirtualTim
         if (positionCard(card, *flight, scene, layout, progressOf(*flight), moves(*flight))) {
             m_cards.push_back(std::move(card));
         } else if (card.sent == highlighted && !m_cards.empty()) {
-            m_cards.clear();  // the cards that kept their places leave it none
+            m_cards.clear();  // the cards that kept their positions leave no space, so start over
             return placeAll(scene, layout, time, motion, highlighted, occupied);
         } else {
             m_omittedCount += card.count;
@@ -268,13 +269,13 @@ void MessageCards::paint(QPainter& p, const Theme& theme) const {
         const InFlightMessage& flight = *found;
         const bool isMarked = isHighlighted(card);
         QPen frame(isMarked ? theme.accent : theme.following, 1.3);
-        if (flight.held) frame.setDashPattern({3, 2});  // it waits
+        if (flight.held) frame.setDashPattern({3, 2});  // held message
         p.setPen(frame);
         p.setBrush(isMarked ? theme.accent : theme.surface);
         p.drawRoundedRect(card.box, 4, 4);
         QRectF rect = card.box.adjusted(FlightCardPadding, 0, -FlightCardPadding, 0);
         if (!card.showsRoute) {
-            const bool goesLeft = std::cos(card.heading) < -0.01;  // the arrow stands at the front of the card
+            const bool goesLeft = std::cos(card.heading) < -0.01;  // the arrow is on the card's leading edge
             rect.translate(goesLeft ? ArrowShift : -ArrowShift, 0);
             const qreal x = goesLeft ? rect.left() - ArrowLength : rect.right() + ArrowLength;
             paintArrowhead(p, {x, rect.center().y()}, card.heading, ArrowLength,

@@ -1,8 +1,9 @@
-// Paints the messages in flight of a Paxos ensemble as cards on their links: kind, ballot, the mark of the value in the
-// message, and an arrow in its direction. Cards make way for each other on their links, and for the words below nodes,
-// so that all can be read. One that has no place there, or stands where other links are as near, names its sender and
-// receiver. Messages that repeat each other share a card with their number.
-// In the past, the messages of which the sentence tells have cards even after their arrival.
+// Paints the in-flight messages of a Paxos ensemble as cards on their links. A card shows the message kind, ballot,
+// value marker and a direction arrow. Cards avoid each other and the text below nodes. A card that does not fit on its
+// link, or that is equally close to another link, names its sender and receiver. Duplicate messages share one card with
+// a count.
+//
+// When viewing history, the messages that the caption describes keep their cards after they arrive.
 #pragma once
 
 #include <QCoreApplication>
@@ -23,39 +24,40 @@ class MessageCards {
     Q_DECLARE_TR_FUNCTIONS(MessageCards)
 public:
     struct Card {
-        std::uint64_t sent;  ///< seq of the MessageSent record of its first message
-        QRectF box;          ///< in scene coordinates
-        int count;           ///< number of messages
+        std::uint64_t sent;  ///< The seq of the first message's MessageSent record.
+        QRectF box;          ///< In scene coordinates.
+        int count;           ///< Number of messages on the card.
         QString text;
-        bool showsRoute;  ///< the words begin with sender and receiver, "P2→A1 PREPARE 1.2", in place of the arrow
-        qreal heading;    ///< direction of the link in radians, clockwise from the right, to the next right angle
-        QRectF preferredBox = {};  ///< its place if there were no other card
+        bool showsRoute;  ///< The text starts with the route, as in "P2→A1 PREPARE 1.2", and there is no arrow.
+        qreal heading;    ///< Direction of the link in radians, clockwise from the right, rounded to a right angle.
+        QRectF preferredBox = {};  ///< Where the card would be if there were no other cards.
     };
     enum class Motion {
-        Moving,  ///< each card moves along its link
-        Paused,  ///< time stands, and each card with it
-        None,    ///< cards have fixed places on their links: that of a held message is at its sender
+        Moving,  ///< Cards move along their links.
+        Paused,  ///< Time is paused, so cards do not move.
+        None,    ///< Cards have fixed positions. The card of a held message is at its sender.
     };
 
     MessageCards(const TraceIndex& index, const ViewState& state) : m_index(index), m_state(state) {}
 
-    /// Places a card for each message that `scene` shows. `marked`: seq of the MessageSent record of the message whose
-    /// card stands out; 0: none. `taken`: boxes that cards leave free where they can, in scene coordinates.
+    /// Positions a card for each message that `scene` shows. `highlighted` is the seq of the highlighted message's
+    /// MessageSent record, or 0. Cards avoid the boxes in `occupied` (scene coordinates) where possible.
     void placeAll(const Scene& scene, const Layout& layout, VirtualTime time, Motion motion, quint64 highlighted = 0,
                   const std::vector<QRectF>& occupied = {});
     /// Paints the placed cards, in scene coordinates.
     void paint(QPainter& p, const Theme& theme) const;
     const std::vector<Card>& cards() const { return m_cards; }
-    /// Number of messages without a card, because there is no room for it. The panel Inbox lists them.
+    /// Returns the number of messages whose cards did not fit. The Messages panel still lists them.
     int omittedCount() const { return m_omittedCount; }
-    /// Whether the card is of the marked message, or of one of which the sentence on a past moment tells.
+    /// Returns true if the card belongs to the highlighted message, or to a message that the caption describes while
+    /// viewing history.
     bool isHighlighted(const Card& card) const;
-    /// The message whose card contains the point; null: there is none.
+    /// Returns the message whose card contains the point, or null.
     const InFlightMessage* at(QPointF scene) const;
 
 private:
     void updateCaptionMessages();
-    /// The message, whether it is under way or has a card after its arrival; null: neither.
+    /// Returns the message if it is in flight or still has a card after arriving. Otherwise returns null.
     const InFlightMessage* find(std::uint64_t sent) const;
     bool keepPosition(Card& card, const std::vector<Card>& before) const;
     std::vector<Card>::const_iterator findOverlapping(const QRectF& box) const;
@@ -71,12 +73,13 @@ private:
     const TraceIndex& m_index;
     const ViewState& m_state;
     std::vector<Card> m_cards;
-    std::vector<std::uint64_t> m_captionMessages;        ///< messages of which the sentence on a past moment tells
-    std::map<std::uint64_t, InFlightMessage> m_arrived;  ///< those of them that have arrived, by their `sent`
-    std::vector<QRectF> m_occupied;                      ///< boxes that the cards leave free where they can
+    std::vector<std::uint64_t> m_captionMessages;  ///< The messages that the caption describes while viewing history.
+    /// The caption messages that have already arrived, keyed by `sent`.
+    std::map<std::uint64_t, InFlightMessage> m_arrived;
+    std::vector<QRectF> m_occupied;  ///< Boxes that cards avoid where possible.
     quint64 m_highlighted = 0;
     int m_omittedCount = 0;
-    QPointF m_corner;  ///< right end of the line that tells of them
+    QPointF m_corner;  ///< Right end of the line that reports omitted messages.
 };
 
 }  // namespace qs::app

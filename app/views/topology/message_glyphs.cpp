@@ -12,8 +12,8 @@ namespace qs::app {
 
 namespace {
 
-/// Maximum number of labels in the cache. The cache serves new messages whose label has occurred before; a message in
-/// flight holds a copy of its label.
+/// Maximum number of cached labels. The cache is only used for new messages, because a message in flight keeps its own
+/// copy of its label.
 constexpr int MaxCached = 500;
 constexpr qreal ShapeScale = 1.25;
 

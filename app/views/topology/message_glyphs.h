@@ -1,5 +1,4 @@
-// Draws the symbols and labels of messages and caches them. The shape and colour of a symbol depend on the kind of
-// message.
+// Draws and caches message symbols and labels. A symbol's shape and color depend on the message kind.
 #pragma once
 
 #include <QHash>
@@ -14,25 +13,24 @@
 
 namespace qs::app {
 
-/// The label of a message: "PROPOSAL 1:5", "ACK 1:5", "PREPARE 1.2"; for a vote its candidate and zxid, "3 @ 1:5", or
-/// "?" if it names no candidate; empty for a heartbeat.
+/// Returns a message's label, such as "PROPOSAL 1:5", "ACK 1:5" or "PREPARE 1.2". A vote shows its candidate and zxid
+/// ("3 @ 1:5"), or "?" if it has no candidate. A heartbeat has no label.
 QString labelOf(const InFlightMessage& flight);
 
-/// Paints a small wedge that shows a direction. `angle`: in radians, clockwise from the right. `length`: from the
-/// middle of its back to its tip.
+/// Paints a small arrowhead. `angle` is in radians, clockwise from the right. `length` is the distance from its base to
+/// its tip.
 void paintArrowhead(QPainter& p, QPointF middle, qreal angle, qreal length, const QColor& color);
 
 class MessageGlyphs {
 public:
-    static constexpr qreal HalfSize =
-        10;  ///< half the width of the space for a shape, rim included, in pixels at scale 1
+    static constexpr qreal HalfSize = 10;  ///< Half the size of a symbol including its outline, in pixels at scale 1.
 
-    /// Discards all symbols and draws the shapes for another theme, font, resolution or scale.
+    /// Discards the cache and redraws the shapes for a new theme, font, resolution or scale.
     void reset(const Theme& theme, const QFont& font, qreal devicePixelRatio, qreal scale);
     const QPixmap& shape(MessageShape shape) const { return m_shapes[static_cast<std::size_t>(shape)]; }
-    /// The text as an image; null if it is empty.
+    /// Returns the text as a pixmap, or a null pixmap if the text is empty.
     QPixmap label(const QString& text);
-    /// "+2" as an image.
+    /// Returns an overflow count such as "+2" as a pixmap.
     QPixmap overflowLabel(int count);
 
 private:

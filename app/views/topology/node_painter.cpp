@@ -13,13 +13,13 @@ namespace qs::app {
 
 namespace {
 
-constexpr qreal NumberHeightRatio = 0.8;  ///< height of a node's number, as part of its radius
-constexpr qreal NameHeightRatio = 0.62;   ///< the same for a name like "P1"
-constexpr qreal SatelliteGap = 21;        ///< distance from the rim of a node to the centres of its clients' symbols
+constexpr qreal NumberHeightRatio = 0.8;  ///< Height of a node's number as a fraction of its radius.
+constexpr qreal NameHeightRatio = 0.62;   ///< The same ratio for a name such as "P1".
+constexpr qreal SatelliteGap = 21;        ///< Distance from the edge of a node to the centers of its client symbols.
 constexpr qreal SatelliteStep = 16;
-constexpr qreal OverflowWidth = 4;  ///< greatest width of the "+1234" beside the clients, in line heights
+constexpr qreal OverflowWidth = 4;  ///< Maximum width of the "+1234" count beside the clients, in line heights.
 constexpr qreal WarningIconWidth = 16;
-constexpr qreal FocusGap = 7;  ///< distance from the rim of a node to the ring that shows the focus
+constexpr qreal FocusGap = 7;  ///< Distance from the edge of a node to its focus ring.
 
 qreal crownWidth(qreal nodeRadius) {
     return nodeRadius * 0.62;
@@ -29,7 +29,7 @@ bool isCrowned(const NodeItem& node) {
     return node.alive && node.role == trace::Role::Leading;
 }
 
-/// Box of the crown above a node.
+/// Returns the box of the crown above a node.
 QRectF crownBox(QPointF center, qreal nodeRadius) {
     const qreal width = crownWidth(nodeRadius);
     const qreal height = width * 0.66;
@@ -61,7 +61,7 @@ void paintShape(QPainter& p, const NodeItem& node, QPointF c, qreal r) {
     }
 }
 
-/// The label beside a node: its role, its epoch and its faults, each in a line of its own.
+/// The label beside a node. It shows the role, the epoch and each fault on separate lines.
 class NodeLabel {
 public:
     NodeLabel(const NodeItem& node, const Layout& layout) {
@@ -76,7 +76,7 @@ public:
     QRectF box() const { return m_box.adjusted(-3, -1, 3, 1); }
 
     void paint(QPainter& p, const NodeItem& node, const Theme& theme, QColor background) const {
-        background.setAlpha(205);  // lines that run behind the text stay visible, but do not disturb it
+        background.setAlpha(205);  // lines behind the text stay faintly visible without hurting legibility
         for (std::size_t i = 0; i < m_lines.size(); ++i) {
             const Line& line = m_lines[i];
             p.fillRect(line.box.adjusted(-2, 0, 2, 0), background);
@@ -139,12 +139,12 @@ private:
     }
 
     std::vector<Line> m_lines;
-    std::size_t m_details = 0;  ///< index of the first line after the role
+    std::size_t m_details = 0;  ///< Index of the first line after the role.
     QRectF m_box;
 };
 
-/// Paints the clients of a node, each tied to it by a line: filled squares for outside clients, hollow ones for clients
-/// that this program runs. The client through which the window writes has a pencil.
+/// Paints a node's clients, each connected to the node by a line. External clients are filled squares and built-in
+/// clients are hollow. The client `you` has a pencil icon.
 void paintClients(QPainter& p, const NodeItem& node, const Layout& layout, const Theme& theme) {
     const QPointF c = layout.centers.at(node.id);
     const std::size_t shown = std::min(node.clients.size(), MaxSatellites);
@@ -218,7 +218,7 @@ void paintDisc(QPainter& p, const NodeItem& node, const Layout& layout, const Th
     if (isCrowned(node)) paintCrown(p, crownBox(c, r), roleColor(node, theme));
 }
 
-/// Clients stand below a node, or at its outer side if its label is below.
+/// Clients are drawn below a node, or on its outer side if the label is below.
 QPointF satellitePoint(const Layout& layout, const NodeItem& node, std::size_t i) {
     const QPointF c = layout.centers.at(node.id);
     const qreal r = layout.nodeRadius + SatelliteGap;
@@ -231,7 +231,7 @@ QPointF satellitePoint(const Layout& layout, const NodeItem& node, std::size_t i
 }
 
 QRectF nodeBox(const NodeItem& node, const Layout& layout) {
-    // The clients reach farthest; halo and crown are nearer to the node.
+    // The clients extend farthest. The halo and the crown are closer to the node.
     const qreal reach = layout.nodeRadius + SatelliteGap + SatelliteStep;
     const QPointF c = layout.centers.at(node.id);
     QRectF box = QRectF(c.x() - reach, c.y() - reach, 2 * reach, 2 * reach) | NodeLabel(node, layout).box();

@@ -11,7 +11,7 @@ namespace {
 
 constexpr int TitlePixels = 18;
 constexpr qreal IconRadius = 13;
-constexpr qreal IconOffset = 32;  ///< distance of the sign's centre from the left and the upper edge of the island
+constexpr qreal IconOffset = 32;  ///< Distance from the left and top edges of the side to the center of its icon.
 
 struct SideStyle {
     QColor color;
@@ -19,7 +19,8 @@ struct SideStyle {
     Icon icon;
 };
 
-/// The look of a side that can write is solid and has a tick; all others have a dashed frame and a sign of their own.
+/// A side that can commit writes has a solid frame and a check mark. Other sides have a dashed frame and an icon for
+/// their state.
 SideStyle styleOf(SideStatus state, const Theme& theme) {
     switch (state) {
         case SideStatus::HasQuorum:
@@ -46,7 +47,7 @@ void paintStatusIcon(QPainter& p, Icon icon, QPointF at, qreal scale, const Side
     paintIcon(p, icon, QRectF(at.x() - half, at.y() - half, 2 * half, 2 * half), style.background);
 }
 
-/// The lines on cuts that make no sides, at the upper left of the picture.
+/// Layout of the text at the top left that describes cuts that do not form a partition.
 struct ConnectivityTextLayout {
     explicit ConnectivityTextLayout(qreal scale)
         : title(uiFont(FontSize::Body, true)), details(uiFont(FontSize::Body)) {
@@ -58,10 +59,10 @@ struct ConnectivityTextLayout {
     }
     QFont title;
     QFont details;
-    qreal titleHeight;    ///< height of the first line
-    qreal detailsHeight;  ///< height of the second line
+    qreal titleHeight;
+    qreal detailsHeight;
     QPointF corner;
-    qreal indent;  ///< space for the scissors before the text
+    qreal indent;  ///< Space for the scissors icon before the text.
 };
 
 void paintConnectivity(QPainter& p, const Connectivity& reach, const QRectF& box, qreal scale, const Theme& theme) {
@@ -77,7 +78,7 @@ void paintConnectivity(QPainter& p, const Connectivity& reach, const QRectF& box
                reach.quorumSummary);
 }
 
-/// Paints the title in the greatest type that fits into `box`, or in two lines or three.
+/// Paints the title in the largest font that fits `box`, or wraps it onto two or three lines.
 void paintTitle(QPainter& p, const SideItem& side, const QRectF& box, const QColor& color) {
     QFont font = uiFont(FontSize::Body, true);
     const int minSize = font.pixelSize();
@@ -90,7 +91,7 @@ void paintTitle(QPainter& p, const SideItem& side, const QRectF& box, const QCol
     p.drawText(box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, fits() ? side.title : side.narrowTitle);
 }
 
-/// The place of the scissors in the middle of a gap. The age of the cut stands below them.
+/// Returns the box of the scissors icon in the middle of a gap. The age of the partition appears below it.
 QRectF scissorsBox(const QRectF& gap, qreal scale) {
     const qreal size = 24 * scale;
     return {gap.center().x() - size / 2, gap.center().y() - size - 2 * scale, size, size};

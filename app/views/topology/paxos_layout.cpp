@@ -9,16 +9,16 @@ namespace qs::app {
 namespace {
 
 // Lengths at scale 1.
-constexpr qreal CompactHeight = 520;  ///< below this height, everything stands closer
+constexpr qreal CompactHeight = 520;  ///< Below this height, the layout uses tighter spacing.
 constexpr qreal TitlesHeight = 30;
 constexpr qreal BoxWidth = 240;
-constexpr qreal NarrowBoxWidth = 190;  ///< with two lines of text; the cards of messages need the room beside it
+constexpr qreal NarrowBoxWidth = 190;  ///< Width of a two-line box, which leaves space for message cards.
 constexpr qreal BoxHeight = 100;
 constexpr qreal MinBoxHeight = 26;
 constexpr qreal BoxGap = 16;
 constexpr qreal MaxDiscRadius = 43;
 constexpr qreal MinDiscRadius = 9;
-constexpr int LinesBelow = 2;  ///< lines of text below a disc, and below a box on the ring
+constexpr int LinesBelow = 2;  ///< Lines of text below a disc, or below a box in the ring layout.
 
 class PaxosPlacer {
 public:
@@ -87,8 +87,8 @@ private:
         }
     }
 
-    /// Places three nodes as left, top and right, four as left, top, right and bottom, and others on a ring from its
-    /// top. Two lines of text stand below each box.
+    /// Three nodes go left, top and right. Four go left, top, right and bottom. More nodes form a ring that starts at
+    /// the top. Each box has two lines of text below it.
     void placeRing() {
         const std::vector<NodeId> nodes = m_rules.all().nodes();
         const auto count = static_cast<int>(nodes.size());

@@ -1,5 +1,5 @@
-// Places of the nodes of a Paxos ensemble: three columns for the three roles, or a ring of boxes if each node plays all
-// of them. Above the nodes stands a headline, below them the tallies of the ballots.
+// Node positions for a Paxos ensemble: one column per role, or a ring of boxes if every node plays all roles. The
+// headline is above the nodes, and the ballot tallies are below them.
 #pragma once
 
 #include "app/views/topology/layout.h"
@@ -7,10 +7,10 @@
 
 namespace qs::app {
 
-/// Height of a line of the small text beside a node, at scale 1.
+/// Line height of the small text beside a node, at scale 1.
 constexpr qreal PaxosLineHeight = 18;
-/// Least height of an acceptor's box with a frame around the value, and with two lines of text, at scale 1. A lower one
-/// has a single line.
+/// Minimum heights, at scale 1, of an acceptor's box with a framed value and of one with two lines of text. A shorter
+/// box has a single line.
 constexpr qreal FullPaxosBoxHeight = 64;
 constexpr qreal TwoLinePaxosBoxHeight = 2 * PaxosLineHeight + 4;
 

@@ -97,7 +97,7 @@ private:
         return {m_layout.centers.at(node.id) - QPointF(size.width(), size.height()) / 2, size};
     }
 
-    /// Middle of the first line of words below the node.
+    /// Returns the center of the first line of text below the node.
     QPointF textAnchor(const NodeItem& node) const {
         const QRectF shape = shapeOf(node);
         return {shape.center().x(), shape.bottom() + (PaxosLineHeight / 2 + 4) * m_scale};
@@ -134,7 +134,7 @@ private:
             m_p.setBrush(m_theme.soft);
             m_p.drawRoundedRect(box.adjusted(-6, -6, 6, 6), 9, 9);
         }
-        constexpr qreal Rim = 30;  // the pen is that of a disc of this radius
+        constexpr qreal Rim = 30;  // use the same pen as a disc of this radius
         m_p.setPen(ringOf(node, Rim, m_theme));
         m_p.setBrush(node.alive ? m_theme.followingSoft : m_theme.raised);
         m_p.drawRoundedRect(box, 6, 6);
@@ -142,7 +142,7 @@ private:
         paintBadge(m_p, node, box.topRight() - QPointF(r, -r) * 0.74, r, m_theme.surface, m_theme);
     }
 
-    /// Paints the name of an acceptor, what it has promised, and what it has accepted.
+    /// Paints an acceptor's name, its promise and its accepted value.
     void paintVotes(const NodeItem& node, const PaxosNodeItem& info, const QRectF& box) {
         const QColor ink = node.alive ? m_theme.text : m_theme.down;
         const QColor pale = node.alive ? m_theme.muted : m_theme.down;
@@ -193,7 +193,8 @@ private:
         in.paint(m_p, {vote.right() - 10 * m_scale - in.width(), y});
     }
 
-    /// Up to two lines below the node: what it wants and proposes, or what it has learned.
+    /// Returns up to two lines of text for below the node: its requested and proposed values, or the value it has
+    /// learned.
     std::vector<ValueLine> textLinesOf(const NodeItem& node, const PaxosNodeItem& info) const {
         std::vector<ValueLine> out;
         const auto next = [&out](const ValueLine& line) { out.push_back(line); };

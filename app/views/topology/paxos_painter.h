@@ -1,4 +1,4 @@
-// Paints what a Scene shows of a Paxos ensemble: headline, nodes and tallies, in scene coordinates.
+// Paints the Paxos part of a Scene (headline, nodes and tallies) in scene coordinates.
 #pragma once
 
 #include <QPainter>
@@ -8,12 +8,12 @@
 
 namespace qs::app {
 
-/// The tallies that are shown where there is room for `room` of them: the newest ballot always, then those that chose a
-/// value, then later ones. Requires: `room` is not 0.
+/// Selects at most `maxCount` tallies to show. The newest ballot is always included, then ballots that chose a value,
+/// then the most recent others. `maxCount` must not be 0.
 std::vector<TallyItem> selectTallies(std::size_t maxCount, std::vector<TallyItem> tallies);
 
-/// Returns the boxes of the nodes and of the lines of text below them, which no message should cover. Requires:
-/// scene.paxos.
+/// Paints the scene and returns the boxes of the nodes and their text, which messages should not cover. scene.paxos
+/// must be set.
 std::vector<QRectF> paintPaxos(QPainter& p, const Scene& scene, const Layout& layout, const Theme& theme);
 
 }  // namespace qs::app

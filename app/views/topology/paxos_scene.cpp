@@ -10,7 +10,7 @@ namespace qs::app {
 
 namespace {
 
-/// Greatest number of ballots that have a tally. The canvas shows as many of them as it has space for.
+/// Maximum number of ballots with a tally. The view shows as many of them as fit.
 constexpr std::size_t MaxTallies = 4;
 
 class PaxosSceneBuilder {
@@ -33,7 +33,7 @@ public:
         return out;
     }
 
-    /// Facts of the node, a sentence each.
+    /// Describes the node's state, one sentence per entry.
     QStringList describe(NodeId id) const {
         const PaxosNodeItem node = nodeItem(id);
         QStringList out;
@@ -73,7 +73,7 @@ private:
     }
     static QString ballotText(Ballot ballot) { return ballot ? toQString(ballot) : QString(); }
 
-    /// The promise that a crashed acceptor will know when it starts again.
+    /// Returns the promise that a crashed acceptor will recover from disk when it restarts.
     Ballot onDisk(const PaxosNodeState& node) const {
         return m_rules.variant == ProtocolVariant::Forgetful ? node.acceptedIn : node.promised;
     }
@@ -95,7 +95,7 @@ private:
         return out;
     }
 
-    /// The latest ballots, and those that chose a value.
+    /// Returns the most recent ballots and those that chose a value.
     std::vector<Ballot> shownBallots() const {
         std::vector<Ballot> out;
         for (const ChosenValue& chosen : m_paxos.chosen())

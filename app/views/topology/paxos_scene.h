@@ -1,5 +1,5 @@
-// The part of a Scene that only a Paxos ensemble has: what its nodes have promised, accepted and learned, a tally for
-// each of the latest ballots, and the headline.
+// The Paxos-specific part of a Scene: what each node has promised, accepted and learned, the tallies of recent ballots,
+// and the headline.
 #pragma once
 
 #include <QString>
@@ -14,17 +14,18 @@ namespace qs::app {
 
 struct PaxosNodeItem {
     NodeId id;
-    QString name;  ///< "A2", or its number
+    QString name;  ///< A name such as "A2", or the node's number.
     // Proposer.
     ValueItem wants;
     ValueItem proposes;
-    QString ballot;  ///< empty: it has begun none
+    QString ballot;  ///< Empty if the proposer has not started a ballot.
     // Acceptor.
-    QString promised;        ///< of a crashed acceptor, what its disk holds; empty: it has promised nothing
-    bool isWriting = false;  ///< its disk does not have that promise yet
+    /// The promised ballot, or empty if there is none. For a crashed acceptor, the ballot on its disk.
+    QString promised;
+    bool isWriting = false;  ///< The promise has not reached the disk yet.
     ValueItem accepted;
     QString acceptedIn;
-    bool isFaulty = false;  ///< it cannot read what it has accepted
+    bool isFaulty = false;  ///< The acceptor cannot read its accepted value.
     // Any node.
     ValueItem learned;
     bool operator==(const PaxosNodeItem&) const = default;
@@ -32,11 +33,11 @@ struct PaxosNodeItem {
 
 /// The state of one ballot.
 struct TallyItem {
-    QString title;  ///< "Ballot 1.2"
+    QString title;  ///< For example, "Ballot 1.2".
     ValueItem value;
-    QString summary;  ///< the acceptors that promised it, or accepted in it, and how many are still needed
-    std::vector<int> acceptorStates;  ///< for each acceptor: 0 nothing, 1 promised, 2 accepted
-    bool isQuorum = false;            ///< of promises or, once there is a value, of acceptances
+    QString summary;                  ///< Which acceptors have promised or accepted, and how many more are needed.
+    std::vector<int> acceptorStates;  ///< For each acceptor: 0 for no response, 1 for promised, 2 for accepted.
+    bool isQuorum = false;            ///< A quorum has promised or, once the ballot has a value, accepted.
     bool isChosen = false;
     bool operator==(const TallyItem&) const = default;
 };
@@ -45,15 +46,15 @@ struct PaxosScene {
     PaxosRules rules;
     QString headline;
     ValueItem headlineValue;
-    bool isViolation = false;          ///< the headline tells of a broken promise
-    std::vector<PaxosNodeItem> nodes;  ///< in the order of Scene::nodes
-    std::vector<TallyItem> tallies;    ///< oldest ballot first
+    bool isViolation = false;          ///< The headline reports an invariant violation.
+    std::vector<PaxosNodeItem> nodes;  ///< In the order of Scene::nodes.
+    std::vector<TallyItem> tallies;    ///< Oldest ballot first.
     bool hasCombinedRoles() const { return rules.proposers == rules.acceptors; }
     bool operator==(const PaxosScene&) const = default;
 };
 
 PaxosScene paxosSceneOf(const TraceIndex& index);
-/// Tool tip of the node: its state in sentences. Requires: the ensemble runs Paxos.
+/// Returns the tooltip that describes the node's state. The ensemble must be running Paxos.
 QString paxosNodeToolTip(NodeId node, const TraceIndex& index);
 
 }  // namespace qs::app

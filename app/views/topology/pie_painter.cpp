@@ -1,4 +1,4 @@
-// Paints the proposals under way as pie charts, with one slice for each voter.
+// Paints in-flight proposals as pie charts with one slice per voter.
 #include <QFontMetricsF>
 #include <QtMath>
 #include <algorithm>
@@ -11,8 +11,8 @@ namespace qs::app {
 
 namespace {
 
-constexpr qreal SinglePieWidth = 136;  ///< width of a pie chart with its label
-constexpr qreal PieStep = 68;          ///< the same where several stand side by side, with their zxids alone
+constexpr qreal SinglePieWidth = 136;  ///< Width of a single pie chart with its label.
+constexpr qreal PieStep = 68;          ///< Width of each pie chart in a row of several, which show only their zxids.
 constexpr qreal PieTextWidth = 92;
 constexpr qreal PieLabelHeight = 42;
 constexpr qreal PieRim = 4;
@@ -23,8 +23,8 @@ std::size_t piesOnSameSide(const Layout& layout, const std::vector<PieItem>& pie
         std::count_if(pies.begin(), pies.end(), [&](const PieItem& pie) { return side.contains(pie.leader); }));
 }
 
-/// The middle of the greatest triangle between the leader and two neighbours in which a proposal leaves the lines of
-/// the leader free. If there is none, it covers no node, at least.
+/// Returns the center of the largest triangle, formed by the leader and two adjacent nodes, in which a proposal covers
+/// none of the leader's links. Falls back to a position that at least covers no node.
 QPointF proposalCenter(const Layout& layout, NodeId leader) {
     const SideRegion& side = layout.sideOf(leader);
     const QPointF from = layout.centers.at(leader);
@@ -68,7 +68,7 @@ qreal alignSlicesToVoters(std::vector<SliceItem>& slices, QPointF center, const 
     qreal totalWeight = 0;
     for (const SliceItem& slice : slices)
         totalWeight += static_cast<qreal>(slice.weight);
-    // The mean of the angles between the middles of the slices and their voters.
+    // Average the angular offsets between the slices' midpoints and their voters.
     QPointF sum;
     qreal before = 0;
     for (const SliceItem& slice : slices) {
@@ -98,7 +98,7 @@ void paintSlices(QPainter& p, const std::vector<SliceItem>& slices, const QRectF
         before += slice.weight;
     }
     if (slices.size() < 2) return;
-    // A line between two filled slices has the colour of the ground.
+    // The divider between two filled slices uses the background color.
     bool filled = slices.back().confirmed;
     before = 0;
     for (const SliceItem& slice : slices) {
@@ -112,7 +112,7 @@ void paintSlices(QPainter& p, const std::vector<SliceItem>& slices, const QRectF
 
 namespace {
 
-/// Writes a line of text in the middle of `box`, on a ground that keeps links from running through it.
+/// Draws a line of text centered in `box`, on a background that masks the links behind it.
 void drawTextLine(QPainter& p, const QRectF& box, const QString& text, const QFont& font, const QColor& color,
                   QColor background) {
     const qreal width = QFontMetricsF(font).horizontalAdvance(text) + 4;
@@ -123,7 +123,8 @@ void drawTextLine(QPainter& p, const QRectF& box, const QString& text, const QFo
     p.drawText(box, Qt::AlignCenter | Qt::TextDontClip, text);
 }
 
-/// The widest form of the text that fits into `width`. Of a long zxid, the last digits tell it from its neighbours.
+/// Returns the longest form of the text that fits `width`. A long zxid keeps its last digits, which distinguish it from
+/// its neighbors.
 QString elideTitle(const QString& text, const QString& zxid, const QFont& font, qreal width) {
     const QFontMetricsF metrics(font);
     QString out = text;
@@ -135,8 +136,7 @@ QString elideTitle(const QString& text, const QString& zxid, const QFont& font, 
     return out;
 }
 
-/// The rim is dashed before the leader counts a quorum of acks, solid from then on, and thick once the proposal is
-/// committed.
+/// The outline is dashed until the leader has a quorum of ACKs, then solid, and thick once the proposal is committed.
 void paintPie(QPainter& p, const PieItem& pie, const QRectF& box, bool alone, const Layout& layout, const Theme& theme,
               const QColor& background) {
     const QColor color = pie.committed ? theme.good : theme.proposal;

@@ -27,7 +27,7 @@ NodeItem nodeItem(const NodeState& n, const TraceIndex& index) {
     return item;
 }
 
-/// The looking nodes whose votes can elect a leader: a quorum of voters reaches each other.
+/// Returns the nodes whose votes can elect a leader, because a quorum of them can reach each other.
 NodeSet electorate(const std::vector<PartitionSide>& sides, const TraceIndex& index) {
     NodeSet out;
     for (const PartitionSide& side : sides)
@@ -50,15 +50,15 @@ std::vector<LinkFault> faultsOf(DirectedLink link, const TraceIndex& index) {
     return out;
 }
 
-/// Whether a scenario holds messages between the two nodes, to show one after the other.
+/// Returns true if a scenario holds messages between the two nodes to present them one at a time.
 bool isStaged(NodeId a, NodeId b, const TraceIndex& index) {
     return std::ranges::any_of(index.holds(), [&](const ActiveHold& h) {
         return h.isStaged && ((h.from == a && h.to == b) || (h.from == b && h.to == a));
     });
 }
 
-/// Whether messages other than heartbeats belong on the link at any time: a leader proposes to its followers, looking
-/// nodes send each other their votes, and servers of an AP store their writes.
+/// Returns true if the link normally carries messages other than heartbeats: proposals from a leader to its followers,
+/// votes between LOOKING nodes, or writes between the servers of an AP store.
 bool exchangeMessages(const NodeState& a, const NodeState& b) {
     if (!a.alive || !b.alive || a.frozen || b.frozen) return false;
     if (a.zab.role == trace::Role::Looking && b.zab.role == trace::Role::Looking) return true;
@@ -72,13 +72,12 @@ bool touches(DirectedLink item, NodeId a, NodeId b) {
     return item == DirectedLink{a, b} || item == DirectedLink{b, a};
 }
 
-/// The item whose links are shown beside those on which messages pass.
+/// Returns the item whose links are drawn in addition to the active links.
 DirectedLink selectedItem(const SceneFocus& focus, const ViewState& state) {
     return focus.item.second || focus.keyboard ? focus.item : DirectedLink{state.selectedNode(), {}};
 }
 
-/// Adds the lines of the picture: where messages pass or wait, where there is a fault, and those of the items that are
-/// selected or under the mouse.
+/// Adds the links to draw: those with messages or faults, and those of the selected or hovered item.
 void addLinks(Scene& s, const TraceIndex& index, const ViewState& state, const SceneFocus& focus) {
     std::array<NodeSet, NodeId::MaxTraced + 1> busy;  // for each node, the nodes that exchange messages with it
     for (const auto& [sent, flight] : index.inFlightMessages()) {
@@ -97,8 +96,7 @@ void addLinks(Scene& s, const TraceIndex& index, const ViewState& state, const S
             for (LinkFault& fault : faultsOf({b, a}, index))
                 link.faults.push_back(std::move(fault));
             if (isStaged(a, b, index)) link.faults.push_back({LinkFaultKind::Hold, {}, true});
-            if (s.paxos)  // the lines of Paxos cross each other, so there is room for the icon alone; a tool tip has
-                          // the words
+            if (s.paxos)  // Paxos links cross each other, so only the icon fits. The tooltip shows the text.
                 for (LinkFault& fault : link.faults)
                     fault.text.clear();
             link.isActive = !link.isCut() && (exchangeMessages(one, other) || busy[a.value].contains(b));
@@ -122,10 +120,10 @@ PieItem pieItem(const ProposalState& p, const Membership& membership) {
     return item;
 }
 
-/// Whether a later leader serves without the transaction in its history. A write that was answered is never lost in
-/// this way, unless something outside the model has happened.
+/// Returns true if a later leader is serving without the transaction in its history. An acknowledged write can be lost
+/// this way only after a fault outside the fault model.
 bool isTransactionLost(Zxid zxid, const TraceIndex& index) {
-    constexpr int MaxLookback = 2000;  // transactions to look at
+    constexpr int MaxLookback = 2000;  // number of transactions to search
     const NodeId leader = index.shown().leader();
     if (!leader || !index.node(leader).serving || index.node(leader).zab.epoch <= zxid.epoch()) return false;
     const trace::Tables& tables = index.tables();
@@ -165,7 +163,7 @@ Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus&
             s.nodes.back().details = SceneText::vote(node);
         s.nodes.back().selected = id == state.selectedNode();
         if (!isPaxos) continue;
-        s.nodes.back().role = trace::Role::Following;  // no node of Paxos looks for a leader, or leads
+        s.nodes.back().role = trace::Role::Following;  // Paxos nodes have no LOOKING or LEADING state
         s.nodes.back().voter = true;
     }
     addLinks(s, index, state, focus);
@@ -176,7 +174,7 @@ Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus&
         const auto it = std::ranges::find(s.nodes, client.node, &NodeItem::id);
         if (it != s.nodes.end()) it->clients.push_back(symbolOf(client));
     }
-    // An old write beside "cannot commit" would pass for a new one.
+    // An old committed write next to "cannot commit" could be mistaken for a new one.
     const auto isMisleading = [&sides](const ProposalState& p) {
         return p.committed && std::ranges::any_of(sides, [&p](const PartitionSide& side) {
                    return side.nodes.contains(p.leader) && side.state != SideStatus::HasQuorum;

@@ -1,5 +1,5 @@
-// The part of the topology canvas that does not move: islands, links, nodes, faults, proposals and clients. It is a
-// value, so that two scenes can be compared before one is painted again.
+// The static part of the topology view: partition sides, links, nodes, faults, proposals and clients. A Scene is a
+// value type, so that scenes can be compared to skip repainting.
 #pragma once
 
 #include <QString>
@@ -19,16 +19,16 @@ namespace qs::app {
 
 struct NodeItem {
     NodeId id;
-    QString name;  ///< its number or, with one role a node, a name like "A2"
+    QString name;  ///< The node's number, or a name such as "A2" if each node has one role.
     trace::Role role = trace::Role::Down;
-    bool started = false;  ///< the node has been started at least once
+    bool started = false;  ///< The node has been started at least once.
     bool alive = false;
     bool frozen = false;
     bool voter = true;
     bool selected = false;
     QString roleText;
-    QString details;     ///< second line of the label, such as "epoch 2"; may be empty
-    QStringList faults;  ///< descriptions of the faults of the node's disk, speed and clocks
+    QString details;     ///< Second line of the label, such as "epoch 2". May be empty.
+    QStringList faults;  ///< Descriptions of the node's disk, slowdown and clock faults.
     std::vector<ClientItem> clients;
     bool operator==(const NodeItem&) const = default;
 };
@@ -36,20 +36,22 @@ struct NodeItem {
 enum class LinkFaultKind { Hold, Delay, Clog };
 struct LinkFault {
     LinkFaultKind kind;
-    QString text;           ///< direction and effect; for a clog also the remaining time
-    bool isStaged = false;  ///< a scenario holds messages here, to show one after the other: a quiet sign says so
+    QString text;  ///< The direction and effect. For a clog, also the remaining time.
+    /// A scenario holds messages here to present them one at a time. Drawn as a muted icon.
+    bool isStaged = false;
     bool operator==(const LinkFault&) const = default;
 };
 /// The line between two nodes. Invariant: from < to.
 struct LinkItem {
     NodeId from;
     NodeId to;
-    bool isActive = false;    ///< messages pass here, or would if there were any; else the line is shown on request
-    bool cutForward = false;  ///< cut in the direction from `from` to `to`
+    /// The link carries messages, or normally would. An inactive link is drawn only on demand.
+    bool isActive = false;
+    bool cutForward = false;  ///< Cut in the direction `from` to `to`.
     bool cutBackward = false;
     std::vector<LinkFault> faults;
     bool isCut() const { return cutForward || cutBackward; }
-    /// Whether something is wrong with the link, apart from cuts.
+    /// Returns true if the link has a fault other than a cut.
     bool isFaulty() const {
         return std::ranges::any_of(faults, [](const LinkFault& fault) { return !fault.isStaged; });
     }
@@ -60,16 +62,16 @@ struct LinkItem {
 struct SliceItem {
     std::uint64_t weight = 1;
     bool logged = false;
-    bool confirmed = false;  ///< the leader knows that the voter has the proposal on its disk
-    NodeId voter = {};       ///< none: the slice has no place of its own
+    bool confirmed = false;  ///< The leader knows that the voter has the proposal on disk.
+    NodeId voter = {};       ///< Null if the slice is not aligned with a node.
     bool operator==(const SliceItem&) const = default;
 };
 struct PieItem {
     trace::TxnRef txn;
     NodeId leader;
     QString zxid;
-    QString title;    ///< zxid and state, such as "2:1 committed"
-    QString details;  ///< part of the voters whose acks the leader has, such as "3 of 5 acks"
+    QString title;    ///< The zxid and state, such as "2:1 committed".
+    QString details;  ///< The ACKs that the leader has received, such as "3 of 5 ACKs".
     std::vector<SliceItem> slices;
     bool quorum = false;
     bool committed = false;
@@ -80,36 +82,35 @@ struct SideItem {
     NodeSet nodes;
     SideStatus state = SideStatus::NoQuorum;
     QString title;
-    QString narrowTitle;  ///< the same in two lines
+    QString narrowTitle;  ///< The title split over two lines.
     bool operator==(const SideItem&) const = default;
 };
 
 struct Scene {
-    std::vector<SideItem> sides;               ///< the sides of a partition; empty if there are none
-    std::optional<Connectivity> connectivity;  ///< for cuts that make no sides
+    std::vector<SideItem> sides;               ///< The sides of the partition. Empty if there is no partition.
+    std::optional<Connectivity> connectivity;  ///< Describes cuts that do not form a partition.
     std::vector<LinkItem> links;
     std::vector<NodeItem> nodes;
     std::vector<PieItem> pies;
     std::vector<ClientCard> cards;
-    std::optional<PaxosScene> paxos;  ///< none for other protocols
+    std::optional<PaxosScene> paxos;  ///< Set only for Paxos.
     VisibleLinks visibleLinks;
-    NodeId focusedNode;  ///< node with the focus, if SceneFocus::keyboard; otherwise none
-    std::optional<DirectedLink>
-        focusedLink;  ///< link with the focus, also if a click gave it; none: a node has the focus
+    NodeId focusedNode;                       ///< The focused node if SceneFocus::keyboard is set, otherwise null.
+    std::optional<DirectedLink> focusedLink;  ///< The link focused by keyboard or mouse. Unset if a node has focus.
     bool operator==(const Scene&) const = default;
 };
 
-/// Whether the nodes send each other messages: in Paxos with one role a node, those of one role do not.
+/// Returns true if the nodes can exchange messages. In Paxos with separate roles, nodes with the same role do not.
 bool canCommunicate(NodeId a, NodeId b, const PaxosRules& rules);
 
-/// Selection, focus, mouse and time in the canvas, which are not part of the trace.
+/// View state that is not part of the trace: focus, hover and pause.
 struct SceneFocus {
-    DirectedLink item;      ///< item with the focus: a link, or a node if the second end is none
-    bool keyboard = false;  ///< the item was reached by keyboard, so the focus is shown even at a node
-    DirectedLink hovered;   ///< item under the mouse, like `item`; no ends: nothing
-    bool isPaused = false;  ///< virtual time stands still
+    DirectedLink item;      ///< The focused item: a link, or a node if the second end is null.
+    bool keyboard = false;  ///< The item was focused by keyboard, so even a node shows a focus ring.
+    DirectedLink hovered;   ///< The item under the mouse, encoded like `item`. Both ends are null if there is none.
+    bool isPaused = false;  ///< Whether virtual time is paused.
 };
-/// `requests`: those of the run, for the cards of clients.
+/// Builds the scene at the displayed time. `requests` provides the contents of the client cards.
 Scene sceneOf(const TraceIndex& index, const ViewState& state, const SceneFocus& focus,
               const RequestTracker& requests = {});
 

@@ -22,13 +22,13 @@ QString milliseconds(VirtualTime span) {
 
 }  // namespace
 
-// --- Short words ---------------------------------------------------------------------------------------------------
+// --- Labels --------------------------------------------------------------------------------------------------------
 
 QString SceneText::details(const NodeState& n) {
     if (!n.alive || n.zab.role == trace::Role::Down || n.zab.role == trace::Role::Looking) return {};
     if (n.zab.phase == trace::Phase::Discovery) return tr("discovery");
     if (n.zab.phase == trace::Phase::Synchronization) return tr("syncing");
-    return n.zab.epoch == Epoch{} ? QString() : tr("epoch %1").arg(n.zab.epoch.value);  // an AP store has none
+    return n.zab.epoch == Epoch{} ? QString() : tr("epoch %1").arg(n.zab.epoch.value);  // an AP store has no epochs
 }
 
 QString SceneText::vote(const NodeState& n) {
@@ -142,7 +142,7 @@ QString SceneText::nodes(NodeSet set) {
     return set.empty() ? tr("none") : nodeListText(set);
 }
 
-// --- Sentences -----------------------------------------------------------------------------------------------------
+// --- Tooltips ------------------------------------------------------------------------------------------------------
 
 QString SceneText::summary(const NodeState& n) {
     if (!n.alive) return tr("Node %1 is down. Data synced to its disk is preserved.").arg(n.id.value);
@@ -175,7 +175,7 @@ QString SceneText::summary(const NodeState& n) {
     return tr("Node %1").arg(n.id.value);
 }
 
-/// The last transactions in the log of the node, oldest first, and up to where they are applied.
+/// Lists the last transactions in the node's log, oldest first, and the last one applied.
 QString SceneText::log(const NodeState& n, const trace::Tables& tables) {
     constexpr qsizetype MaxEntries = 4;
     QStringList last;
@@ -190,7 +190,7 @@ QString SceneText::log(const NodeState& n, const trace::Tables& tables) {
     return tr("Log: %1 (applied up to %2)").arg(text, toQString(n.applied));
 }
 
-/// The votes that the looking node has received for its own election round, and its own vote: a line for each
+/// Lists the LOOKING node's own vote and the votes it has received in its current election round, one line per
 /// candidate.
 QStringList SceneText::votes(const NodeState& n, const Membership& membership) {
     if (!n.alive || n.zab.role != trace::Role::Looking || !n.zab.vote.leader) return {};

@@ -1,5 +1,4 @@
-// Texts of the topology canvas: short labels beside nodes and links, and the tool tips that explain the item under the
-// mouse.
+// Text for the topology view: short labels for nodes and links, and tooltips.
 #pragma once
 
 #include <QCoreApplication>
@@ -15,38 +14,41 @@ namespace qs::app {
 class SceneText {
     Q_DECLARE_TR_FUNCTIONS(SceneText)
 public:
-    /// The second line of the node's label: its epoch, or its step on the way there; may be empty.
+    /// Returns the second line of the node's label: its epoch, or its current phase while the epoch is being
+    /// established. May be empty.
     static QString details(const NodeState& node);
-    /// The node for which a looking node votes. Requires: it votes for one.
+    /// Describes the vote of a LOOKING node. The node must have voted.
     static QString vote(const NodeState& node);
-    /// "2:1 committed" or "2:1 proposed"; for the transaction that closes a session, "session ends".
+    /// Returns a title such as "2:1 committed" or "2:1 proposed", or "close session" for a transaction that closes a
+    /// session.
     static QString title(const ProposalState& proposal);
-    /// Number of the voters that have the proposal on disk, as the leader knows: "3 of 5 acks". At the commit others
-    /// may have it, too; but the quorum of acks is the reason for the commit.
+    /// Returns how many voters the leader knows to have the proposal on disk, such as "3 of 5 ACKs". Other voters may
+    /// have it too, but only ACKs count toward the commit.
     static QString ackCount(const ProposalState& proposal, const Membership& membership);
-    /// Descriptions of the faults of the node's disk, speed and clocks; empty if there are none.
+    /// Describes each of the node's disk, slowdown and clock faults.
     static QStringList faults(const NodeState& node);
-    /// Descriptions of the faults of the link, except cuts.
+    /// Describes each of the link's faults, except cuts.
     static QStringList faults(DirectedLink link, const TraceIndex& index);
     static QString hold(const trace::HoldChanged& hold, const trace::Tables& tables);
     static QString delay(const trace::LinkDelayed& delay);
     static QString clog(DirectedLink link, VirtualTime left);
-    /// The time span in milliseconds with its sign: "+12 ms", "-0.4 ms".
+    /// Formats a signed duration in milliseconds, such as "+12 ms" or "-0.4 ms".
     static QString offset(VirtualTime span);
-    /// The time span in whole seconds, from two minutes on in whole minutes, rounded down: "119 s", "2 min".
+    /// Formats a duration in whole seconds, or in whole minutes from two minutes up, such as "119 s" or "2 min". Rounds
+    /// down.
     static QString age(VirtualTime span);
 
-    /// A sentence about the node, then lines for the votes that it knows, its log, its tree, its faults, and each timer
-    /// that timerArcs() returns.
+    /// Returns a node's tooltip: a summary, followed by the votes it has received, its log, its tree digest, its
+    /// faults, and the timers from timerArcs().
     static QString toolTip(const NodeState& node, const TraceIndex& index, VirtualTime now);
     static QString summary(const NodeState& node);
-    /// `manualDelivery`: each message waits for the user.
+    /// `isManual` is true during manual delivery.
     static QString toolTip(const InFlightMessage& flight, const TraceIndex& index, VirtualTime now,
                            bool isManual = false);
     static QString toolTip(const ProposalState& proposal, const TraceIndex& index);
     static QString toolTip(const ClientConnectionState& client, const RequestTracker& requests);
     static QString toolTip(SideStatus state);
-    /// `age`: text of age().
+    /// Returns the tooltip for the gap between partition sides. `age` is the result of age().
     static QString partitionToolTip(const QString& age);
     static QString toolTip(DirectedLink link, const TraceIndex& index);
     /// Describes everything on the canvas except heartbeats: the time, the nodes, links with faults, proposals,
@@ -54,7 +56,7 @@ public:
     static QString describeAll(const TraceIndex& index, const RequestTracker& requests);
 
 private:
-    /// The acts of the node and the facts that it holds, a line each.
+    /// Describes the node's role and data, one line per entry.
     static QStringList state(const NodeState& node, const TraceIndex& index);
     static QString log(const NodeState& node, const trace::Tables& tables);
     static QStringList votes(const NodeState& node, const Membership& membership);

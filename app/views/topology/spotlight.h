@@ -1,4 +1,4 @@
-// Darkens the topology canvas except for one circle, to which a speaker points.
+// Dims the topology view except for one circle, to direct an audience's attention.
 #pragma once
 
 #include <QPainter>
@@ -7,13 +7,13 @@
 
 namespace qs::app {
 
-/// The circle that stays bright, in the coordinates of the painter.
+/// The highlighted circle, in painter coordinates.
 struct Spot {
     QPointF center;
     qreal radius;
 };
 
-/// Darkens `area` except for the spot. Both are in the coordinates of the painter.
+/// Dims `area` except for the spot. Both are in painter coordinates.
 void paintSpotlight(QPainter& p, const QRectF& area, const Spot& spot, const Theme& theme);
 
 }  // namespace qs::app

@@ -8,8 +8,8 @@ namespace qs::app {
 
 namespace {
 
-/// True if the timer matters in the present role of the node. The timer for empty containers is left out: by default it
-/// runs for a minute, so its arc would seem to stand still.
+/// Returns true if the timer applies to the node's current role. The container timer is excluded because it runs for a
+/// minute by default, so its arc would appear not to move.
 bool isRelevant(TimerKind kind, const NodeState& node) {
     return kind != TimerKind::ContainerTick && isTimerActiveInRole(kind, node);
 }

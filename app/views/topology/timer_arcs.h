@@ -1,4 +1,4 @@
-// Shows the armed timers of a node as arcs inside its rim. An arc shrinks and vanishes when its timer is due.
+// Draws a node's running timers as arcs inside its outline. An arc shrinks until its timer fires.
 #pragma once
 
 #include <QPainter>
@@ -12,16 +12,16 @@ namespace qs::app {
 
 struct TimerArc {
     TimerKind kind;
-    double remaining = 0;  ///< remaining part of the timer's duration, 0 to 1
+    double remaining = 0;  ///< Remaining fraction of the timer's duration, from 0 to 1.
     VirtualTime due;
 };
 
 inline constexpr std::size_t MaxTimerArcs = 3;
-/// The timers that matter in the node's present role, by due time; at most MaxTimerArcs. Overdue timers are left out:
-/// the trace does not record re-arming, so their new due time is unknown.
+/// Returns up to MaxTimerArcs timers that apply to the node's current role, sorted by deadline. Overdue timers are
+/// omitted, because the trace does not record rearming and their new deadline is unknown.
 std::vector<TimerArc> timerArcs(const NodeState& node, VirtualTime now);
 
-/// Paints the arcs from the rim inwards, the first of them outermost.
+/// Paints the arcs from the outline inward, with the first arc outermost.
 void paintTimerArcs(QPainter& p, const std::vector<TimerArc>& arcs, QPointF center, qreal nodeRadius,
                     const Theme& theme);
 

@@ -24,13 +24,13 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qreal ZoomStep = 1.2;
-// On a canvas that is larger than this in both directions, the whole picture grows, up to MaxFitScale times.
+// On a canvas larger than this in both dimensions, the whole scene is scaled up by at most MaxFitScale.
 constexpr qreal BaseWidth = 1004;
 constexpr qreal BaseHeight = 600;
 constexpr qreal MaxFitScale = 1.5;
-constexpr qreal NodeSpotlightRatio = 2.2;  ///< radius of the spotlight on a node, as a multiple of the node radius
+constexpr qreal NodeSpotlightRatio = 2.2;  ///< Spotlight radius as a multiple of the node radius.
 constexpr int AnimationMs = 300;
-/// With reduced motion, virtual time between two paintings that differ in the remaining time of the timers alone.
+/// With reduced motion, the minimum virtual time between repaints that only update the timers.
 constexpr VirtualTime ReducedMotionStep = VirtualTime::ofMs(250);
 
 QImage imageOf(QWidget& widget) {
@@ -139,7 +139,7 @@ void TopologyCanvas::addViewActions() {
     });
 }
 
-// --- Shown state ---------------------------------------------------------------------------------------------------
+// --- Displayed state -----------------------------------------------------------------------------------------------
 
 void TopologyCanvas::setTheme(const Theme& theme) {
     m_theme = theme;
@@ -183,16 +183,17 @@ void TopologyCanvas::setSpotlight(bool on) {
 // --- Layout and view -----------------------------------------------------------------------------------------------
 
 void TopologyCanvas::relayout() {
-    constexpr qreal Steps = 20;  // of the factor; it grows by such steps, so that a small change of size moves little
+    constexpr qreal Steps = 20;  // the scale is quantized so that a small resize moves little
     const qreal ratio = std::min(width() / BaseWidth, height() / BaseHeight) / fontScale();
     const qreal fit = std::clamp(std::floor(ratio * Steps) / Steps, 1.0, MaxFitScale);
     m_camera = {m_camera.scale * fit / m_fitScale, m_camera.shift};
     m_fitScale = fit;
-    m_isSceneStale = true;  // its cards need new places
+    m_isSceneStale = true;  // the cards need new positions
     placeNodes(false);
 }
 
-/// Places the nodes for the present size and sides. `glide`: they move there in view.
+/// Lays out the nodes for the current size and partition. If `animate` is true, they move smoothly to their new
+/// positions.
 void TopologyCanvas::placeNodes(bool animate) {
     m_animation.stop();
     const QSizeF area = QSizeF(size()) / m_fitScale;
@@ -238,7 +239,7 @@ void TopologyCanvas::invalidateScene() {
     update();
 }
 
-/// Recomputes the scene if it is stale. If `glide` is true, a partition or heal animates the nodes.
+/// Recomputes the scene if it is stale. If `animate` is true, a partition or heal animates the nodes.
 void TopologyCanvas::refreshScene(bool animate) {
     if (!std::exchange(m_isSceneStale, false)) return;
     const SceneFocus focus{m_input.focused(), m_input.isFocusVisible() && hasFocus(), m_input.hovered(),
@@ -268,7 +269,7 @@ void TopologyCanvas::repaintChanges(bool animate) {
 }
 
 FlightLayer::PaintContext TopologyCanvas::flightContext() const {
-    // While Paxos messages are delivered manually, the next message is marked instead of the selected one.
+    // During manual delivery in Paxos, the next message is highlighted instead of the selected one.
     quint64 marked = m_state.selectedRecord();
     if (m_manualDelivery && m_highlightNext && m_scene.paxos && m_index.isLive())
         if (const InFlightMessage* next = nextToDeliver(m_index.live(), marked)) marked = next->sent;
@@ -300,8 +301,8 @@ void TopologyCanvas::paintEvent(QPaintEvent*) {
     if (m_spotlight) paintSpotlight(p, rect(), spot(), m_theme);
 }
 
-/// The spotlight: on the selected message while it is in flight, otherwise on the focused node or the middle of the
-/// focused link.
+/// Returns the spotlight position: the selected message while it is in flight, otherwise the focused node or the
+/// midpoint of the focused link.
 Spot TopologyCanvas::spot() const {
     const qreal node = m_layout.nodeRadius * m_camera.scale * NodeSpotlightRatio;
     if (const auto message = m_flights.pointOf(m_state.selectedRecord(), flightContext())) return {*message, node / 2};
@@ -355,7 +356,7 @@ QString TopologyCanvas::toolTipFor(QPointF point) const {
     return toolTipFor(*hit.item()) + (hasNote ? u'\n' + note->second : QString());
 }
 
-/// Text for the title of an island, or for the cut between two.
+/// Returns the tooltip for the title of a partition side, or for the gap between two sides.
 QString TopologyCanvas::backgroundToolTip(QPointF scene) const {
     for (std::size_t i = 0; i < m_cache.scene().sides.size(); ++i) {
         QRectF title = m_layout.sides[i].box;

@@ -27,22 +27,23 @@ public:
     void setTheme(const Theme& theme);
     /// Sets the virtual time to show; it determines the position of the messages.
     void setTime(VirtualTime time);
-    /// While virtual time stands, every message shows its direction. `byUser`: the user has paused it, and the cards of
-    /// clients that wait say so; false: it stands until the user has read a sentence.
+    /// While paused, every message shows its direction. `byUser` is true if the user paused the run, in which case the
+    /// cards of waiting clients say so. It is false during an automatic pause for reading a caption.
     void setPaused(bool paused, bool byUser = true);
-    /// While messages wait until the user delivers them, their tool tips say so. `highlightNext`: the message of Paxos
-    /// that comes next is marked; false: only a selected one is.
+    /// During manual delivery, message tooltips say that they are waiting for the user. If `highlightNext` is true, the
+    /// next Paxos message is highlighted. Otherwise only the selected message is.
     void setManualDelivery(bool on, bool highlightNext = true);
-    /// With reduced motion, messages are counted badges at the ends of their links, and nodes jump to their places.
+    /// With reduced motion, messages are drawn as badges with counts at the ends of their links, and layout changes are
+    /// not animated.
     void setReducedMotion(bool reduced);
-    /// Sets a line for the tool tip of each node, such as the CPU use of its process. The lines hold for the present
-    /// and are left out while the past is shown.
+    /// Sets an extra tooltip line for each node, such as the CPU usage of its process. The lines describe the live
+    /// state and are omitted when viewing history.
     void setNotes(std::map<NodeId, QString> notes) { m_notes = std::move(notes); }
-    /// Sets the requests of the run, for the cards of clients. Requires: `requests` outlives the canvas.
+    /// Sets the requests shown on client cards. `requests` must outlive the canvas.
     void setRequests(const RequestTracker& requests) { m_requests = &requests; }
-    /// Sets a function that adds to the menu what clients can do at a node.
+    /// Sets the function that adds client actions to a node's context menu.
     void setNodeMenuFiller(std::function<void(QMenu&, NodeId)> fill) { m_commands.nodeActions = std::move(fill); }
-    /// Sets a function that fills the menu of a client.
+    /// Sets the function that fills a client's context menu.
     void setClientMenuFiller(std::function<void(QMenu&, const SelectedClient&)> fill) {
         m_commands.clientActions = std::move(fill);
     }
@@ -51,27 +52,28 @@ public:
     bool hasSpotlight() const { return m_spotlight; }
     const Camera& camera() const { return m_camera; }
     void setCamera(const Camera& camera);
-    /// Zooms in by `steps` steps of the mouse wheel, or out if negative. `around`: the point that keeps its place, in
-    /// widget coordinates.
+    /// Zooms in by `steps` mouse wheel steps, or out if `steps` is negative. The point `around`, in widget coordinates,
+    /// stays fixed.
     void zoomBy(qreal steps, QPointF around);
-    /// Menu actions for zoom, and for copying and saving the canvas as text or image.
+    /// Returns the menu actions for zooming and for exporting the view as text or as an image.
     QList<QAction*> viewActions() const { return m_viewActions; }
 
-    /// The focused node, or the node where the focused link starts.
+    /// Returns the focused node, or the source node of the focused link.
     NodeId focusedNode() const { return m_input.focused().first; }
-    /// The item on which keyboard commands act: a link, or a node if the second end is none.
+    /// Returns the target of keyboard commands: a link, or a node if the second end is null.
     DirectedLink focusedItem() const { return m_input.focused(); }
-    /// The centre of the node, in widget coordinates.
+    /// Returns the center of the node in widget coordinates.
     QPointF pointOf(NodeId node) const { return m_camera.toView(m_layout.centers.at(node)); }
-    /// The point at part `t` (0 to 1) of the way along the link, in widget coordinates.
+    /// Returns the point at fraction `t` (0 to 1) along the link, in widget coordinates.
     QPointF pointOf(DirectedLink link, qreal t) const { return m_camera.toView(linkLine(m_layout, link).pointAt(t)); }
-    /// Whether a card of a client is painted there, in widget coordinates.
+    /// Returns true if a client card overlaps `box`, which is in widget coordinates.
     bool hasCardIn(const QRectF& box) const { return m_cards.intersects(m_camera.toScene(box)); }
-    /// Keeps the labels of messages out of a box that another widget covers, in widget coordinates; empty: none does.
+    /// Keeps message labels out of `box`, an area in widget coordinates that another widget covers. An empty box clears
+    /// the area.
     void setOverlayRect(const QRectF& box);
-    /// Text of the tool tip at a point in widget coordinates; empty over the background.
+    /// Returns the tooltip for a point in widget coordinates, or an empty string if there is none.
     QString toolTipFor(QPointF point) const;
-    /// Returns a description of a link, or of a node if the second end is none.
+    /// Describes a link, or a node if the second end is null.
     QString toolTipFor(DirectedLink item) const;
 
     /// The topmost item at a point. At most one member is set, except that a card also counts as its node.
@@ -125,14 +127,14 @@ private:
     std::vector<NodeSet> m_sides;  ///< The sides of the partition for which m_to was computed.
     Layout m_from;
     Layout m_to;
-    Layout m_layout;  ///< Between m_from and m_to while m_animation runs, otherwise m_to.
+    Layout m_layout;  ///< Interpolated between m_from and m_to while m_animation runs, otherwise equal to m_to.
     QVariantAnimation m_animation;
     qreal m_fitScale = 1;  ///< The magnification of the whole scene on a large canvas.
     Camera m_camera;
 
     VirtualTime m_time;
     VirtualTime m_paintedTime;
-    Scene m_scene;  ///< The scene at m_time, unless m_isSceneStale.
+    Scene m_scene;  ///< The scene at m_time, unless m_isSceneStale is set.
     bool m_isSceneStale = true;
     FlightLayer::Traffic m_traffic;
     FlightLayer::Traffic m_paintedTraffic;

@@ -28,7 +28,7 @@ void TopologyCommands::addShortcuts(QWidget& widget, const std::function<Directe
         action->setShortcutContext(Qt::WidgetShortcut);
         action->setToolTip(QString::fromLatin1(syntax));
     };
-    // A link is cut or healed in its own direction. For a node, both directions of all its links are.
+    // For a link, cut or heal only its own direction. For a node, cut or heal all of its links in both directions.
     const auto peers = [](DirectedLink item) {
         return item.second ? command::selectNode(item.second) : command::Selection{NodeSelector::all()};
     };

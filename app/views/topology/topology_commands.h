@@ -16,7 +16,7 @@ class QWidget;
 
 namespace qs::app {
 
-/// An item is a link, or a node if the link's second end is none.
+/// An item is a link, or a node if the link's second end is null.
 class TopologyCommands {
     Q_DECLARE_TR_FUNCTIONS(TopologyCommands)
 public:
@@ -26,7 +26,7 @@ public:
     /// Adds shortcuts to the widget that crash, restart, cut or heal the item returned by `focused`.
     void addShortcuts(QWidget& widget, const std::function<DirectedLink()>& focused) const;
     void fillMenu(QMenu& menu, DirectedLink item) const;
-    /// Only for Paxos, which tolerates the loss and duplication of any message.
+    /// Used only for Paxos, which tolerates the loss or duplication of any message.
     void fillMessageMenu(QMenu& menu, const InFlightMessage& message) const;
     /// Requires `clientActions`.
     void fillClientMenu(QMenu& menu, const SelectedClient& client) const;

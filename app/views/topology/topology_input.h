@@ -16,7 +16,7 @@ namespace qs::app {
 
 class TopologyCanvas;
 
-/// An item is a link, or a node if the link's second end is none.
+/// An item is a link, or a node if the link's second end is null.
 class TopologyInput : public QObject {
     Q_OBJECT
 public:
@@ -27,7 +27,7 @@ public:
     DirectedLink focused() const { return m_focused; }
     /// Returns whether the focus was moved with the keyboard, and must therefore be drawn.
     bool isFocusVisible() const { return m_isFocusVisible; }
-    /// Returns the item under the mouse. Both ends are none if there is no such item.
+    /// Returns the item under the mouse. Both ends are null if there is none.
     DirectedLink hovered() const { return m_hovered; }
 
 signals:

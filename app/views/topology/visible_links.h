@@ -1,4 +1,4 @@
-// The directed links on which the canvas shows messages.
+// The directed links on which the topology view shows messages.
 #pragma once
 
 #include <array>
@@ -8,13 +8,13 @@
 
 namespace qs::app {
 
-/// Not shown are messages of the kinds that the view hides, messages to nodes that do not run, and messages between the
-/// sides of a partition. Messages that open a session are hidden with the heartbeats, unless they wait. On cut links
-/// that make no sides, all but votes are shown: they wait there until the link heals.
+/// Hides filtered message kinds, messages to stopped nodes, and messages across a partition. Messages that open a
+/// session are hidden along with heartbeats, unless they are held. On a cut link that is not part of a partition, all
+/// messages except votes are shown waiting for the link to heal.
 class VisibleLinks {
 public:
     VisibleLinks() = default;
-    /// `sides`: the cut links are those between the sides of a partition.
+    /// `isPartitioned` is true if the cut links form a partition.
     VisibleLinks(const TraceIndex& index, bool isPartitioned);
 
     bool shows(const InFlightMessage& flight, const ViewState& state) const {
@@ -26,10 +26,10 @@ public:
     bool operator==(const VisibleLinks&) const = default;
 
 private:
-    /// For each sender the receivers, as NodeSet::bits().
+    /// The receivers of each sender, as NodeSet::bits().
     using Links = std::array<std::uint64_t, NodeId::MaxTraced + 1>;
-    Links m_open{};     ///< links to running nodes that are not cut
-    Links m_visible{};  ///< m_open, and the cut links on which messages wait in sight
+    Links m_open{};     ///< Uncut links to running nodes.
+    Links m_visible{};  ///< m_open plus the cut links on which waiting messages are shown.
 };
 
 }  // namespace qs::app

@@ -12,7 +12,7 @@ class CapText {
     Q_DECLARE_TR_FUNCTIONS(CompareText)
 };
 
-/// Empty: every request was answered.
+/// Returns an empty string if every request succeeded.
 QString availabilityGivenUp(const PartitionCost& cost, int servers) {
     if (cost.requests.succeeded == cost.requests.due) return {};
     if (cost.noWrite.empty()) return CapText::tr("availability briefly");
@@ -20,7 +20,7 @@ QString availabilityGivenUp(const PartitionCost& cost, int servers) {
     return CapText::tr("availability on %1").arg(nodesText(cost.noWrite));
 }
 
-/// Empty: no client can tell that anything was given up.
+/// Returns an empty string if no client could observe a loss of consistency.
 QString consistencyGivenUp(const PartitionCost& cost) {
     const bool losesWrites = cost.lost + cost.atRisk > 0;
     if (cost.staleReads == 0) return losesWrites ? CapText::tr("acknowledged writes") : QString();

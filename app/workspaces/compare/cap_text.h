@@ -1,16 +1,16 @@
-// The conclusion about CAP that a run allows: what each system gave up during a cut. Source: Gilbert and Lynch,
-// "Brewer's conjecture" (2002). The words name no winner, and no property that the figures do not deny.
+// The CAP conclusion of a run: what each system gave up during a partition. Source: Gilbert and Lynch, "Brewer's
+// conjecture" (2002). The text does not pick a winner, and reports a property as given up only if the metrics show it.
 #pragma once
 
 #include "app/workspaces/compare/comparison_state.h"
 
 namespace qs::app {
 
-/// The theorem in a few sentences, with the words that the conclusions use.
+/// Returns a short explanation of the CAP theorem that defines the terms used in the conclusions.
 QString capExplanation();
-/// One sentence on all systems during `moment.cuts[cut]`.
+/// Returns one sentence that covers all systems during the partition with the given index.
 QString capConclusion(const ComparisonState& state, std::size_t partition);
-/// The same for the last cut that had begun at the moment shown. Without one, the sentence says that there was none.
+/// Returns the conclusion for the most recent partition at the displayed time, or a note that there has been none.
 QString latestCapConclusion(const ComparisonState& state);
 
 }  // namespace qs::app

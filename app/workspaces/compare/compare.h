@@ -1,5 +1,5 @@
-// The workspace Compare: two systems under one clock, with the same clients and the same faults, and what each of them
-// gives up.
+// The Compare tab. Runs two systems on the same virtual clock with the same clients and faults, and shows what each
+// system gives up.
 #pragma once
 
 #include "app/model/run/live_status.h"
@@ -8,8 +8,8 @@
 
 namespace qs::app {
 
-/// `live`: has the looks of the window, and takes its notices. `explore`: goes on with the run of one system in the
-/// workspace Explore. Requires: `live` outlives the workspace.
+/// `live` provides the appearance settings and receives notifications, and must outlive the workspace. `explore` is
+/// called to continue one system's run in the Explore tab.
 Workspace compareWorkspace(LiveStatus& live, std::shared_ptr<SharedComparison> comparison,
                            std::function<void(const scenario::Scenario&)> explore);
 

@@ -21,8 +21,8 @@ CompareButtonRow::CompareButtonRow(const compare::Workload& load, QWidget* paren
       m_heal(add(Icon::Heal, u"compareHeal"_s, tr("Heal"))),
       m_report(add(Icon::File, u"compareReport"_s, tr("Save report..."))),
       m_open(named(new QPushButton(tr("Open report"), this), u"compareOpenReport"_s)) {
-    m_heal->setShortcut(QKeySequence(u"Ctrl+Shift+H"_s));  // as for the ensemble of the window
-    layout()->addWidget(m_report);                         // at the right end, behind the words
+    m_heal->setShortcut(QKeySequence(u"Ctrl+Shift+H"_s));  // same shortcut as for the main ensemble
+    layout()->addWidget(m_report);                         // at the right edge, after the text
     layout()->addWidget(m_open);
     m_open->setFocusPolicy(Qt::TabFocus);
     m_open->hide();
@@ -57,7 +57,7 @@ void CompareButtonRow::setSavedReport(const QString& file) {
     m_open->show();
 }
 
-/// The button that tells the story on has the accent.
+/// The button for the suggested next step is highlighted.
 void CompareButtonRow::refresh(const ComparisonState* state, bool hasStarted) {
     const bool isFinished = state && state->isFinished;
     const bool isPast = state && state->isViewingHistory();

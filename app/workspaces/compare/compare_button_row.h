@@ -1,4 +1,4 @@
-// The large buttons of a comparison: start, cut, heal, save a report. What they do, they do to all systems.
+// The main buttons of the Compare tab: Start, Partition, Heal and Save report. Each button acts on all systems.
 #pragma once
 
 #include "app/ui/frame/button_row.h"
@@ -13,13 +13,13 @@ class CompareButtonRow : public ButtonRow {
 public:
     explicit CompareButtonRow(const compare::Workload& load, QWidget* parent = nullptr);
 
-    /// `moment`: null while the systems start. `hasStarted`: the user has pressed Start.
+    /// `state` is null while the systems are starting. `hasStarted` is true once the user has clicked Start.
     void refresh(const ComparisonState* state, bool hasStarted);
-    /// Whether a fault can be made at the moment of the last refresh().
+    /// Returns true if faults can be injected in the state passed to the last refresh().
     bool canInjectFaults() const;
-    /// `on`: the buttons for the report give their room to the words.
+    /// Presenter mode hides the report buttons to leave more space for the text.
     void setPresenterMode(bool on);
-    /// Offers a button that opens this file.
+    /// Shows a button that opens the saved report.
     void setSavedReport(const QString& file);
 
 signals:
@@ -29,13 +29,13 @@ signals:
     void reportRequested();
 
 private:
-    QString m_workloadText;  ///< words on the requests
+    QString m_workloadText;
     LargeButton* m_start;
     LargeButton* m_partition;
     LargeButton* m_heal;
     LargeButton* m_report;
     QPushButton* m_open;
-    QString m_reportPath;  ///< file of the last report; empty: none was saved
+    QString m_reportPath;  ///< Path of the last saved report, or empty if none has been saved.
 };
 
 }  // namespace qs::app

@@ -29,14 +29,14 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int ComparePollMs = 50;
-constexpr std::size_t MaxListedLostWrites = 4;  ///< lost writes that are listed
+constexpr std::size_t MaxListedLostWrites = 4;
 constexpr int ConclusionHeight = 28;
-constexpr int MinHeightForDetails = 680;  ///< least height of a window in which the meters have their details
-constexpr int MinHeightForTimeBar = 640;  ///< least height of a window on stage that has the row of the time
+constexpr int MinHeightForDetails = 680;  ///< Minimum window height at which metric details are shown.
+constexpr int MinHeightForTimeBar = 640;  ///< Minimum window height at which presenter mode shows the time bar.
 constexpr int TimeMargin = 16;
-constexpr int TimelineGap = 24;  ///< between the buttons of the time and the band
+constexpr int TimelineGap = 24;  ///< Space between the playback controls and the timeline.
 
-/// Returns the systems that a pane can show. All have the voters, seed, link delay and fsync time of `like`.
+/// Returns the systems that a pane can show. All of them use the voters, seed, link delay and fsync time of `base`.
 std::vector<compare::SystemPlan> availableSystems(const compare::SystemPlan& base) {
     compare::SystemPlan zab;
     zab.config.voters = base.config.voters;
@@ -72,8 +72,8 @@ ComparePage::ComparePage(ComparisonSession& run, LiveStatus& live, QWidget* pare
       m_pause(new PauseAction(this)),
       m_why(named(new QAction(lineIcon(Icon::Cause), tr("Why?"), this), u"compareWhy"_s)),
       m_goLive(named(new QAction(lineIcon(Icon::Forward), tr("Go to live"), this), u"comparePresent"_s)),
-      m_panes(
-          createPanes(run.thread.plan(), this)),  // before the buttons, as the Tab key goes to them from the pictures
+      // Created before the buttons so that the panes come first in the tab order.
+      m_panes(createPanes(run.thread.plan(), this)),
       m_conclusion(named(new ElidedLabel(this), u"compareConclusion"_s)),
       m_caption(new CaptionBar({nullptr, nullptr, m_why, m_goLive}, this)),
       m_row(new CompareButtonRow(run.thread.plan().load, this)),
@@ -84,7 +84,7 @@ ComparePage::ComparePage(ComparisonSession& run, LiveStatus& live, QWidget* pare
     m_conclusion->setContentsMargins(TimeMargin, 0, TimeMargin, 0);
     m_conclusion->setAutoFillBackground(true);
     auto* panes = new QHBoxLayout;
-    panes->setSpacing(1);  // for the line between them
+    panes->setSpacing(1);  // leaves space for the separator line
     for (ComparePane* pane : m_panes)
         panes->addWidget(pane, 1);
     vbox(this, NoMargins, {{panes, 1}, m_conclusion, m_caption, m_row, m_timeBar})->setSpacing(0);
@@ -213,8 +213,7 @@ std::vector<ComparePage::PresenterKey> ComparePage::presenterKeys() {
 void ComparePage::heal() {
     if (!m_row->canInjectFaults()) return;
     QStringList recoveryCommands;
-    if (m_displayedState->faults.isEmpty())
-        recoveryCommands << u"heal all"_s;  // takes back the faults that are still to come
+    if (m_displayedState->faults.isEmpty()) recoveryCommands << u"heal all"_s;  // cancels scheduled faults
     for (const command::Command& each : recoveryCommandsFor(m_displayedState->faults))
         recoveryCommands << commandText(each);
     execute(recoveryCommands);
@@ -274,7 +273,7 @@ void ComparePage::showWhyMenu() {
         const auto addLost = [&add](const compare::LostWrite& lost) {
             add(lostWriteText(lost), {std::max(lost.at, lost.write.completedAt), lost.write.key});
         };
-        if (example && example < last.data()) addLost(*example);  // the sentence leads here
+        if (example && example < last.data()) addLost(*example);  // the caption refers to this write
         for (const compare::LostWrite& lost : last)
             addLost(lost);
     }
@@ -282,7 +281,7 @@ void ComparePage::showWhyMenu() {
     menu->popup(m_caption->mapToGlobal(m_caption->rect().topRight()) - QPoint(size.width(), size.height()));
 }
 
-/// After a system is replaced, the thread repeats the whole run. Reading the run then would block the window.
+/// After a system is replaced, the thread replays the whole run. Reading the run during the replay would block the UI.
 bool ComparePage::warnIfBusy() {
     if (m_run.thread.latestState()) return false;
     emit m_live.noticePosted(tr("The comparison is still being computed. Try again in a moment."));
@@ -321,13 +320,13 @@ void ComparePage::pollState() {
     refresh();
 }
 
-/// Whether the moment still has another system in that pane than the one that was chosen.
+/// Returns true if the state still contains the pane's previous system instead of the newly selected one.
 bool ComparePage::isReplayPending(std::size_t pane, const ComparisonState* moment) const {
     const compare::SystemPlan& chosen = m_run.thread.plan().systems[pane];
     return moment && compare::format(moment->systems[pane].plan) != compare::format(chosen);
 }
 
-/// Shows what depends on the moment, and on whether time runs.
+/// Updates everything that depends on the displayed state or on whether the simulation is running.
 void ComparePage::refresh() {
     const bool isPaused = m_run.isPaused;
     m_row->refresh(m_displayedState.get(), m_run.hasStarted);
@@ -356,7 +355,7 @@ void ComparePage::refresh() {
 void ComparePage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     m_pollTimer.start();
-    goLive();  // also as the window may have another language than when the last moment was made
+    goLive();  // also rebuilds the state, in case the UI language has changed
     updateRunning();
 }
 

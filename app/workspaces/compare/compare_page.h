@@ -1,6 +1,6 @@
-// The workspace's page: a pane for each system, the conclusion about CAP, and below them, at the places that they have
-// in every workspace, the sentence, the large buttons and the time. It has a comparison of its own, which leaves the
-// ensemble of the window alone, and stands while the page is hidden.
+// The page of the Compare tab. It has one pane per system and the CAP conclusion, followed by the caption, button row
+// and timeline in the same positions as in the other tabs. The comparison is independent of the main ensemble and
+// pauses while the page is hidden.
 #pragma once
 
 #include <QTimer>
@@ -24,25 +24,25 @@ class CaptionBar;
 class ComparePage : public QWidget {
     Q_OBJECT
 public:
-    /// Requires: `run` and `live` outlive the page.
+    /// `run` and `live` must outlive the page.
     ComparePage(ComparisonSession& run, LiveStatus& live, QWidget* parent = nullptr);
 
-    /// A single key that acts on the comparison in presenter mode.
+    /// A single-key shortcut for presenter mode.
     struct PresenterKey {
         int key;  ///< a Qt::Key
         QString description;
         void (*handler)(ComparePage&);
     };
     static std::vector<PresenterKey> presenterKeys();
-    /// `on`: the page is shown to an audience, and notes and side matter give their room to the pictures.
+    /// In presenter mode, details and secondary controls are hidden to enlarge the topology views.
     void setPresenterMode(bool on);
 
-    /// The moment on the screen; null: the systems have not started yet.
+    /// Returns the displayed state, or null if the systems have not started yet.
     const ComparisonStatePtr& displayedState() const { return m_displayedState; }
     ComparisonThread& comparison() { return m_run.thread; }
 
 signals:
-    /// The user wants to go on with this run of one system in Explore.
+    /// Emitted when the user wants to continue one system's run in the Explore tab.
     void exploreRequested(const qs::scenario::Scenario& run);
 
 protected:
@@ -54,29 +54,29 @@ protected:
 
 private:
     void connectPane(std::size_t system);
-    /// Fills the menu of a pane with the systems that it can show.
+    /// Fills a pane's menu with the systems that the pane can show.
     void populateSystemMenu(std::size_t pane);
-    /// Puts another system into that pane, and lets it go through the same run.
+    /// Replaces the system in a pane and replays the current run on the new system.
     void selectSystem(std::size_t pane, const compare::SystemPlan& system);
     QWidget* createTimeBar();
     void setUpActions();
     void updateHeights();
     void start();
     void heal();
-    /// Makes the fault, if one can be made at the moment shown.
+    /// Injects the fault, if faults can be injected at the displayed time.
     void injectFault(FaultPreset preset);
-    /// The same for a command on nodes. `leaderOnly`: it is for the leader alone, else for all.
+    /// Overload that applies a command to the leader, or to all nodes if `leaderOnly` is false.
     void injectFault(const QString& verb, bool leaderOnly);
     void setPaused(bool paused);
-    /// Lets time run or stand, as the user wants it and as the page is seen.
+    /// Runs or pauses the simulation, depending on the user's choice and on whether the page is visible.
     void updateRunning();
-    /// Shows a moment of the past, and lets time stand there. `event`: what happened then; may be empty.
+    /// Pauses and shows an earlier point in the run. `event` optionally describes what happened at that point.
     void showHistory(const HistoryCursor& moment, const QString& event = {});
-    /// Returns from there. Time runs if it did so before.
+    /// Returns to the live state, and resumes if the simulation was running before.
     void goLive();
-    /// Lists the operations that prove what a system does not promise.
+    /// Lists the operations that demonstrate each system's consistency anomalies and lost writes.
     void showWhyMenu();
-    /// Gives all systems these commands now.
+    /// Executes the commands on all systems immediately.
     void execute(const QStringList& commands);
     bool warnIfBusy();
     void saveReport();
@@ -87,9 +87,9 @@ private:
     LiveStatus& m_live;
     ComparisonSession& m_run;
     ComparisonStatePtr m_displayedState;
-    ComparisonStatePtr m_latest;  ///< the last moment on the screen that was the present
+    ComparisonStatePtr m_latest;  ///< The most recently displayed live state.
     VirtualTime m_eventAt = VirtualTime::never();
-    QString m_event;  ///< what happened at m_eventAt
+    QString m_event;  ///< Description of the event at m_eventAt.
     bool m_isPresenting = false;
     PauseAction* m_pause;
     QAction* m_why;

@@ -91,7 +91,7 @@ void ComparePane::showPlots(bool on) {
     QWidget* shown = on ? static_cast<QWidget*>(m_plots) : m_topologyView;
     QWidget* hidden = on ? static_cast<QWidget*>(m_topologyView) : m_plots;
     shown->show();
-    if (hidden->hasFocus()) shown->setFocus(Qt::OtherFocusReason);  // else it goes to the next button
+    if (hidden->hasFocus()) shown->setFocus(Qt::OtherFocusReason);  // otherwise focus moves to the next button
     hidden->hide();
 }
 

@@ -1,4 +1,4 @@
-// The pane of one system: its name, how it works, its picture or its plots, and its meters.
+// The pane for one system: its name, a short description, its topology view or plots, and its metrics.
 #pragma once
 
 #include <QWidget>
@@ -22,21 +22,21 @@ public:
     explicit ComparePane(const compare::SystemPlan& system, QWidget* parent = nullptr);
 
     QWidget* topologyView() const;
-    /// The menu below the name, for other systems.
+    /// Returns the drop-down menu for selecting a different system.
     QMenu& systemMenu() const;
     void setSystem(const compare::SystemPlan& system);
-    /// Shows the system of that number.
+    /// Shows the system with the given index.
     void showComparison(const ComparisonState& state, std::size_t system, bool animate);
-    /// `on`: the plots stand in the place of the picture.
+    /// Switches between the plots and the topology view.
     void showPlots(bool on);
-    /// `isCompact`: the window is low, and the rows of the meters with it. `isBrief`: notes and side matter give their
-    /// room to the picture.
+    /// `isCompact` reduces the height of the metric rows for small windows. `isBrief` hides details and secondary
+    /// controls to enlarge the topology view.
     void setLayoutMode(bool isCompact, bool isBrief);
 
 signals:
     void faultRequested(const QString& command);
     void plotsRequested(bool on);
-    /// The user wants the system in Explore.
+    /// Emitted when the user wants to open this system in the Explore tab.
     void exploreRequested();
 
 private:

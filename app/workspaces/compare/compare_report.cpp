@@ -34,16 +34,16 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int PageWidth = 900;   ///< size at which pictures are drawn, in pixels
-constexpr int PaperWidth = 600;  ///< room for them on a sheet of paper; a browser shows them in their own size
+constexpr int PageWidth = 900;   ///< Width at which images are rendered, in pixels.
+constexpr int PaperWidth = 600;  ///< Width of images in print. Browsers show them at full size.
 constexpr qreal TextPoints = 10;
-constexpr int TimelineRowHeight = 30;  ///< height of a line in the picture of the story
+constexpr int TimelineRowHeight = 30;
 constexpr int PlotHeight = 230;
 
 class Report {
     Q_DECLARE_TR_FUNCTIONS(CompareReport)
 public:
-    /// The figures of the report speak of the whole run.
+    /// The metrics in the report cover the whole run.
     explicit Report(const ComparisonState& state) : m_state(std::make_shared<ComparisonState>(state)) {
         for (SystemState& system : m_state->systems) {
             system.metrics.recent = system.metrics.overall;
@@ -103,7 +103,8 @@ private:
                (end.isEmpty() ? QString() : paragraph(end));
     }
 
-    /// Places in `cuts` of those that lasted. Several commands of one moment leave others between them.
+    /// Returns the indexes of the partitions with a nonzero duration. Simultaneous commands can create zero-length
+    /// ones.
     std::vector<std::size_t> nonEmptyPartitions() const {
         std::vector<std::size_t> out;
         for (std::size_t i = 0; i < m_state->partitions.size(); ++i)
@@ -128,7 +129,7 @@ private:
         return out;
     }
 
-    /// The beginning of a table with a column for each system.
+    /// Returns the opening tag and header row of a table with one column per system.
     QString tableHead() const {
         QString out = u"<table class=\"lined\" width=\"100%\" cellspacing=\"0\">\n<tr><td></td>"_s;
         for (const SystemState& system : m_state->systems)
@@ -214,7 +215,7 @@ private:
     }
 
     QString evidence() const {
-        constexpr int MaxListedLostWrites = 5;  // for each system
+        constexpr int MaxListedLostWrites = 5;  // per system
         const auto proof = [](const QString& title, const QStringList& lines) {
             return lines.isEmpty() ? QString()
                                    : paragraph(title) + u"<pre>%1</pre>\n"_s.arg(lines.join(u'\n').toHtmlEscaped());
@@ -234,7 +235,7 @@ private:
         return out;
     }
 
-    /// Empty: the nodes stayed where they were.
+    /// Returns an empty string if the distances never changed.
     QString plots() const {
         QString out;
         for (std::size_t i = 0; i < m_state->systems.size() && m_state->distances.size() > 1; ++i) {
@@ -249,7 +250,7 @@ private:
     QString reproductionSteps() const {
         compare::Plan plan = m_state->plan;
         plan.end = m_state->now;
-        // In one language the lines are short enough for a sheet of paper.
+        // Keep only one language so that the lines fit on a printed page.
         plan.name = {translated(plan.name).toStdString()};
         plan.question = {translated(plan.question).toStdString()};
         std::erase_if(plan.script, [&plan](const compare::TimedCommand& order) { return order.at > plan.end; });
@@ -271,7 +272,7 @@ private:
         return out;
     }
 
-    /// A view of the window in light colours, at twice its size, so that it is sharp on paper.
+    /// Renders a widget in the light theme as an embedded image, at 2x resolution so that it prints sharply.
     static QString renderImage(QWidget& view, int height) {
         constexpr int PixelRatio = 2;
         const Theme light = lightTheme();
@@ -294,10 +295,10 @@ private:
     const std::shared_ptr<ComparisonState> m_state;
 };
 
-/// Lets a new page begin before what would be torn in two: a paragraph with a picture, a table, or a heading and what
-/// it stands above.
+/// Inserts page breaks so that no image paragraph or table is split across pages, and no heading is separated from its
+/// content.
 void insertPageBreaks(QTextDocument& document, QPdfWriter& pdf) {
-    constexpr double MarginInches = 2 / 2.54;  // as QTextDocument::print() has it
+    constexpr double MarginInches = 2 / 2.54;  // matches QTextDocument::print()
     const QTextFrameFormat before = document.rootFrame()->frameFormat();
     QTextFrameFormat format = before;
     format.setMargin(static_cast<int>(MarginInches * QGuiApplication::primaryScreen()->logicalDotsPerInchY()));
@@ -305,7 +306,7 @@ void insertPageBreaks(QTextDocument& document, QPdfWriter& pdf) {
     document.rootFrame()->setFrameFormat(format);
     document.setPageSize(QSizeF(pdf.width(), pdf.height()));
     const qreal page = pdf.height();
-    QTextBlock first;  // of what has to stay together
+    QTextBlock first;  // first block of the group that must stay on one page
     for (auto it = document.rootFrame()->begin(); !it.atEnd(); ++it) {
         const QTextBlock block = it.currentBlock();
         if (!first.isValid()) first = block;

@@ -1,16 +1,16 @@
-// The report of a comparison: what was asked, what each system did, and how to repeat it. It is one page, the same for
-// a browser and as PDF, in the language of the window.
+// Generates the report for a comparison: the question, the results for each system, and how to reproduce them. The
+// report is a single document in the UI language, saved as HTML or PDF.
 #pragma once
 
 #include "app/workspaces/compare/comparison_state.h"
 
 namespace qs::app {
 
-/// The page as HTML, with its pictures inside.
+/// Returns the report as HTML with embedded images.
 QString reportHtml(const ComparisonState& state);
-/// Writes the report, as PDF if the name ends in ".pdf". Returns what went wrong; empty: nothing did.
+/// Writes the report, as PDF if the file name ends in ".pdf". Returns an error message, or an empty string on success.
 QString writeReport(const QString& file, const ComparisonState& state);
-/// Plays a comparison file to its end, and writes its report. Returns what went wrong; empty: nothing did.
+/// Runs a comparison file to the end and writes its report. Returns an error message, or an empty string on success.
 QString runAndWriteReport(const QString& comparison, const QString& report);
 
 }  // namespace qs::app

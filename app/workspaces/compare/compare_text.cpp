@@ -30,12 +30,12 @@ QString ageText(VirtualTime span) {
     return span < VirtualTime::ofMs(1000) ? millisecondsText(span) : secondsText(span);
 }
 
-/// The servers that left requests without an answer.
+/// Servers that failed to respond to requests.
 struct FailingServers {
-    NodeSet unavailable;  ///< neither a read nor a write was answered
-    NodeSet noWrite;      ///< no write was answered; those that are silent, too
-    NodeSet noRead;       ///< writes were answered, and no read
-    NodeSet anyFailed;    ///< at least one request was not answered; those above, too
+    NodeSet unavailable;  ///< Served neither reads nor writes.
+    NodeSet noWrite;      ///< Served no writes. Includes `unavailable`.
+    NodeSet noRead;       ///< Served writes but no reads.
+    NodeSet anyFailed;    ///< Failed at least one request. Includes all of the above.
 };
 
 FailingServers findFailingServers(const compare::Availability& availability) {
@@ -54,9 +54,9 @@ FailingServers findFailingServers(const compare::Availability& availability) {
     return out;
 }
 
-/// The servers that answered a far smaller part of their requests than the others did; empty: there are none.
+/// Returns the servers whose availability is far below that of the best server.
 NodeSet lowAvailabilityServers(const compare::Availability& availability) {
-    constexpr int MinGapPercent = 15;  // percent, more than an election costs
+    constexpr int MinGapPercent = 15;  // more than the availability lost to an election
     int best = 0;
     for (const auto& [node, all] : availability.byServer)
         best = std::max(best, all.percent());
@@ -157,7 +157,7 @@ MetricRow staleReadsRow(const SystemMetrics& metrics) {
     return out;
 }
 
-/// Whether a cut has healed so recently that writes of both sides are still on their way.
+/// Returns true if a partition healed so recently that the two sides are still exchanging writes.
 bool isReconciling(const ComparisonState& state) {
     constexpr VirtualTime ReconcileTime = VirtualTime::ofMs(500);
     return state.lastPartition() && !state.activePartition() &&
@@ -221,7 +221,8 @@ MetricRow latencyRow(const SystemMetrics& metrics) {
     return out;
 }
 
-/// The part of a sentence that says where the system answered these requests; empty: nobody knows yet.
+/// Returns a clause that describes on which nodes the system was available, or an empty string if that is not known
+/// yet.
 QString availabilityClause(const SystemState& system, const compare::Availability& availability) {
     const QString name = systemNameInSentence(system.plan);
     if (availability.overall.due == 0)
@@ -300,14 +301,14 @@ QString lossAfterHealing(const SystemState& system) {
                : CompareText::tr("%1 in total, %2 due to the last partition").arg(totalLossClause(system)).arg(last);
 }
 
-/// Whether nothing is wrong but that links are longer.
+/// Returns true if all active faults are link delays.
 bool hasOnlyDelayFaults(const ComparisonState& state) {
     return !state.faults.isEmpty() && std::ranges::all_of(state.faults, [](const ActiveFault& fault) {
         return std::holds_alternative<command::Delay>(fault.recoveryCommand);
     });
 }
 
-/// Words on all systems. `part`: those on one of them; if they are empty, so are all.
+/// Joins the clauses that `part` returns for each system. Returns an empty string if any clause is empty.
 QString joinClauses(const ComparisonState& state, QString (*part)(const SystemState&)) {
     QStringList out;
     for (const SystemState& system : state.systems) {
@@ -321,14 +322,14 @@ QString joinAsSentence(const ComparisonState& state, QString (*part)(const Syste
     return asSentence(joinClauses(state, part));
 }
 
-/// The writes that were lost, also without a cut; while none is, the time that a write takes.
+/// Describes the lost writes, whether or not a partition caused them. Describes the write latency if none were lost.
 QString costSentence(const ComparisonState& state) {
     const bool hasLostWrites = std::ranges::any_of(
         state.systems, [](const SystemState& system) { return system.metrics.lost.countExcludingConcurrent() > 0; });
     return joinAsSentence(state, hasLostWrites ? lossClause : writeLatencyClause);
 }
 
-/// A sentence on what the systems answered, and the time of which that is true.
+/// Returns a sentence that describes the recent availability of the systems and names the period it covers.
 QString recentAvailabilitySentence(const ComparisonState& state) {
     const bool isFullyAvailable = std::ranges::all_of(state.systems, [](const SystemState& system) {
         const compare::SuccessRate& recent = system.metrics.recent.overall;
@@ -349,7 +350,7 @@ QString recentAvailabilitySentence(const ComparisonState& state) {
     return asSentence(when.arg(clauses));
 }
 
-/// One of the writes that were lost; empty: none was.
+/// Describes one lost write, or returns an empty string if none was lost.
 QString lostWriteExample(const ComparisonState& state) {
     for (const SystemState& system : state.systems)
         if (const compare::LostWrite* last = exampleLostWrite(system, state))
@@ -409,7 +410,7 @@ std::vector<MetricRow> metricRowsOf(const SystemState& system, const ComparisonS
     std::vector<MetricRow> out{availabilityRow(metrics), consistencyRow(metrics), staleReadsRow(metrics),
                                lostWritesRow(system, state), latencyRow(metrics)};
     if (metrics.writes.count + metrics.reads.count + metrics.overall.overall.due > 0) return out;
-    for (MetricRow& line : out)  // nobody has been answered yet, so there is nothing to judge
+    for (MetricRow& line : out)  // no responses yet, so there is nothing to measure
         line = {line.name, CompareText::tr("...", "unknown"), {}, line.tip, {}};
     return out;
 }

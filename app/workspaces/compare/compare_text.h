@@ -1,4 +1,4 @@
-// The words of the workspace Compare. They say what the figures prove, and judge no system.
+// Text for the Compare tab. It states only what the metrics show and does not rank the systems.
 #pragma once
 
 #include "app/ui/frame/caption_bar.h"
@@ -8,28 +8,30 @@
 
 namespace qs::app {
 
-/// "node 1", "nodes 1 and 2".
+/// Returns text such as "node 1" or "nodes 1 and 2".
 QString nodesText(const NodeSet& nodes);
 QString lostWriteText(const compare::LostWrite& lost);
-/// The lost write that the words name: if possible one since the last fault began, of the register in the pictures, and
-/// lost to the other side of a cut. Null: none is lost.
+/// Picks the lost write to cite as an example, or returns null if none was lost. In order of priority, it prefers
+/// writes lost since the latest fault began, writes lost to the other side of a partition, and writes to the displayed
+/// register.
 const compare::LostWrite* exampleLostWrite(const SystemState& system, const ComparisonState& state);
-/// Sizes of the sides of a cut, the largest first: "3 | 2".
+/// Returns the sizes of the sides of a partition, largest first: "3 | 2".
 QString sideSizesText(const compare::Partition& cut);
-/// The meters of one of the systems at that moment.
+/// Returns the rows of the metrics table for one system.
 std::vector<MetricRow> metricRowsOf(const SystemState& system, const ComparisonState& state);
-/// `servers`: number of all servers.
+/// Describes the availability during a span. `servers` is the total number of servers.
 QString availabilityText(const AvailabilitySpan& span, int servers);
-/// The same for little room; may be empty.
+/// Returns a shorter description for narrow bars, which may be empty.
 QString shortAvailabilityText(const AvailabilitySpan& span, int servers);
-/// `hasStarted`: the clients ask. `event`: what happened at that moment of the past; may be empty.
+/// Returns the caption. `hasStarted` is true once the workload has started. `event` optionally describes what happened
+/// at the displayed point in history.
 CaptionContent comparisonCaption(const ComparisonState& state, bool hasStarted, const QString& event = {});
-/// A few sentences on what the system did in the whole run.
+/// Summarizes the system's behavior over the whole run in a few sentences.
 QString runSummary(const SystemState& system);
-/// The fault that is active at the moment shown, in a few words; empty: there is none.
+/// Returns a short description of the fault active at the displayed time, or an empty string if there is none.
 QString faultText(const ComparisonState& state);
 
-/// The fault that the `breach` of the system proves, in words; empty: there is no breach.
+/// Describes the anomaly that the system's counterexample demonstrates, or returns an empty string if there is none.
 QString anomalyText(const SystemState& system);
 QString operationText(const compare::Operation& op);
 

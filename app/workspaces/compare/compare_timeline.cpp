@@ -14,11 +14,11 @@ namespace qs::app {
 
 namespace {
 
-constexpr int MinNameColumnWidth = 76;  ///< at least
+constexpr int MinNameColumnWidth = 76;
 constexpr int NamesGap = 8;
 constexpr int RightMargin = 20;
 constexpr int LineGap = 4;
-constexpr VirtualTime MinSpan = VirtualTime::ofMs(30'000);  ///< time for which the band has room at first
+constexpr VirtualTime MinSpan = VirtualTime::ofMs(30'000);  ///< Initial length of the time axis.
 
 }  // namespace
 

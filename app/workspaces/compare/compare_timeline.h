@@ -1,5 +1,5 @@
-// The story of a comparison in one band: above the cuts, and below them for each system the servers that answered. The
-// whole run is in view, and a click shows one of its moments.
+// Timeline of a comparison. The top row shows the faults, and one row per system shows which servers were available.
+// The whole run is always visible. Clicking seeks to that time.
 #pragma once
 
 #include "app/ui/style/theme.h"
@@ -24,19 +24,18 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    /// A bar with its words.
+    /// A labeled bar.
     struct Bar {
         VirtualTime from;
         VirtualTime until;
         QString text;
-        QString shortText;  ///< shorter words, for little room
+        QString shortText;  ///< Used when space is limited.
         BarStyle style;
     };
     int rowHeight() const;
-    /// Width of the column with the names of the systems.
     int nameColumnWidth() const;
     double timeToX(VirtualTime time) const;
-    /// All bars of a line: 0 for the cuts, then one for each system.
+    /// Returns the bars of a row. Row 0 shows the faults, and each following row shows one system.
     std::vector<Bar> barsForRow(int row, const Theme& theme) const;
 
     ComparisonStatePtr m_state;

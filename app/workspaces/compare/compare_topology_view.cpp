@@ -25,10 +25,10 @@ namespace {
 
 constexpr int AnimationMs = 300;
 constexpr int ValueHeight = 30;
-constexpr int MinValueWidth = 132;  ///< so that the width does not change with the value
-constexpr int ValueMargin = 12;     ///< between a value and the lower edge of its island
+constexpr int MinValueWidth = 132;  ///< Keeps the width stable as the value changes.
+constexpr int ValueMargin = 12;     ///< Space between a value and the bottom edge of its side.
 constexpr int StatusHeight = 28;
-constexpr VirtualTime AddedLinkDelay = VirtualTime::ofMs(100);  ///< delay of a link that the user makes longer
+constexpr VirtualTime AddedLinkDelay = VirtualTime::ofMs(100);  ///< The delay offered in a link's context menu.
 
 }  // namespace
 
@@ -69,14 +69,14 @@ QString CompareTopologyView::accessibleText() const {
     return out.isEmpty() ? m_status : out.join(u'\n');
 }
 
-/// Without a cut, a sentence stands above the nodes, and the value below them.
+/// Without a partition, the status line is above the nodes and the value is below them.
 void CompareTopologyView::relayout(bool animate) {
     m_animation.stop();
     m_startLayout = m_layout;
     std::vector<NodeSet> sides;
     for (const SideItem& side : m_scene.sides)
         sides.push_back(side.nodes);
-    Layout corner;  // that of the words on cuts that make no sides
+    Layout corner;  // only used to measure the note about cut links that do not form a partition
     corner.scale = fontScale();
     const int above = m_scene.connectivity ? static_cast<int>(connectivityBox(m_scene, corner).bottom())
                       : sides.empty()      ? scaled(StatusHeight)
@@ -119,7 +119,7 @@ QString CompareTopologyView::valueText(std::size_t side) const {
     return isRefused ? tr("rejected") : tr("no response");
 }
 
-/// Equal values have the same mark, so that one sees at once whether the sides agree.
+/// Equal values get the same marker, so that it is obvious whether the sides agree.
 void CompareTopologyView::paintValue(QPainter& p, std::size_t side, const Theme& theme) const {
     if (!m_values[side]) return;
     const qreal high = scaled(ValueHeight);
@@ -194,7 +194,7 @@ void CompareTopologyView::fillMenu(QMenu& menu, DirectedLink link) {
                                          command::LatencyDistribution::None}});
 }
 
-/// The menu of what is under the mouse. By keyboard, each node has a menu of its own.
+/// Opens the menu for the node or link under the mouse. When opened from the keyboard, it has one submenu per node.
 void CompareTopologyView::contextMenuEvent(QContextMenuEvent* event) {
     const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
     const auto node = nodeAt(m_layout, event->pos());

@@ -1,5 +1,5 @@
-// The small picture of one system: its nodes, the sides of a cut, and on each side the value that its clients read. It
-// is drawn by the painters of the topology canvas, without messages, clients and labels.
+// A compact topology view of one system. It shows the nodes, the partition sides, and the value that clients read on
+// each side. It reuses the painters of the main topology view but omits messages, clients and labels.
 #pragma once
 
 #include <QVariantAnimation>
@@ -16,12 +16,12 @@ class CompareTopologyView : public QWidget {
 public:
     explicit CompareTopologyView(const Membership& membership, QWidget* parent = nullptr);
 
-    /// `glides`: nodes move to new places in view.
+    /// If `animate` is true, nodes move smoothly to their new positions.
     void showSystem(const SystemState& system, bool animate);
     const Layout& nodeLayout() const { return m_layout; }
 
 signals:
-    /// The user has chosen a fault, or its end, in the menu of a node or a link. `command`: its text.
+    /// Emitted when the user injects or clears a fault from the context menu of a node or link.
     void faultRequested(const QString& command);
 
 protected:
@@ -38,24 +38,24 @@ private:
     void addFaultAction(QMenu& menu, const FaultAction& act);
     void fillMenu(QMenu& menu, NodeId node);
     void fillMenu(QMenu& menu, DirectedLink link);
-    /// The middle of the value of a side.
+    /// Returns the center of a side's value label.
     QPointF valuePosition(std::size_t side) const;
-    /// The register and what the clients of a side found in it: "key 0 = 153 | 162".
+    /// Returns the register and the value that clients read on a side: "key 0 = 153 | 162".
     QString valueText(std::size_t side) const;
     void paintValue(QPainter& p, std::size_t side, const Theme& theme) const;
-    /// The picture in words, for a screen reader.
+    /// Describes the view for screen readers.
     QString accessibleText() const;
 
     const Membership m_membership;
-    bool m_showsFocusRing = false;  ///< the keyboard came here by the Tab key, so that its place has to be seen
+    bool m_showsFocusRing = false;  ///< True if the view received focus from the Tab key.
     Scene m_scene;
     QString m_status;
     std::uint32_t m_key = DefaultRegister;
     std::vector<std::optional<QStringList>> m_values;
     std::map<NodeId, std::vector<FaultAction>> m_faultActions;
     Layout m_startLayout;
-    Layout m_layout;                ///< places of the nodes, to which they glide
-    QVariantAnimation m_animation;  ///< part of the way, 0 to 1
+    Layout m_layout;                ///< Target positions of the nodes.
+    QVariantAnimation m_animation;  ///< Runs from 0 to 1.
 };
 
 }  // namespace qs::app

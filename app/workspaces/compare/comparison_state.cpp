@@ -15,14 +15,15 @@ class ComparisonStateText {
 };
 
 constexpr VirtualTime RecentWindow = VirtualTime::ofMs(2000);
-constexpr std::size_t MinRequestsPerServer = 2;  ///< number of requests to a server that tell how it serves
+constexpr std::size_t MinRequestsPerServer = 2;  ///< One read and one write are needed to classify a server.
 constexpr VirtualTime MinSpanLength = VirtualTime::ofMs(500);
 
 bool succeededInTime(const compare::Operation& op, VirtualTime deadline) {
     return op.outcome == compare::Outcome::Ok && op.completedAt - op.invokedAt <= deadline;
 }
 
-/// Whether the request failed because its server was crashed or frozen. availabilityOf() excludes the same requests.
+/// Returns true if the request failed because its server was crashed or frozen. availabilityOf() excludes the same
+/// requests.
 bool isExcluded(const compare::Operation& op, VirtualTime deadline) {
     return !succeededInTime(op, deadline) && op.serverStoppedAt - op.invokedAt < deadline;
 }
@@ -32,12 +33,12 @@ bool hasRunningNode(const Scene& scene, const NodeSet& side) {
         scene.nodes, [&side](const NodeItem& node) { return side.contains(node.id) && node.alive && !node.frozen; });
 }
 
-/// Whether nobody can know at that moment if the operation will be done in time.
+/// Returns true if it is not yet known at `now` whether the operation will meet its deadline.
 bool isPending(const compare::Operation& op, VirtualTime deadline, VirtualTime now) {
     return op.completedAt > now && now - op.invokedAt < deadline;
 }
 
-/// The time since which there are these sides, or have been others.
+/// Returns the time at which a partition last began or healed.
 VirtualTime lastPartitionChange(const std::vector<compare::Partition>& cuts, VirtualTime now) {
     VirtualTime out;
     for (const compare::Partition& cut : cuts) {
@@ -47,7 +48,7 @@ VirtualTime lastPartitionChange(const std::vector<compare::Partition>& cuts, Vir
     return out;
 }
 
-/// `since`: reads from before are left out.
+/// Returns the result of the last read of `key` on these servers, ignoring reads sent before `since`.
 std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t key, const compare::History& history,
                                           VirtualTime deadline, VirtualTime since, VirtualTime now) {
     for (auto op = history.rbegin(); op != history.rend() && op->invokedAt >= since; ++op) {
@@ -63,7 +64,7 @@ std::optional<QStringList> lastReadResult(const NodeSet& servers, std::uint32_t 
     return std::nullopt;
 }
 
-/// The scene without messages, proposals and clients, which come and go faster than anybody could follow.
+/// Returns the scene without messages, proposals and clients, which change too quickly to follow.
 Scene staticSceneOf(const TraceIndex& index) {
     const ViewState noSelection;
     Scene out = sceneOf(index, noSelection, {});
@@ -82,7 +83,7 @@ Scene staticSceneOf(const TraceIndex& index) {
     return out;
 }
 
-/// Finds the servers whose writes take much longer than those of all, as if they were far away.
+/// Finds the servers whose write latency is far above the overall median, as it is for distant servers.
 void findSlowServers(SystemMetrics& out, const compare::History& history, VirtualTime since) {
     std::map<NodeId, compare::History> writes;
     for (const compare::Operation& op : history)
@@ -95,7 +96,8 @@ void findSlowServers(SystemMetrics& out, const compare::History& history, Virtua
     }
 }
 
-/// The values in whose place the last write came that replaced several; empty: none did.
+/// Returns the siblings replaced by the most recent write that merged several values, or an empty list if there was
+/// none.
 std::vector<std::string> lastSiblings(const compare::History& history, const compare::Lineage& lineage) {
     std::vector<std::string> out;
     for (auto op = history.rbegin(); op != history.rend() && out.empty(); ++op) {
@@ -107,7 +109,7 @@ std::vector<std::string> lastSiblings(const compare::History& history, const com
     return out;
 }
 
-/// `ages`: readStaleness() of the history. The writes that are lost or at risk are left at 0.
+/// `ages` is readStaleness() of the history. The counts of lost and at-risk writes are left at 0.
 PartitionCost costOf(const compare::Partition& cut, const compare::History& history,
                      const std::vector<VirtualTime>& ages, VirtualTime deadline, VirtualTime now) {
     const VirtualTime end = std::min(cut.until, now);
@@ -133,7 +135,7 @@ PartitionCost costOf(const compare::Partition& cut, const compare::History& hist
     return out;
 }
 
-/// A lost write counts for the first cut that lasted until its answer or longer.
+/// A lost write is attributed to the first partition that ended at or after the write's response.
 std::vector<PartitionCost> costsOf(const compare::System& system, VirtualTime deadline) {
     const std::vector<compare::Partition>& cuts = system.partitions();
     if (cuts.empty()) return {};
@@ -158,7 +160,7 @@ SystemMetrics metricsOf(const compare::System& system, VirtualTime deadline) {
     const std::vector<compare::Partition>& cuts = system.partitions();
     const VirtualTime now = system.simulator().now();
     SystemMetrics out;
-    // Without its first moment the span has the same number of requests at any time.
+    // The window excludes its start so that it always contains the same number of requests.
     const VirtualTime from = now - deadline - RecentWindow + VirtualTime{1};
     const VirtualTime changed = system.changedAt();
     out.isSinceFaultChange = changed > from;
@@ -219,7 +221,7 @@ std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
             responded.insert(op->node);
             if (op->isWrite) wrote.insert(op->node);
         }
-        // A slice in which a cut begins or ends is of two kinds, and tells nothing about either.
+        // A slice in which a partition begins or ends mixes two states, so it only extends the previous span.
         const auto isInside = [&span](VirtualTime at) { return span.from <= at && at < span.until; };
         const bool isMixed = std::ranges::any_of(
             cuts, [&](const compare::Partition& cut) { return isInside(cut.since) || isInside(cut.until); });
@@ -276,7 +278,7 @@ SystemState systemStateOf(const compare::System& system, const TraceIndex& index
     for (const NodeSet& side : sides)
         out.values.push_back(
             lastReadResult(side, key, system.history(), deadline, lastPartitionChange(system.partitions(), now), now));
-    // One register is read too seldom to tell in time that a side no longer answers.
+    // A single register is read too rarely to detect promptly that a side has stopped responding.
     for (std::size_t i = 0; i < out.scene.sides.size(); ++i)
         if (out.scene.sides[i].state == SideStatus::NoQuorum) out.values[i] = QStringList();
     for (std::size_t i = 0; i < sides.size(); ++i)

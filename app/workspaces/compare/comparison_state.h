@@ -1,5 +1,5 @@
-// A comparison at one moment, as the window shows it: a plain value that the thread of the comparison makes, and the
-// window reads.
+// The state of a comparison at one point in time. It is a plain value that the comparison thread produces and the GUI
+// thread reads.
 #pragma once
 
 #include <QString>
@@ -17,15 +17,15 @@
 
 namespace qs::app {
 
-inline constexpr std::uint32_t DefaultRegister = 0;  ///< the register whose values stand in the pictures
+inline constexpr std::uint32_t DefaultRegister = 0;  ///< The register shown in the topology views by default.
 
-/// A moment of the past to be looked at, and the register whose values then stand in the pictures.
+/// A point in history to display, and the register to show in the topology views.
 struct HistoryCursor {
     VirtualTime at;
     std::uint32_t key = DefaultRegister;
 };
 
-/// A time during which the same faults were active.
+/// An interval during which the set of active faults did not change.
 struct FaultPeriod {
     VirtualTime from;
     VirtualTime until = VirtualTime::never();
@@ -33,100 +33,104 @@ struct FaultPeriod {
     bool operator==(const FaultPeriod&) const = default;
 };
 
-/// The price of one cut in one system.
+/// The impact of one partition on one system.
 struct PartitionCost {
-    compare::SuccessRate requests;  ///< the requests that were both sent and due during the cut
-    NodeSet stopped;                ///< servers whose requests `asked` excludes because they were crashed or frozen
-    bool isConclusive = false;      ///< each server that had requests among them had a read and a write
-    NodeSet noWrite;                ///< servers that confirmed none of the writes among them
-    bool hasDiverged = false;       ///< servers on two sides confirmed writes of the same register
-    std::size_t staleReads = 0;     ///< reads that were sent and answered during the cut
-    std::size_t lost = 0;           ///< confirmed writes that gave way to another side
-    std::size_t atRisk = 0;         ///< 0 once the cut has ended
+    compare::SuccessRate requests;  ///< Requests that were sent and reached their deadline during the partition.
+    NodeSet stopped;                ///< Crashed or frozen servers, whose requests are excluded from `requests`.
+    bool isConclusive = false;      ///< Every server with counted requests received at least one read and one write.
+    NodeSet noWrite;                ///< Servers that acknowledged none of the counted writes.
+    bool hasDiverged = false;       ///< Servers on two sides acknowledged writes to the same register.
+    std::size_t staleReads = 0;     ///< Stale reads that started and completed during the partition.
+    std::size_t lost = 0;           ///< Acknowledged writes that were overwritten by another side.
+    std::size_t atRisk = 0;         ///< Zero once the partition has healed.
 };
 
-/// The figures of one system. engine/simulation/compare/metrics.h defines each of them.
+/// The metrics of one system. The engine's compare module defines each of them.
 struct SystemMetrics {
-    /// Availability of the requests whose deadline fell into the last two seconds, and that came after the last fault
-    /// or healing. Without requests until each server that runs has had a few.
+    /// Availability of the requests that were sent after the last fault change and had their deadline in the last two
+    /// seconds. Empty until every running server has received a few requests.
     compare::Availability recent;
-    bool isSinceFaultChange = false;  ///< `lately` begins with a fault or a healing, and not two seconds ago
+    bool isSinceFaultChange = false;  ///< `recent` starts at the last fault change instead of two seconds ago.
     compare::Availability overall;
     compare::Consistency consistency = compare::Consistency::Linearizable;
     compare::StaleReads staleReads;
-    std::size_t atRisk = 0;  ///< 0 while there is no cut
+    std::size_t atRisk = 0;  ///< Zero if there is no partition.
     compare::LostWriteCounts lost;
-    std::vector<PartitionCost> partitionCosts;  ///< one for each cut so far, in the order of ComparisonState::cuts
-    std::size_t siblingMerges = 0;              ///< writes in the place of several that stood beside each other
-    std::vector<std::string> siblings;          ///< the values that the last of these took the place of
-    /// Since the last fault or healing.
+    std::vector<PartitionCost>
+        partitionCosts;             ///< One entry per partition so far, in the order of ComparisonState::partitions.
+    std::size_t siblingMerges = 0;  ///< Number of writes that replaced a set of siblings.
+    std::vector<std::string> siblings;  ///< The siblings that the most recent such write replaced.
+    /// Latencies since a fault was last injected or cleared.
     compare::Latency writes;
     compare::Latency reads;
-    NodeSet slowServers;           ///< servers whose writes take more than twice as long as those of all
-    VirtualTime maxMedianLatency;  ///< the longest median of one of them
+    NodeSet slowServers;           ///< Servers whose write latency is more than twice the overall write latency.
+    VirtualTime maxMedianLatency;  ///< The highest median write latency among `slowServers`.
     compare::Latency allWrites;
     compare::Latency allReads;
 };
-/// `deadline`: that of the workload.
+/// `deadline` is the workload's request deadline.
 SystemMetrics metricsOf(const compare::System& system, VirtualTime deadline);
 
-/// A time during which the same servers answered.
+/// An interval during which the set of available servers did not change.
 struct AvailabilitySpan {
     VirtualTime from;
     VirtualTime until;
-    NodeSet unavailable;  ///< running servers that answered no request in time
-    NodeSet readOnly;     ///< servers that answered reads, and no write
-    NodeSet stopped;      ///< servers that were crashed or frozen
+    NodeSet unavailable;  ///< Running servers that served no request in time.
+    NodeSet readOnly;     ///< Servers that served reads but no writes.
+    NodeSet stopped;      ///< Crashed or frozen servers.
     bool operator==(const AvailabilitySpan&) const = default;
 };
-/// The spans up to `now`, in the order of their times. They end before the first request whose answer is not due yet.
-/// An answer that had to wait for a cut to heal counts as none.
+/// Returns the spans up to `now` in chronological order. They end before the first request that has not reached its
+/// deadline. A response that was delayed until a partition healed counts as a failure.
 std::vector<AvailabilitySpan> availabilitySpans(const compare::History& history,
                                                 const std::vector<compare::Partition>& cuts, VirtualTime deadline,
                                                 VirtualTime now);
 
 struct SystemState {
     compare::SystemPlan plan;
-    Scene scene;                          ///< nodes, links and islands, without messages and clients
-    QString status;                       ///< sentence on the nodes that can write
-    std::uint32_t key = DefaultRegister;  ///< number of the register in the picture
-    /// For each island, or for the whole ensemble, the answer to its last read of that register: the value or the
-    /// siblings, or nothing if there was no answer. nullopt: nobody has asked yet, or no node is running.
+    Scene scene;                          ///< Nodes, links and partition sides, without messages or clients.
+    QString status;                       ///< A sentence that describes which nodes accept writes.
+    std::uint32_t key = DefaultRegister;  ///< The register shown in the topology view.
+    /// The result of the last read of that register on each partition side, or in the whole ensemble. Each entry holds
+    /// the value or its siblings, or is empty if there was no response. It is nullopt if there has been no read yet or
+    /// no node is running.
     std::vector<std::optional<QStringList>> values;
-    std::map<NodeId, std::vector<FaultAction>> faultActions;  ///< what can be done to each node
+    std::map<NodeId, std::vector<FaultAction>> faultActions;  ///< The fault actions available for each node.
     SystemMetrics metrics;
-    std::vector<AvailabilitySpan> availability;  ///< of the whole run, also while the past is shown
-    /// The operations because of which the run so far is no more consistent than the meter says; may be empty.
+    std::vector<AvailabilitySpan> availability;  ///< Covers the whole run, even when viewing history.
+    /// The operations that rule out a stronger consistency model than the reported one. May be empty.
     compare::History counterexample;
-    std::vector<compare::DistanceMetrics> served;  ///< how distance told, in the whole run
-    std::vector<compare::LostWrite>
-        lost;  ///< up to the moment shown; LostWriteCounts::countExcludingConcurrent() of them
+    std::vector<compare::DistanceMetrics> served;  ///< Results by node and distance over the whole run.
+    /// Writes lost up to the displayed time. The size equals LostWriteCounts::countExcludingConcurrent().
+    std::vector<compare::LostWrite> lost;
 };
 
 struct ComparisonState {
-    VirtualTime now;                             ///< the moment that is shown
-    VirtualTime liveTime;                        ///< the moment up to which the systems have run
-    bool isFinished = false;                     ///< the plan has come to its end
-    compare::Plan plan;                          ///< with all commands so far
-    std::vector<compare::Partition> partitions;  ///< all so far, in the order of their times
+    VirtualTime now;                             ///< The displayed time.
+    VirtualTime liveTime;                        ///< The time up to which the systems have run.
+    bool isFinished = false;                     ///< The plan has reached its end.
+    compare::Plan plan;                          ///< Includes all commands executed so far.
+    std::vector<compare::Partition> partitions;  ///< All partitions so far, in chronological order.
     std::vector<compare::QuorumDistances> distances;
-    QList<ActiveFault> faults;              ///< the same in all systems
-    std::vector<FaultPeriod> faultHistory;  ///< the faults of the whole run, in the order of their times
+    QList<ActiveFault> faults;              ///< Identical in all systems.
+    std::vector<FaultPeriod> faultHistory;  ///< The faults of the whole run, in chronological order.
     std::vector<SystemState> systems;
 
     bool isViewingHistory() const { return now < liveTime; }
-    /// The last cut that had begun, which may be healed; null: there was none.
+    /// Returns the most recent partition, which may have healed, or null if there has been none.
     const compare::Partition* lastPartition() const;
-    /// The cut that divides the servers; null: none does.
+    /// Returns the active partition, or null if there is none.
     const compare::Partition* activePartition() const;
-    /// Time of the next command that is already planned, such as the next break of a link that flaps; never(): none is.
+    /// Returns the time of the next scheduled command, such as the next failure of a flapping link, or never() if there
+    /// is none.
     VirtualTime nextCommandTime() const;
-    /// The distances in force.
+    /// Returns the distances in effect at the displayed time.
     const compare::QuorumDistances& currentDistances() const;
 };
 using ComparisonStatePtr = std::shared_ptr<const ComparisonState>;
 
-/// The system at the moment that `index` shows, with its present figures. `key`: the register in the picture.
+/// Returns the state of the system at the cursor of `index`, with its current metrics. `key` is the register to
+/// display.
 SystemState systemStateOf(const compare::System& system, const TraceIndex& index, VirtualTime deadline,
                           std::uint32_t key);
 

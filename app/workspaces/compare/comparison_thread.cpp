@@ -14,9 +14,10 @@ using Clock = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
 constexpr milliseconds Tick{20};
-constexpr milliseconds MaxTick{100};  ///< a slow machine lets time pass more slowly, never in leaps
+constexpr milliseconds MaxTick{100};  ///< On a slow machine, virtual time slows down instead of jumping.
 constexpr milliseconds StateInterval{250};
-/// After making a moment the thread runs on for this many times as long, as the history that it judges grows.
+/// After building a state, the thread simulates for this multiple of the build time. Building gets slower as the
+/// history to check grows.
 constexpr int RunToBuildRatio = 4;
 
 std::unique_ptr<IndexedRun> startRun(compare::Plan plan, const ComparisonState* previous,
@@ -67,7 +68,8 @@ void ComparisonThread::begin(compare::Plan plan, const ComparisonStatePtr& previ
 
 void ComparisonThread::setRunning(bool on) {
     post([on](Requests& requests) {
-        requests.needsState = requests.needsState || requests.isRunning != on;  // what is shown is where time stands
+        requests.needsState =
+            requests.needsState || requests.isRunning != on;  // show the exact time at which the run was paused
         requests.isRunning = on;
         if (on) requests.cursor.reset();
     });

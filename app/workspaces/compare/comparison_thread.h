@@ -1,5 +1,5 @@
-// Runs a comparison on a thread of its own, so that neither the window nor the ensemble of the window waits for it. The
-// window gives orders, and looks from time to time for the newest moment.
+// Runs a comparison on a worker thread so that it blocks neither the UI nor the main ensemble. The GUI thread posts
+// requests and polls for the latest state.
 #pragma once
 
 #include <condition_variable>
@@ -17,63 +17,63 @@ class IndexedRun;
 
 class ComparisonThread {
 public:
-    /// Begins the plan, and stands where its clients begin to ask.
+    /// Starts the plan and pauses at the point where the workload begins.
     explicit ComparisonThread(compare::Plan plan);
-    /// Ends the thread, which takes no longer than the making of one moment.
+    /// Stops the thread. Blocks for at most the time needed to build one state.
     ~ComparisonThread();
     Q_DISABLE_COPY_MOVE(ComparisonThread)
 
-    /// Drops the run, and begins the plan again.
+    /// Discards the run and starts the plan again.
     void restart();
-    /// Drops the run, and begins another plan. `like`: a moment of the run before, which the new one reaches at once,
-    /// and with the same commands; null: it stands where its clients begin to ask.
+    /// Discards the run and starts a different plan. If `previous` is a state of the old run, the new run fast-forwards
+    /// to the same time with the same commands. If it is null, the new run pauses where the workload begins.
     void begin(compare::Plan plan, const ComparisonStatePtr& previous);
-    /// While time runs, the present is shown.
+    /// Runs or pauses the simulation. Running always shows the live state.
     void setRunning(bool on);
-    /// `speed`: virtual seconds per wall second; at first 1.
+    /// `speed` is in virtual seconds per wall-clock second. The default is 1.
     void setSpeed(double speed);
-    /// Gives all systems these commands, also while time stands. Their times count from the present moment. Earlier
-    /// commands that are not due yet are taken back.
+    /// Sends the commands to all systems, even while paused. Their times are relative to the live time. Previously
+    /// scheduled commands that have not run yet are canceled.
     void execute(const std::vector<compare::TimedCommand>& commands);
-    /// Makes a moment of the past, in the present language; nullopt: the present one.
+    /// Requests the state at a point in history, or the live state if `past` is nullopt, in the current UI language.
     void requestState(std::optional<HistoryCursor> cursor);
-    /// Null: the systems have not started yet.
+    /// Returns the most recently built state, or null if the systems have not started yet.
     ComparisonStatePtr latestState() const;
-    /// The run of one of the systems up to its present moment, or to an earlier one. Waits for no longer than the
-    /// making of one moment.
+    /// Returns one system's run as a scenario, up to `until` or the live time. Blocks for at most the time needed to
+    /// build one state.
     scenario::Scenario exportScenario(std::size_t system, VirtualTime until = VirtualTime::never()) const;
-    /// The present moment, also while the past is shown. Takes as long as the making of two moments.
+    /// Returns the live state, even when viewing history. Blocks for up to the time needed to build two states.
     ComparisonStatePtr liveState() const;
-    /// The plan as it was begun. For the thread that calls begin().
+    /// Returns the initial plan. Call this only from the thread that calls begin().
     const compare::Plan& plan() const { return *m_plan; }
 
 private:
-    /// Wishes of the window. The thread takes all of them at once.
+    /// Pending requests from the GUI thread. The worker takes all of them at once.
     struct Requests {
         bool shouldStop = false;
         bool shouldRestart = true;
         std::shared_ptr<const compare::Plan> plan;
-        ComparisonStatePtr previous;  ///< with shouldRestart: see begin()
+        ComparisonStatePtr previous;  ///< Used with `shouldRestart`. See begin().
         std::vector<compare::TimedCommand> commands;
         bool isRunning = false;
         double speed = 1;
-        bool needsState = false;  ///< a moment is wanted at once
+        bool needsState = false;  ///< Build a new state immediately.
         std::optional<HistoryCursor> cursor;
     };
     void runLoop();
-    /// Waits until there is something to do, and takes the orders.
+    /// Blocks until there is work to do, then returns the pending requests.
     Requests takeRequests();
-    /// Changes the orders, and wakes the thread.
+    /// Updates the pending requests and wakes the worker.
     template <class F>
     void post(F&& change);
 
-    std::shared_ptr<const compare::Plan> m_plan;  ///< the same as in m_requests
-    mutable std::mutex m_mutex;  ///< guards the three members that follow, and is held for no longer than a copy takes
+    std::shared_ptr<const compare::Plan> m_plan;  ///< The same plan as in m_requests.
+    mutable std::mutex m_mutex;  ///< Guards the next three members. Held only long enough to copy them.
     Requests m_requests;
-    bool m_isFinished = false;  ///< the plan has come to its end
+    bool m_isFinished = false;  ///< The plan has reached its end.
     ComparisonStatePtr m_latestState;
     std::condition_variable m_wakeUp;
-    mutable std::mutex m_runMutex;  ///< guards the run
+    mutable std::mutex m_runMutex;  ///< Guards m_run.
     std::unique_ptr<IndexedRun> m_run;
     std::thread m_thread;
 };

@@ -18,7 +18,7 @@ constexpr int LabelsWidth = 44;
 constexpr int LineHeight = 20;
 constexpr int PlotGap = 20;
 constexpr qreal PointRadius = 4;
-constexpr int GridDivisions = 4;  ///< number of parts into which lines divide an axis
+constexpr int GridDivisions = 4;
 
 double millis(VirtualTime t) {
     return inSeconds(t) * 1000;
@@ -106,7 +106,7 @@ void DistancePlots::paintAxes(QPainter& p, const Plot& plot, const QRectF& plotA
                Qt::AlignRight | Qt::AlignVCenter, plot.xTitle);
 }
 
-/// The marks of one server follow each other.
+/// The points of each server are consecutive.
 void DistancePlots::paintPoints(QPainter& p, const Plot& plot, const QRectF& plotArea) const {
     const Theme theme = themeOf(palette());
     const DataPoint* before = nullptr;
@@ -124,7 +124,7 @@ void DistancePlots::paintPoints(QPainter& p, const Plot& plot, const QRectF& plo
         p.drawEllipse(toPixel(point.at, plot, plotArea), PointRadius, PointRadius);
     p.setFont(uiFont(FontSize::Small));
     p.setPen(theme.text);
-    std::vector<QRectF> taken;  // marks at one place have one label
+    std::vector<QRectF> taken;  // overlapping points share one label
     for (std::size_t i = 0; i < plot.points.size(); ++i) {
         const DataPoint& point = plot.points[i];
         if (i + 1 < plot.points.size() && plot.points[i + 1].node == point.node) continue;

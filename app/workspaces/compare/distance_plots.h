@@ -1,5 +1,5 @@
-// Two plots of what distance costs one system: the time of a write against the round trip to a quorum, and the age of
-// old reads against the time of a write. Each mark is a server at one distance; those of one server are joined.
+// Two plots of how distance affects one system: write latency against quorum round-trip time, and read staleness
+// against write latency. Each point is one server at one distance, and the points of a server are connected.
 #pragma once
 
 #include <QWidget>
@@ -13,9 +13,9 @@ class DistancePlots : public QWidget {
 public:
     explicit DistancePlots(QWidget* parent = nullptr);
 
-    /// Shows the system of that number. The axes suit all systems, so that plots beside each other compare.
+    /// Shows the system with the given index. All systems use the same axis ranges so that their plots are comparable.
     void showComparison(const ComparisonState& state, std::size_t system);
-    /// Place of the name of a mark, in pixels: above it, or where there is room. Requires: the mark is within `room`.
+    /// Returns the rectangle for a point's label, above the point if it fits. `point` must be inside `plotArea`.
     static QRectF pointLabelRect(QPointF point, const QRectF& plotArea);
 
 protected:
@@ -25,14 +25,14 @@ protected:
 private:
     struct DataPoint {
         NodeId node;
-        QPointF at;  ///< in milliseconds
+        QPointF at;  ///< In milliseconds.
         QString text;
     };
     struct Plot {
-        QString yTitle;  ///< name of the vertical axis
-        QString xTitle;  ///< name of the horizontal axis
+        QString yTitle;
+        QString xTitle;
         std::vector<DataPoint> points;
-        QSizeF range;  ///< the axes begin at 0 and end here
+        QSizeF range;  ///< Maximum of each axis. Both axes start at 0.
     };
     static std::array<Plot, 2> plotsOf(const std::vector<compare::DistanceMetrics>& served);
     QRectF plotRect(std::size_t plot) const;
@@ -41,7 +41,7 @@ private:
     void paintPoints(QPainter& p, const Plot& plot, const QRectF& plotArea) const;
 
     std::array<Plot, 2> m_plots;
-    bool m_hasDistanceChanged = false;  ///< the nodes were at more than one distance from each other
+    bool m_hasDistanceChanged = false;  ///< The run includes more than one set of distances.
 };
 
 }  // namespace qs::app

@@ -18,11 +18,11 @@ std::string selectionOf(const NodeSet& nodes) {
     return out;
 }
 
-/// The nodes of an ensemble, as the presets name them.
+/// The groups of nodes that the presets refer to.
 struct NodeGroups {
     NodeSet leader;
     NodeSet others;
-    NodeSet two;  ///< the first two of the others
+    NodeSet two;  ///< The first two nodes of `others`.
 };
 
 NodeGroups nodeGroupsOf(const ComparisonState& state) {
@@ -35,7 +35,7 @@ NodeGroups nodeGroupsOf(const ComparisonState& state) {
     return out;
 }
 
-/// The sides of a cut; empty: the preset is none.
+/// Returns the sides of the partition, or an empty list if the preset is not a partition.
 std::vector<NodeSet> sidesOf(FaultPreset preset, const NodeGroups& groups) {
     NodeSet withLeader = groups.leader;
     withLeader.insert(groups.others.nodes().back());
@@ -68,7 +68,7 @@ std::vector<compare::TimedCommand> partitionCommands(const std::vector<NodeSet>&
     return out;
 }
 
-/// The link is away for longer than the leader waits for a follower.
+/// The link stays down for longer than the leader's timeout for a follower.
 std::vector<compare::TimedCommand> flappingCommands(const NodeGroups& groups) {
     constexpr VirtualTime Downtime = VirtualTime::ofMs(3000);
     const std::string link = selectionOf(groups.leader) + "<->" + toString(groups.others.nodes().front());
@@ -86,7 +86,7 @@ std::string delay(const std::string& link, int oneWayMs) {
     return "delay " + link + " " + std::to_string(oneWayMs) + "ms";
 }
 
-/// Steps long enough for some requests at each node.
+/// Each step is long enough for several requests on every node.
 std::vector<compare::TimedCommand> increasingDelayCommands() {
     constexpr VirtualTime Step = VirtualTime::ofMs(5000);
     std::vector<compare::TimedCommand> out;

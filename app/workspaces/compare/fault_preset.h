@@ -1,4 +1,4 @@
-// The faults that a comparison offers by name. Each acts on the same nodes in all systems.
+// Predefined faults for a comparison. Each one affects the same nodes in all systems.
 #pragma once
 
 #include <utility>
@@ -9,22 +9,22 @@
 namespace qs::app {
 
 enum class FaultPreset {
-    // Cuts of the five servers that a comparison begins with.
+    // Partitions of the default five servers.
     LeaderWithThree,
     LeaderWithTwo,
     LeaderIsolated,
     NoMajority,
-    FlappingLink,  ///< the link between the leader and another node goes away and comes back, three times
+    FlappingLink,  ///< The link between the leader and another node fails and recovers three times.
     TwoDistantNodes,
-    IncreasingDistance,  ///< all nodes move away from each other, in steps
+    IncreasingDistance,  ///< The delay between all nodes increases in steps.
 };
 
-/// The leader of the first system that has one; where nobody leads, the server with the highest number.
+/// Returns the leader of the first system that has one, or the highest-numbered server if no system has a leader.
 NodeId leaderIn(const ComparisonState& state);
 /// Returns each preset with the text of its menu item, in menu order.
 std::vector<std::pair<FaultPreset, QString>> presetMenu();
-/// The commands that make the fault, and heal the one before it; none if the servers are cut like that already. Their
-/// times count from the present.
+/// Returns the commands that clear the current faults and inject the preset, with times relative to now. Returns no
+/// commands if that partition is already active.
 std::vector<compare::TimedCommand> commandsOf(FaultPreset preset, const ComparisonState& state);
 
 }  // namespace qs::app

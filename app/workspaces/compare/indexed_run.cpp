@@ -8,14 +8,15 @@ namespace qs::app {
 
 namespace {
 
-/// Whether a later proof would say no more. One with an old read names the answer that is wrong.
+/// Returns true if a later counterexample would not be more informative. One with a stale read is preferred because it
+/// identifies the incorrect response.
 bool isFinal(const compare::History& counterexample, const SystemMetrics& metrics) {
     if (counterexample.empty()) return false;
     return metrics.consistency == compare::Consistency::None || metrics.staleReads.count == 0 ||
            compare::countStaleReads(counterexample).count > 0;
 }
 
-/// `before`: the same a moment ago. A broken promise stays broken, so it is not looked for again.
+/// `before` is the previous counterexample. A violation is permanent, so the search is skipped if `isSame` is true.
 compare::History findCounterexample(const compare::System& system, compare::Consistency now,
                                     const compare::History& before, bool isSame) {
     if (now == compare::Consistency::Linearizable) return {};
@@ -59,7 +60,7 @@ void IndexedRun::execute(const std::vector<compare::TimedCommand>& timedCommands
 
 void IndexedRun::fastForward(VirtualTime until) {
     constexpr VirtualTime MinStep = VirtualTime::ofMs(500);
-    constexpr std::int64_t MaxSteps = 60;  // the work of a step grows with the run
+    constexpr std::int64_t MaxSteps = 60;  // each step gets more expensive as the run grows
     const VirtualTime end = std::min(until, m_comparison.plan().end);
     const VirtualTime step = std::max(MinStep, VirtualTime{(end - m_comparison.now()).us / MaxSteps});
     while (m_comparison.now() < end) {
@@ -87,7 +88,7 @@ void IndexedRun::recordMetrics() {
     m_samples.push_back(std::move(out));
 }
 
-/// The active faults change with the commands alone, so each of them is looked at once.
+/// Only commands change the set of active faults, so each command is processed once.
 std::vector<FaultPeriod> IndexedRun::faultHistory() {
     if (m_language != QLocale()) {
         m_language = QLocale();
@@ -123,7 +124,8 @@ scenario::Scenario IndexedRun::exportScenario(std::size_t system, VirtualTime un
     return out;
 }
 
-/// The figures of a moment of the past are the first that were noted then or later, so that an event has its effect.
+/// A point in history uses the first sample recorded at or after it, so that the metrics include the effect of an
+/// event.
 ComparisonStatePtr IndexedRun::buildState(std::optional<HistoryCursor> cursor) {
     recordMetrics();
     auto out = std::make_shared<ComparisonState>();

@@ -1,4 +1,4 @@
-// A comparison, followed by the models of the window, which know its past.
+// A comparison run with a trace index for each system, so that any earlier point can be displayed.
 #pragma once
 
 #include <QLocale>
@@ -16,22 +16,22 @@ public:
     /// Called with the total number of trace records after each slice of a long run. Returns true to stop the run.
     using ShouldStop = std::function<bool(std::uint64_t records)>;
 
-    /// Stands where the clients begin to ask.
+    /// Runs up to the point where the workload begins.
     explicit IndexedRun(const compare::Plan& plan, ShouldStop shouldStop = {});
 
-    /// Whether the ShouldStop function or a limit has stopped the run. A stopped run does not advance any more.
+    /// Returns true if the ShouldStop callback or a limit has stopped the run. A stopped run no longer advances.
     bool isStopped() const { return m_isStopped; }
     std::optional<std::string> exceededLimit() const { return m_comparison.exceededLimit(); }
     bool isFinished() const { return m_comparison.now() >= m_comparison.plan().end; }
     void runFor(VirtualTime span) { runUntil(m_comparison.now() + span); }
-    /// Runs up to that moment as if somebody had looked on, so that its past can be shown.
+    /// Runs up to the given time, recording metrics along the way so that the history can be displayed.
     void fastForward(VirtualTime until);
-    /// Gives all systems the commands in place of earlier ones that are not due yet. Their times count from the
-    /// present.
+    /// Schedules the commands on all systems and cancels earlier commands that have not run yet. Their times are
+    /// relative to the live time.
     void execute(const std::vector<compare::TimedCommand>& timedCommands);
-    /// `past`: the moment to be shown; nullopt: the present one.
+    /// Returns the state at `past`, or the live state if `past` is nullopt.
     ComparisonStatePtr buildState(std::optional<HistoryCursor> cursor = {});
-    /// The run of one system, up to the present moment or to an earlier one.
+    /// Returns one system's run as a scenario, up to `until` or the live time.
     scenario::Scenario exportScenario(std::size_t system, VirtualTime until = VirtualTime::never()) const;
 
 private:
@@ -40,7 +40,8 @@ private:
     void recordMetrics();
     std::vector<FaultPeriod> faultHistory();
 
-    /// The figures of all systems at a moment. They speak of all that had happened by then, so they are kept.
+    /// The metrics of all systems at one time. They are cached because they depend on the entire history up to that
+    /// time.
     struct MetricsSample {
         VirtualTime at;
         std::vector<SystemMetrics> metrics;
@@ -54,8 +55,8 @@ private:
     std::deque<TraceIndex> m_indices;
     std::vector<MetricsSample> m_samples;
     std::vector<FaultPeriod> m_faultHistory;
-    std::size_t m_processedCommands = 0;  ///< number of commands of the plan that m_faultHistory knows
-    QLocale m_language;                   ///< that of m_faultHistory
+    std::size_t m_processedCommands = 0;  ///< The number of plan commands reflected in m_faultHistory.
+    QLocale m_language;                   ///< The language of m_faultHistory.
 };
 
 }  // namespace qs::app

@@ -16,13 +16,13 @@ namespace qs::app {
 namespace {
 
 constexpr int ColumnGap = 20;
-constexpr int ValueWidth = 164;  ///< room for the widest value, so that no value moves the details beside it
+constexpr int ValueWidth = 164;  ///< Fits the widest value, so that the details column never moves.
 constexpr int BarWidth = 76;
 constexpr int BarHeight = 12;
 constexpr int MaxBoxes = 5;
 constexpr int BoxSide = 12;
 constexpr int BoxGap = 3;
-constexpr int GaugeGap = 10;  ///< between a gauge and the value, and behind the value
+constexpr int GaugeGap = 10;  ///< Space before and after the value.
 
 int widthOf(const MetricRow::Gauge& gauge) {
     return scaled(gauge.parts > MaxBoxes ? BarWidth : gauge.parts * (BoxSide + BoxGap) - BoxGap);

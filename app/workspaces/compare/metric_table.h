@@ -1,5 +1,5 @@
-// The meters of one system as rows: a name, a value with a gauge, and a few words on it. The tool tip of a row defines
-// the meter.
+// A table of one system's metrics. Each row has a name, a value with a gauge, and brief details. The row's tooltip
+// defines the metric.
 #pragma once
 
 #include <QWidget>
@@ -9,10 +9,10 @@
 namespace qs::app {
 
 struct MetricRow {
-    /// Number of filled parts of a gauge.
+    /// A gauge with `filled` out of `parts` segments filled.
     struct Gauge {
         int filled = 0;
-        int parts = 0;  ///< up to five parts are drawn as boxes, more of them as a bar
+        int parts = 0;  ///< Up to five segments are drawn as boxes, and more as a bar.
         bool operator==(const Gauge&) const = default;
     };
     QString name;
@@ -20,23 +20,23 @@ struct MetricRow {
     QString details;
     QString tip;
     std::optional<Gauge> gauge = {};
-    bool isBad = false;  ///< something was given up here: the value has the colour of a fault
+    bool isBad = false;  ///< Draws the value in the error color.
     bool operator==(const MetricRow&) const = default;
 };
 
 class MetricTable : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int RowHeight = 34;  ///< in pixels, to be scaled
+    static constexpr int RowHeight = 34;  ///< In unscaled pixels.
     static constexpr int CompactRowHeight = 28;
 
     explicit MetricTable(QWidget* parent);
 
     void setMetrics(std::vector<MetricRow> lines);
-    /// `on`: two meters share a row, without their gauges and their details.
+    /// Brief mode shows two metrics per row, without gauges or details.
     void setBrief(bool on);
     const std::vector<MetricRow>& rows() const { return m_rows; }
-    /// The words that have too little room, and end in an ellipsis.
+    /// Returns the strings that do not fit and are elided.
     QStringList elidedTexts() const;
 
 protected:
@@ -44,7 +44,7 @@ protected:
     bool event(QEvent* event) override;
 
 private:
-    /// The columns of a meter, in pixels from its left edge.
+    /// Column offsets from the left edge of a metric, in pixels.
     struct Columns {
         int value = 0;
         int details = 0;

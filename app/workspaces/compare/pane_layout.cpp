@@ -10,16 +10,17 @@ namespace qs::app {
 namespace {
 
 // Lengths at scale 1.
-constexpr qreal MaxNodeRadius = 30;  ///< radius
+constexpr qreal MaxNodeRadius = 30;
 constexpr qreal MinNodeRadius = 10;
 constexpr qreal PartitionGap = 32;
-constexpr qreal TitledWidth = 172;  ///< width of a side that has room for its sign and its title
+constexpr qreal TitledWidth = 172;  ///< Width that a side needs for its icon and title.
 constexpr qreal EdgeGap = 8;
 constexpr std::size_t MaxSidesPerRow = 3;
 
 using Centres = std::map<NodeId, QPointF>;
 
-/// Boxes side by side. Of two sides the one with more nodes is wider; three need all their room for their titles.
+/// Arranges the sides in a row. With two sides, the larger side is wider. Three sides share the width equally so that
+/// their titles fit.
 std::vector<SideRegion> rowOf(const std::vector<NodeSet>& sides, const QRectF& area, qreal gap) {
     const auto weightOf = [&sides](const NodeSet& side) { return sides.size() == 2 ? side.size() + 5 : 1; };
     int all = 0;
@@ -34,7 +35,8 @@ std::vector<SideRegion> rowOf(const std::vector<NodeSet>& sides, const QRectF& a
     return out;
 }
 
-/// The figure that these nodes form on the canvas, stretched into the room. Each of them has room for a crown.
+/// Returns the nodes' arrangement in the main topology view, stretched to fill `bounds`, with space for the leader's
+/// crown.
 Centres stretchedCenters(const NodeSet& nodes, const QRectF& bounds, qreal radius) {
     Membership subset;
     subset.voters = nodes;
@@ -55,7 +57,7 @@ Centres stretchedCenters(const NodeSet& nodes, const QRectF& bounds, qreal radiu
     return out;
 }
 
-/// Whether the nodes stand apart, and no link between two of them runs through a third.
+/// Returns true if the nodes are far enough apart and no link passes through a third node.
 bool hasNoOverlaps(const Centres& centres, qreal radius) {
     for (const auto& [a, from] : centres) {
         for (const auto& [b, to] : centres) {

@@ -1,13 +1,13 @@
-// Places of the nodes in the picture of a pane. The nodes keep the order that they have on the topology canvas. They
-// have no labels here, so they are as large as the room between the title of their side and its value allows.
+// Node layout for the topology view of a pane. Nodes are in the same order as in the main topology view. They have no
+// labels, so they are as large as the space between a side's title and its value allows.
 #pragma once
 
 #include "app/views/topology/layout.h"
 
 namespace qs::app {
 
-/// `sides`: those of a cut; empty: the ensemble is whole. `area`: the room for all of them. `below`: pixels at the
-/// lower edge of each side that stay free. `scale`: factor by which type is larger than its usual size.
+/// `sides` lists the partition sides, or is empty if there is no partition. `area` is the space for all sides. `below`
+/// is the number of pixels reserved at the bottom of each side. `scale` is the font scale factor.
 Layout paneLayoutOf(const Membership& membership, const std::vector<NodeSet>& sides, const QRectF& area, qreal below,
                     qreal scale);
 

@@ -8,7 +8,7 @@ namespace qs::app {
 
 namespace {
 
-/// The comparison with which the workspace opens. It is part of the program.
+/// Returns the built-in comparison that the tab opens with.
 compare::Plan builtInPlan() {
     const QString name = QStringLiteral(":/comparisons/by_hand.comparison");
     QFile file(name);

@@ -1,4 +1,4 @@
-// The comparison of the program. It outlives the window, which is made anew for another language or ensemble.
+// The application's comparison. It outlives the main window, which is recreated when the language or ensemble changes.
 #pragma once
 
 #include <memory>
@@ -11,14 +11,14 @@ struct ComparisonSession {
     explicit ComparisonSession(const compare::Plan& plan) : thread(plan) {}
 
     ComparisonThread thread;
-    bool hasStarted = false;  ///< the user has pressed Start
+    bool hasStarted = false;  ///< The user has clicked Start.
     bool isPaused = false;
-    bool resumeWhenLive = false;  ///< time stands only as long as the past is shown
+    bool resumeWhenLive = false;  ///< Paused only while viewing history.
 };
 
 class SharedComparison {
 public:
-    /// The systems start with the first call.
+    /// Starts the systems on the first call.
     ComparisonSession& run();
 
 private:

@@ -1,4 +1,4 @@
-// Names and explanations of the systems that the workspace compares.
+// Names and descriptions of the systems in the Compare tab.
 #pragma once
 
 #include <QString>
@@ -7,13 +7,13 @@
 
 namespace qs::app {
 
-/// "ZAB", "AP store" ...
+/// Returns the display name, such as "ZAB" or "AP store".
 QString systemName(const compare::SystemPlan& system);
-/// The name within a sentence: "the AP store".
+/// Returns the name for use inside a sentence, such as "the AP store".
 QString systemNameInSentence(const compare::SystemPlan& system);
-/// How the system works, in a few words.
+/// Returns a few words on how the system works.
 QString systemSummary(const compare::SystemPlan& system);
-/// The same in a few sentences, with its place in CAP.
+/// Returns a few sentences on how the system works and how it relates to CAP.
 QString systemDescription(const compare::SystemPlan& system);
 
 }  // namespace qs::app

@@ -43,7 +43,7 @@ void AddressBar::refresh() {
     if (m_address->toPlainText() != address) m_address->setPlainText(address);
     const int letters = std::max<int>(static_cast<int>(address.size()), 24) + 3;
     m_address->setMaximumWidth(letters * m_address->fontMetrics().horizontalAdvance(u'0'));
-    std::set<SessionId> sessions;  // one that was cut off has its old connection for a while, too
+    std::set<SessionId> sessions;  // an isolated session may briefly keep its old connection as well
     for (const auto& [connection, client] : m_context.run.index.clients())
         if (client.external && client.session) sessions.insert(client.session);
     const auto programs = static_cast<int>(sessions.size());

@@ -1,4 +1,4 @@
-// The line above the workspace Debug: the address to which a program connects, and how many have done so.
+// The bar at the top of the Debug tab. It shows the connect string and the number of connected programs.
 #pragma once
 
 #include <QWidget>
@@ -14,7 +14,7 @@ class CodeText;
 class AddressBar : public QWidget {
     Q_OBJECT
 public:
-    /// `host`: the address at which the ensemble listens.
+    /// `host` is the ensemble's listen address.
     AddressBar(const Context& context, const QString& host, QWidget* parent = nullptr);
 
     void refresh();
@@ -25,7 +25,7 @@ protected:
 private:
     const Context m_context;
     const QString m_host;
-    QList<Endpoint> m_endpoints;  ///< port 0: the node has never listened
+    QList<Endpoint> m_endpoints;  ///< The port is 0 if the node has never listened.
     CodeText* m_address;
     QLabel* m_count;
 };

@@ -53,7 +53,7 @@ QString callErrorText(tree::ErrorCode error) {
     }
 }
 
-/// The first error in a multi that was not carried out.
+/// Returns the first error in a failed multi.
 tree::ErrorCode errorOf(const tree::MultiTxn& multi) {
     for (const tree::TxnPart& part : multi.parts) {
         const auto* refused = std::get_if<tree::ErrorTxn>(&part);
@@ -62,7 +62,7 @@ tree::ErrorCode errorOf(const tree::MultiTxn& multi) {
     return tree::ErrorCode::RuntimeInconsistency;
 }
 
-/// The transaction of that zxid in the history up to `last`; null: it is not among the newest there.
+/// Returns the transaction with the given zxid, or null if it is not among the most recent ones up to `last`.
 const tree::Txn* txnOf(Zxid zxid, trace::TxnRef last, const trace::Tables& tables) {
     constexpr int MaxSteps = 64;
     int steps = 0;
@@ -167,7 +167,7 @@ void CallFormatter::formatRequest(const Call& call, const trace::ClientCall& cli
     out.result = succeeded ? successText(call, clientCall, *response) : callErrorText(error);
 }
 
-/// The trace holds no pings, so it does not tell when the leader heard of the session last.
+/// The trace does not record pings, so the time of the session's last heartbeat is unknown.
 void CallFormatter::formatExpiry(const Call& call, const trace::SessionExpired& expired, CallText& out) {
     const RecordStore& records = m_run.index.records();
     const std::uint64_t cause = records.at(call.begin).cause;
@@ -181,7 +181,7 @@ void CallFormatter::formatExpiry(const Call& call, const trace::SessionExpired& 
                      : CallStrings::tr("heartbeat timeout");
 }
 
-/// A connection that never got its session was an attempt to connect.
+/// A connection that never established a session is shown as a connection attempt.
 void CallFormatter::formatDisconnect(const Call& call, const trace::ClientDisconnected& disconnected,
                                      CallText& out) const {
     const Text& why = m_run.index.tables().translatableText(disconnected.reason);

@@ -1,4 +1,4 @@
-// Words for an entry of CallList: who asked what, and what came back.
+// The display text for a CallList entry: the client, its request and the result.
 #pragma once
 
 #include <QString>
@@ -10,27 +10,27 @@ namespace qs::app {
 
 struct CallText {
     VirtualTime at;
-    QString client;  ///< as clientListName() has it
-    QString verb;    ///< "set", "event", "connect"; empty: the client had no part in it
-    QString object;  ///< a path or a node; without a verb, what happened
+    QString client;  ///< As formatted by clientListName().
+    QString verb;    ///< For example "set", "event" or "connect". Empty if the client was not involved.
+    QString object;  ///< A path or a node. If there is no verb, describes what happened.
     QString result;
     ResponseStatus sign = ResponseStatus::Pending;
-    QString latency;  ///< time from the request to the answer, or until now if there is none; empty: it was no request
+    /// Time from request to response, or until now if still pending. Empty if the entry is not a request.
+    QString latency;
 
     QString request() const { return verb.isEmpty() || object.isEmpty() ? verb + object : verb + u' ' + object; }
 };
 
-/// Makes the words for the moment that the index of the run shows. Remembers the last tree of znodes that it needed,
-/// because neighbours in the list often have the same.
+/// Formats calls as of the run's cursor. Caches the last znode tree, because adjacent entries often share it.
 class CallFormatter {
 public:
     explicit CallFormatter(const Run& run) : m_run(run) {}
     CallText format(const Call& call);
-    /// The name by which commands know the client that the entry is about; empty: it has none.
+    /// Returns the name that commands use for the entry's client, or an empty string if it has none.
     std::string clientOf(const Call& call) const;
 
 private:
-    /// The session that the entry is about; none: not known.
+    /// Returns the entry's session, or a null ID if it is unknown.
     SessionId sessionOf(const Call& call) const;
     void formatRequest(const Call& call, const trace::ClientCall& clientCall, CallText& out);
     void formatExpiry(const Call& call, const trace::SessionExpired& expired, CallText& out);
@@ -42,10 +42,10 @@ private:
 
     const Run& m_run;
     trace::TxnRef m_txn;
-    std::optional<tree::Tree> m_tree;  ///< the tree after m_txn
+    std::optional<tree::Tree> m_tree;  ///< The tree after m_txn was applied.
 };
 
-/// "3 ms", "2.6 s".
+/// Formats a duration, such as "3 ms" or "2.6 s".
 QString elapsedText(VirtualTime span);
 
 }  // namespace qs::app

@@ -36,7 +36,7 @@ ClientFaults::ClientFaults(const Context& context, QWidget* parent)
     for (const QString& name : {u"faultBreak"_s, u"faultExpire"_s, u"faultDelay"_s, u"faultCut"_s, u"faultCutAll"_s,
                                 u"faultCrash"_s, u"faultHeal"_s}) {
         auto* button = named(new PageButton({}, this), name);
-        button->setFocusPolicy(Qt::TabFocus);  // a click leaves the keyboard where it was
+        button->setFocusPolicy(Qt::TabFocus);  // clicking does not take focus
         const auto id = static_cast<ButtonId>(m_buttons.size());
         connect(button, &QAbstractButton::clicked, this, [this, id] { trigger(id); });
         m_column->addWidget(button);
@@ -70,7 +70,7 @@ void ClientFaults::configureButton(ButtonId id, const ClientAction& action, cons
     PageButton& button = *m_buttons.at(id);
     button.setPlainText(action.text);
     button.setLineIcon(action.icon);
-    // A note gives way to the words. A blank one keeps them at the left, below those of the other buttons.
+    // The note is dropped if it does not fit. A blank note keeps the label left-aligned with the other buttons.
     constexpr int NonTextWidth = 66;  // padding, icon and gaps of a button
     const int needed = scaled(NonTextWidth) + QFontMetrics(uiFont(FontSize::Body)).horizontalAdvance(action.text) +
                        QFontMetrics(uiFont(FontSize::Small)).horizontalAdvance(action.hint);
@@ -83,7 +83,7 @@ void ClientFaults::configureButton(ButtonId id, const ClientAction& action, cons
 void ClientFaults::updateClientButtons(const PlacedClient* client) {
     const ClusterState& now = m_context.run.index.shown();
     const bool isUnnamed = client && !command::isClientName(client->name);
-    // A client that is cut off loses its session, and can still be connected again.
+    // An isolated client loses its session, but its network can still be restored.
     const std::string& selected = m_context.run.state.selectedClient();
     const std::string name = command::isClientName(selected) ? selected : std::string("client");
     const ConnectionId externalConnection = client && client->external ? client->connection : ConnectionId();

@@ -1,5 +1,5 @@
-// The faults for the selected client: each is one click, says what follows from it, and is ended by the same button
-// while it is active. Below them stand the two for the ensemble.
+// Fault buttons for the selected client. Each button describes the fault's effect, and clears the fault while it is
+// active. Two buttons for the ensemble follow below.
 #pragma once
 
 #include <QWidget>
@@ -21,7 +21,7 @@ public:
     explicit ClientFaults(const Context& context, QWidget* parent = nullptr);
 
     void refresh();
-    /// Gives the buttons their type and height. `low`: they are lower, for a low window.
+    /// Sets the font and height of the buttons. `compact` makes them shorter for small windows.
     void updateButtonStyle(bool compact);
 
 protected:
@@ -39,11 +39,12 @@ private:
     QLabel* m_title;
     QLabel* m_location;
     QVBoxLayout* m_column;
-    QList<PageButton*> m_buttons;                             ///< by Place
-    std::vector<std::optional<command::Command>> m_commands;  ///< by Place; none: the button is disabled, or is Heal
+    QList<PageButton*> m_buttons;  ///< Indexed by ButtonId.
+    /// Indexed by ButtonId. nullopt for Heal and for disabled buttons.
+    std::vector<std::optional<command::Command>> m_commands;
 };
 
-/// The client of that name, as it is placed now; none: no such client has a session.
+/// Returns the named client and its current connection, or nullopt if no such client has a session.
 std::optional<PlacedClient> clientNamed(const std::string& name, const Run& run);
 
 }  // namespace qs::app

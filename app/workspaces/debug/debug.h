@@ -1,4 +1,4 @@
-// The workspace Debug: one's own program against the ensemble, and faults between them.
+// The Debug tab. Runs your own program against the ensemble and injects faults between the two.
 #pragma once
 
 #include "app/ui/frame/workspace.h"
@@ -7,8 +7,8 @@
 namespace qs::app {
 
 Workspace debugWorkspace(const Context& context, const DebugHooks& hooks);
-/// The same place for an ensemble of another protocol: it says what is missing, and offers another ensemble. `begin`:
-/// begins one with ZooKeeper's protocol.
+/// A placeholder for ensembles that use another protocol. It explains why the tab is unavailable and offers a button
+/// that calls `startZab` to start a ZAB ensemble.
 Workspace debugPlaceholderWorkspace(const std::function<void()>& startZab);
 
 }  // namespace qs::app

@@ -24,9 +24,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int DebugRefreshMs = 100;
-/// After an update the page waits this many times as long as the update took.
+/// After a refresh, the page idles for this multiple of the time that the refresh took.
 constexpr int DebugIdleFactor = 8;
-constexpr int CompactDebugHeight = 620;  ///< a page of less height has lower buttons and a smaller picture
+constexpr int CompactDebugHeight = 620;  ///< Below this height, the buttons and the topology view shrink.
 constexpr int OverviewHeight = 250;
 constexpr int CompactOverviewHeight = 180;
 constexpr int MinOverviewHeight = 100;
@@ -38,10 +38,10 @@ constexpr int SessionsHeight = 190;
 
 void setUpSplitter(QSplitter& splitter) {
     splitter.setChildrenCollapsible(false);
-    splitter.setHandleWidth(4);  // a thinner one would reach over its neighbours
+    splitter.setHandleWidth(4);  // a thinner handle would overlap the adjacent widgets
 }
 
-/// A surface as that of the pictures.
+/// Returns a container with the same background as the topology view.
 QWidget* makeSurface(std::initializer_list<BoxItem> items) {
     auto* out = new QWidget;
     out->setBackgroundRole(QPalette::Base);
@@ -134,7 +134,7 @@ void DebugPage::applyStyle() {
     m_title->setFixedHeight(scaled(36));
 }
 
-/// The small picture has the room that the buttons leave, and is left out if that is too little.
+/// The overview gets the space that the buttons leave, and is hidden if that is too small.
 void DebugPage::layoutFaultColumn() {
     const bool isCompact = height() < scaled(CompactDebugHeight);
     m_faults->updateButtonStyle(isCompact);
@@ -171,7 +171,7 @@ void DebugPage::refresh() {
     if (idleMs > DebugRefreshMs) m_refreshTimer.start(idleMs);
 }
 
-/// The first program that connects is the one to be tested, until the user selects another client.
+/// Selects the first program that connects, unless a client is already selected.
 void DebugPage::selectFirstClient() {
     if (!m_context.run.state.selectedClient().empty()) return;
     for (const auto& [connection, client] : m_context.run.index.live().clients()) {

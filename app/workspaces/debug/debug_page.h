@@ -1,5 +1,5 @@
-// The workspace Debug: one's own program against the ensemble. At the left its data, in the middle who is connected and
-// what was asked, at the right the ensemble and the faults for the selected client.
+// The page of the Debug tab. It shows znodes on the left, sessions and requests in the middle, and the ensemble and the
+// faults for the selected client on the right.
 #pragma once
 
 #include <QTimer>
@@ -21,12 +21,12 @@ class LockStatusBar;
 class RequestView;
 class SessionView;
 
-/// What the window does for the page.
+/// Services that the main window provides to the page.
 struct DebugHooks {
-    QString host;                              ///< address at which the ensemble listens for programs
-    std::function<QWidget*()> takeZnodePanel;  ///< gives the panel of znodes, which the page takes as its child
-    std::function<void(const std::string&)> goToZnode;  ///< chooses the znode in that panel
-    std::function<void(const std::string&)> showLock;   ///< opens the picture of the lock at that path
+    QString host;                                       ///< The ensemble's listen address for external clients.
+    std::function<QWidget*()> takeZnodePanel;           ///< Returns the Znodes panel, which the page then reparents.
+    std::function<void(const std::string&)> goToZnode;  ///< Selects a znode in that panel.
+    std::function<void(const std::string&)> showLock;   ///< Opens the view of the lock at the given path.
 };
 
 class DebugPage : public QWidget, public Searchable {
@@ -54,16 +54,16 @@ private:
     const DebugHooks m_hooks;
     GuiClient m_client;
     AddressBar* m_address;
-    QLabel* m_title;  ///< above the sessions
+    QLabel* m_title;  ///< Title of the session list.
     SessionView* m_sessions;
     LockStatusBar* m_lock;
     RequestView* m_requests;
     EnsembleOverview* m_overview;
     ClientFaults* m_faults;
-    QWidget* m_znodeContainer;  ///< holds the panel of znodes
+    QWidget* m_znodeContainer;
     QSplitter* m_columns;
     QTimer m_refreshTimer;
-    NodeId m_replica;  ///< replica whose sessions are shown: the leader, or the last one
+    NodeId m_replica;  ///< The replica whose sessions are shown, which is the current or most recent leader.
 };
 
 }  // namespace qs::app

@@ -18,10 +18,10 @@ namespace qs::app {
 
 namespace {
 
-constexpr int NameGap = 8;   ///< between a node and the names of its clients
-constexpr int MaxNames = 2;  ///< names beside a node; further ones are counted
+constexpr int NameGap = 8;   ///< Space between a node and its client labels.
+constexpr int MaxNames = 2;  ///< Maximum number of labels per node. Additional clients are shown as a count.
 constexpr int MaxNameWidth = 110;
-/// Room beside a node, as part of the room for its label in the large picture. With all of it no ring would fit.
+/// Label space as a fraction of that in the main topology view. The ring would not fit with the full amount.
 constexpr qreal LabelFraction = 0.55;
 
 }  // namespace
@@ -30,7 +30,8 @@ EnsembleOverview::EnsembleOverview(const Context& context, QWidget* parent) : QW
     setObjectName(QStringLiteral("ensembleSketch"));
     setAccessibleName(tr("Ensemble"));
     connect(&context.run.state, &ViewState::changed, this, &EnsembleOverview::refresh);
-    connect(&context.run.state, &ViewState::changed, this, qOverload<>(&QWidget::update));  // the mark of the client
+    // Repaints the selection highlight.
+    connect(&context.run.state, &ViewState::changed, this, qOverload<>(&QWidget::update));
     refresh();
 }
 
@@ -53,7 +54,7 @@ void EnsembleOverview::relayout() {
     std::vector<NodeSet> sides;
     for (const SideItem& side : m_scene.sides)
         sides.push_back(side.nodes);
-    const qreal labels = sides.empty() ? LabelFraction : 1;  // islands need the room for their titles
+    const qreal labels = sides.empty() ? LabelFraction : 1;  // partition sides need the space for their titles
     m_layout = layoutOf(m_context.run.index.membership(), sides, size(), labels * fontScale());
     m_layout.scale = fontScale();
     m_names.clear();
@@ -61,7 +62,7 @@ void EnsembleOverview::relayout() {
         layoutClientLabels(node, clients);
 }
 
-/// Puts the names where the node has its label in the large picture, one below the other.
+/// Stacks the client labels where the main topology view shows the node's label.
 void EnsembleOverview::layoutClientLabels(NodeId node, const std::vector<std::string>& clients) {
     const QFontMetricsF metrics(uiFont(FontSize::Small, true));
     const QPointF center = m_layout.centers.at(node);

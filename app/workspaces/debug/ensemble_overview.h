@@ -1,5 +1,5 @@
-// The small picture of the ensemble: nodes, leader, cuts, and beside each node the names of its clients. A click
-// selects a node or a client; the menu of a node offers its faults.
+// A compact topology view that shows the nodes, the leader, partitions, and the names of each node's clients. Clicking
+// selects a node or client. A node's context menu lists its faults.
 #pragma once
 
 #include <QWidget>
@@ -29,9 +29,9 @@ protected:
     bool event(QEvent* event) override;
 
 private:
-    /// A client, or the number of those for which there is no room.
+    /// The label for one client, or for the number of clients that do not fit.
     struct ClientLabel {
-        std::string client;  ///< name in commands; empty: a number
+        std::string client;  ///< The client's name in commands, or empty for the overflow label.
         QString text;
         QRectF box;
     };

@@ -27,7 +27,7 @@ LockStatusBar::LockStatusBar(const Context& context, const std::function<void(co
     hide();
 }
 
-/// The line stays when a lock is given back, so that the list above does not jump.
+/// The line stays visible after a lock is released so that the list above does not jump.
 void LockStatusBar::refresh() {
     Run& run = m_context.run;
     const VirtualTime now = run.index.now();

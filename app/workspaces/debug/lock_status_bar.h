@@ -1,5 +1,5 @@
-// The line below the sessions that tells of a lock: of its present holder, and then of one that lost it lately. Its
-// button leads to the picture of that lock. The line is hidden while there is no lock.
+// A status line below the session list. It names the current holder of a lock and any client that recently lost it. Its
+// button opens the lock view. The line is hidden if there is no lock.
 #pragma once
 
 #include <QWidget>
@@ -14,11 +14,11 @@ class WrappedLabel;
 class LockStatusBar : public QWidget {
     Q_OBJECT
 public:
-    /// `show`: opens the picture of the lock at that path.
+    /// `show` is called to open the view of the lock at a path.
     LockStatusBar(const Context& context, const std::function<void(const std::string&)>& show,
                   QWidget* parent = nullptr);
 
-    /// Selects a lock that was lost, too, so that the timeline shows its holders.
+    /// Updates the text. Also selects a lock that was lost, so that the timeline shows its holders.
     void refresh();
 
 protected:
@@ -27,8 +27,8 @@ protected:
 private:
     const Context m_context;
     WrappedLabel* m_label;
-    std::string m_path;           ///< parent of the znodes of the lock
-    bool m_showsWarning = false;  ///< a client has lost the lock, and may not know it
+    std::string m_path;           ///< The parent of the lock's znodes.
+    bool m_showsWarning = false;  ///< A client has lost the lock and may not know yet.
 };
 
 }  // namespace qs::app

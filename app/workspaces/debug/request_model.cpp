@@ -72,7 +72,7 @@ bool RequestModel::matchesFilter(const Call& call) {
                                [this](const QString& text) { return text.contains(m_filter, Qt::CaseInsensitive); });
 }
 
-/// Reads on. If there is much to read, a timer reads the rest later.
+/// Filters for one time slice, and schedules another if calls remain.
 void RequestModel::continueFiltering() {
     const TimeSlice slice;
     while (m_scannedCount < calls().size() && !slice.hasExpired()) {
@@ -86,7 +86,7 @@ void RequestModel::continueFiltering() {
     if (m_scannedCount < calls().size()) m_filterTimer.start();
 }
 
-/// Reads the calls again that had no answer when the filter came to them.
+/// Filters again the calls that were pending when the filter first reached them.
 void RequestModel::refilterCompleted() {
     const auto completed =
         std::ranges::stable_partition(m_pendingCalls, [this](std::uint32_t i) { return calls()[i].end == 0; });
@@ -120,7 +120,7 @@ int RequestModel::rowOf(quint64 seq) const {
     return first;
 }
 
-/// A view asks for the cells of a row one after the other.
+/// Caches the row, because views request its cells consecutively.
 const CallText& RequestModel::textAt(int row) const {
     const Call& call = callAt(row);
     const std::int64_t at = &call - calls().data();

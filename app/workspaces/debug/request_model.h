@@ -1,6 +1,5 @@
-// Item model of the requests and other calls of a run up to the shown moment, newest last. Words are made when a row is
-// shown, so a row takes no memory of its own without a filter. A filter reads the run in slices of time, so that a long
-// run does not block the window.
+// Table model of a run's requests and other calls up to the cursor, oldest first. Text is formatted on demand, so
+// unfiltered rows use no memory. Filtering is time-sliced so that a long run does not block the UI.
 #pragma once
 
 #include <QAbstractTableModel>
@@ -15,18 +14,19 @@ class RequestModel : public QAbstractTableModel {
     Q_OBJECT
 public:
     enum Column { Time, Client, Request, Result, Latency, ColumnCount };
-    /// SeqRole: seq of the record that began the call. NameRole: name of the client in commands, empty if it has none.
-    /// StatusRole: the answer's ResponseStatus as int. VerbRole: the first word of the request.
+    /// SeqRole is the sequence number of the record that started the call. NameRole is the client's name in commands,
+    /// or empty if it has none. StatusRole is the result's ResponseStatus as an int. VerbRole is the first word of the
+    /// request.
     enum Role { SeqRole = Qt::UserRole, NameRole, StatusRole, VerbRole };
 
     explicit RequestModel(const Run& run, QObject* parent = nullptr);
 
-    /// Follows the run to the moment that its index shows.
+    /// Updates the rows to match the run's cursor.
     void refresh();
-    /// Lists only calls with this text in the name of the client, the request or the answer, whatever its case. What
-    /// counts is the answer as it is when the filter comes to the call. Empty: no filter.
+    /// Shows only calls whose client name, request or result contains `text`, ignoring case. The result is matched as
+    /// it is when the filter reaches the call. An empty string clears the filter.
     void setFilter(const QString& text);
-    /// The row of the call that the record began, or of the first one after it; rowCount() if there is none.
+    /// Returns the row of the first call that started at or after record `seq`, or rowCount() if there is none.
     int rowOf(quint64 seq) const;
 
     int rowCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : m_rows; }
@@ -43,19 +43,19 @@ private:
     void continueFiltering();
     void refilterCompleted();
     void insertMatch(std::uint32_t call);
-    /// Number of the calls in m_matches, or in the run if there is no filter, that had begun at the shown moment.
+    /// Returns the number of calls that had started by the cursor, counting only matches if there is a filter.
     int startedCount() const;
 
     const Run& m_run;
     QString m_filter;
-    std::vector<std::uint32_t> m_matches;       ///< with a filter: indices of the calls that pass, ascending
-    std::vector<std::uint32_t> m_pendingCalls;  ///< with a filter: those that did not pass, and had no answer then
-    std::size_t m_scannedCount = 0;             ///< with a filter: number of calls that it has read
-    int m_rows = 0;                             ///< number of rows that the views know
+    std::vector<std::uint32_t> m_matches;       ///< Indexes of the calls that match the filter, in ascending order.
+    std::vector<std::uint32_t> m_pendingCalls;  ///< Calls that did not match the filter but were still pending.
+    std::size_t m_scannedCount = 0;             ///< The number of calls that the filter has examined.
+    int m_rows = 0;                             ///< The row count last reported to the views.
     QTimer m_filterTimer;
     mutable CallFormatter m_formatter;
-    mutable CallText m_cachedText;           ///< words of the row that was asked for last
-    mutable std::int64_t m_cachedCall = -1;  ///< index of its call; -1: none
+    mutable CallText m_cachedText;           ///< Text of the most recently requested row.
+    mutable std::int64_t m_cachedCall = -1;  ///< Index of the call in m_cachedText, or -1.
 };
 
 }  // namespace qs::app

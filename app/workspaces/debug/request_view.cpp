@@ -31,7 +31,7 @@ constexpr int IconSize = 14;
 constexpr int MinWidthForTime = 520;
 constexpr int MinWidthForLatency = 440;
 
-/// The colour and the icon of an answer.
+/// Returns the color and icon for a result.
 std::pair<QColor, std::optional<Icon>> styleOf(ResponseStatus sign, const Theme& theme) {
     switch (sign) {
         case ResponseStatus::Success:
@@ -48,7 +48,7 @@ std::pair<QColor, std::optional<Icon>> styleOf(ResponseStatus sign, const Theme&
     return {theme.muted, std::nullopt};
 }
 
-/// Paints what is asked in bold before its path, and a sign before the answer. The name of the selected client is bold.
+/// Draws the operation in bold before its path, and an icon before the result. The selected client's name is bold.
 class RequestDelegate : public QStyledItemDelegate {
 public:
     RequestDelegate(const ViewState& state, QObject* parent) : QStyledItemDelegate(parent), m_state(state) {}
@@ -171,7 +171,7 @@ void RequestView::setUpTable() {
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);  // the columns keep their widths
+    m_table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);  // keeps the column widths stable
     m_table->verticalHeader()->hide();
     m_table->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     QHeaderView& header = *m_table->horizontalHeader();
@@ -192,7 +192,7 @@ void RequestView::connectTable() {
     });
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& now) {
         if (!now.isValid() || m_refreshing) return;
-        m_autoScroll = false;  // the second click of a double click must find the same row
+        m_autoScroll = false;  // stop scrolling so that the second click of a double-click hits the same row
         const QString client = now.data(RequestModel::NameRole).toString();
         if (!client.isEmpty()) m_context.run.state.selectClient(client.toStdString());
     });
@@ -211,7 +211,7 @@ void RequestView::connectTable() {
     connect(m_model, &QAbstractItemModel::rowsInserted, this, &RequestView::updatePlaceholder);
 }
 
-/// In a narrow list the answers need the room of the times.
+/// Hides the time and latency columns when the list is narrow, to leave space for the results.
 void RequestView::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     m_table->setColumnHidden(RequestModel::Time, width() < scaled(MinWidthForTime));
@@ -222,7 +222,7 @@ void RequestView::refresh() {
     const int rows = m_model->rowCount();
     m_refreshing = true;
     m_model->refresh();
-    if (m_model->rowCount() < rows) m_table->setCurrentIndex({});  // the chosen row may lie in the future now
+    if (m_model->rowCount() < rows) m_table->setCurrentIndex({});  // the selected row may now be after the cursor
     m_refreshing = false;
     m_omitted->setVisible(!m_context.live.capabilities().tracesAllReads);
     updatePlaceholder();
@@ -237,7 +237,7 @@ void RequestView::search() {
     m_model->setFilter(m_search->text().trimmed());
     updatePlaceholder();
     m_autoScroll = true;
-    m_table->scrollToBottom();  // there stands the shown moment, in the past, too
+    m_table->scrollToBottom();  // the last row is the one at the cursor, even when viewing history
 }
 
 void RequestView::updatePlaceholder() {

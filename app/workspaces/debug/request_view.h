@@ -1,6 +1,6 @@
-// The requests of all clients with their answers, newest last, and a field that searches them. The list scrolls with
-// new requests until the user selects one or looks at an older one. A selected request selects its client in all views;
-// Enter or a double click shows its moment.
+// A searchable list of all client requests and their results, oldest first. It scrolls automatically until the user
+// selects a request or scrolls up. Selecting a request selects its client in all views. Pressing Enter or
+// double-clicking moves the cursor to the request.
 #pragma once
 
 #include <QWidget>
@@ -41,9 +41,9 @@ private:
     QTableView* m_table;
     QLabel* m_placeholder;
     QLabel* m_title;
-    QLabel* m_omitted;          ///< says which requests the list lacks
-    bool m_autoScroll = true;   ///< the newest request stays in view
-    bool m_refreshing = false;  ///< the current row may change without the user
+    QLabel* m_omitted;          ///< Explains which requests are not recorded.
+    bool m_autoScroll = true;   ///< Keeps the newest request visible.
+    bool m_refreshing = false;  ///< True during a refresh, when the current row can change without user input.
 };
 
 }  // namespace qs::app

@@ -23,9 +23,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int ChallengeRefreshMs = 50;
-constexpr int DemoMoveMs = 900;  ///< time for which a move of the program can be watched
+constexpr int DemoMoveMs = 900;  ///< Delay between the moves of a demo.
 constexpr int SolverPollMs = 20;
-constexpr int SlowSearchMs = 200;  ///< a search that takes longer is told to the user
+constexpr int SlowSearchMs = 200;  ///< A progress message is shown for searches that take longer.
 constexpr std::array AvailableVariants{ProtocolVariant::None, ProtocolVariant::IgnoreAccepted,
                                        ProtocolVariant::Forgetful, ProtocolVariant::HalfQuorum};
 
@@ -100,7 +100,7 @@ void ChallengeBox::setUpLayout() {
     buttons->addWidget(m_undo, 0, 0);
     buttons->addWidget(m_restart, 0, 1);
     buttons->addWidget(m_hintButton, 0, 2);
-    // The schedule is the longest text. It comes last so that a short panel clips only its end.
+    // The solution is the longest text. It comes last so that a short panel clips only its end.
     auto* column = vbox(this, {0, 8, 0, 0}, {head, m_goal, m_state, m_rules, m_hint, buttons, m_play, m_solutionLabel});
     column->setSpacing(8);
 }
@@ -118,14 +118,14 @@ void ChallengeBox::changeEvent(QEvent* event) {
 void ChallengeBox::refresh() {
     if (m_evaluator.verdict() != Verdict::Won && m_evaluator.update()) {
         clearSolution();
-        if (m_demoTimer.isActive()) m_demoTimer.start(DemoMoveMs);  // the next move can be read before it is made
+        if (m_demoTimer.isActive()) m_demoTimer.start(DemoMoveMs);  // gives the user time to read the next move
     }
     if (m_challenge.kind == Challenge::Kind::BreakIt) {
         refreshBreakIt();
     } else {
         refreshStallIt();
     }
-    m_goal->setVisible(m_evaluator.moveCount() == 0);  // later, the messages need the room
+    m_goal->setVisible(m_evaluator.moveCount() == 0);  // hidden after the first move to leave space for the messages
     m_undo->setEnabled(canUndo());
     emit canUndoChanged(canUndo());
     startSolver();
@@ -138,7 +138,7 @@ void ChallengeBox::refresh() {
     const bool wasWon = !m_solutionLabel->isHidden();
     show(*m_solutionLabel, solutionText());
     if (wasWon == m_solutionLabel->isHidden()) emit wonChanged(!wasWon);
-    // Beside a hint, "still open" says nothing, and the messages need the room.
+    // Next to a hint, the "in progress" status adds nothing and takes space from the messages.
     const bool isOpenGame =
         m_challenge.kind == Challenge::Kind::BreakIt && !m_challenge.showsSolution && verdict() == Verdict::Open;
     m_state->setHidden(isOpenGame && !m_hint->isHidden());
@@ -205,14 +205,14 @@ void ChallengeBox::requestAttempt(std::optional<ProtocolVariant> rules, bool isD
     emit m_context.live.challengeRequested(next);
 }
 
-// --- The shortest way ----------------------------------------------------------------------------------------------
+// --- Shortest solution ---
 
 ChallengeEvaluator::Verdict ChallengeBox::verdict() const {
     if (m_evaluator.verdict() != Verdict::Undetermined) return m_evaluator.verdict();
     return m_solution && m_solution->empty() ? Verdict::Lost : Verdict::Open;
 }
 
-/// The way led from the moment before.
+/// The solution is valid only for the state from which it was computed.
 void ChallengeBox::clearSolution() {
     m_solver.cancel();
     m_pollTimer.stop();
@@ -220,7 +220,7 @@ void ChallengeBox::clearSolution() {
     m_wantsHint = false;
 }
 
-/// Begins to search if the way is needed and not known.
+/// Starts the solver if a solution is needed and not yet known.
 void ChallengeBox::startSolver() {
     const bool isWon = m_evaluator.verdict() == Verdict::Won;
     const bool isRequested = m_wantsHint && m_challenge.variant != ProtocolVariant::None;
@@ -239,7 +239,7 @@ void ChallengeBox::pollSolver() {
     refresh();
 }
 
-/// Selects the message of the next move. Another move than a delivery deselects all messages.
+/// Selects the message of the next move, or clears the selection if the move is not a delivery.
 void ChallengeBox::selectMove() {
     if (m_solution && !m_solution->empty()) m_context.run.state.selectRecord(m_solution->front().sent);
 }
@@ -257,7 +257,8 @@ void ChallengeBox::publishHint() {
 }
 
 void ChallengeBox::requestHint() {
-    emit m_context.live.refreshRequested();  // what has happened since ends an earlier hint, not this one
+    // Refresh first so that earlier events dismiss the previous hint, not this one.
+    emit m_context.live.refreshRequested();
     m_wantsHint = true;
     ++m_hintCount;
     if (m_challenge.kind == Challenge::Kind::StallIt) {
@@ -268,8 +269,8 @@ void ChallengeBox::requestHint() {
     refresh();
 }
 
-/// A PREPARE that makes an acceptor promise more comes first. Answers let the proposers begin their next ballots, and
-/// an ACCEPT that comes too late is refused.
+/// Prefers a PREPARE that raises an acceptor's promise, then a reply that lets a proposer start its next ballot, then
+/// an ACCEPT that is late enough to be rejected.
 std::optional<explorer::PaxosMove> ChallengeBox::stallingMove() const {
     const ClusterState& cluster = m_context.run.index.live();
     constexpr int Unsuitable = 3;
@@ -306,7 +307,7 @@ std::optional<explorer::PaxosMove> ChallengeBox::stallingMove() const {
     return move;
 }
 
-/// The text above the buttons; empty: there is nothing to say.
+/// Returns the text above the buttons, or an empty string if there is none.
 QString ChallengeBox::hintText() const {
     if (m_challenge.kind == Challenge::Kind::StallIt && m_evaluator.verdict() == Verdict::Lost)
         return tr(
@@ -320,7 +321,7 @@ QString ChallengeBox::hintText() const {
         const QString next =
             m_solution ? ChallengeText::move(m_solution->front(), m_context.run.index.tables()) : QString();
         QString now = next.isEmpty() ? QString() : tr("Next: %1.").arg(next);
-        if (m_hintCount > 1 && !now.isEmpty()) return now;  // the plan was told with the first hint
+        if (m_hintCount > 1 && !now.isEmpty()) return now;  // the first hint already explained the strategy
         return tr("Let one proposer collect its promises. Before its ACCEPT arrives, deliver the other proposer's "
                   "PREPARE, so that the acceptors reject the value. Then swap roles and repeat.") +
                (now.isEmpty() ? now : u'\n' + now);
@@ -339,17 +340,18 @@ QString ChallengeBox::hintText() const {
     return tr("%1. Then %n more move(s).", nullptr, static_cast<int>(m_solution->size()) - 1).arg(move);
 }
 
-/// All moves of the shortest way from the start; empty: the try is not won, or the way is not known yet.
+/// Lists the moves of the shortest solution. Returns an empty string if the attempt is not won or the solution is
+/// unknown.
 QString ChallengeBox::solutionText() const {
     if (m_evaluator.verdict() != Verdict::Won || !m_solution) return {};
     return tr("The shortest known solution takes %n move(s):", nullptr, static_cast<int>(m_solution->size())) + u'\n' +
            ChallengeText::schedule(*m_solution, m_context.run.index.tables()).join(u'\n');
 }
 
-/// Plays the next move of a shortest way, once it is known.
+/// Plays the next move of the shortest solution, once it is known.
 void ChallengeBox::playNextMove() {
     refresh();
-    if (!m_solution || !m_context.run.index.isLive()) return;  // nothing can be done in the past
+    if (!m_solution || !m_context.run.index.isLive()) return;  // commands are disabled while viewing history
     if (m_solution->empty()) return m_demoTimer.stop();
     m_context.sink.submit(command::parse(m_solution->front().command).value());
 }

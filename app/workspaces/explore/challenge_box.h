@@ -1,5 +1,5 @@
-// The part of the inbox that leads through a challenge: its goal, how this try goes and why it failed, a hint, the way
-// back by a move, and the way to the next try.
+// The section of the Messages panel that guides the user through a challenge. It shows the goal, the status of the
+// attempt, why it failed, and hints, and has buttons to undo a move or start over.
 #pragma once
 
 #include <QElapsedTimer>
@@ -22,18 +22,19 @@ class WrappedLabel;
 class ChallengeBox : public QFrame {
     Q_OBJECT
 public:
-    /// `best`: the greatest number of messages that a value could be kept from being chosen; 0: none yet.
+    /// `best` is the highest number of messages delivered before a value was chosen, or 0 if there is no score yet.
     ChallengeBox(const Context& context, const Challenge& challenge, int best, QWidget* parent = nullptr);
 
-    /// Whether there is a move that can be taken back.
+    /// Returns true if there is a move to undo.
     bool canUndo() const;
 
 signals:
-    /// The user has kept a value from being chosen for more messages than ever before.
+    /// Emitted when the user delivers more messages than ever before without a value being chosen.
     void bestScoreChanged(int messages);
-    /// canUndo() may have changed.
+    /// Emitted when canUndo() may have changed.
     void canUndoChanged(bool possible);
-    /// The try is won, so that the shortest way has the room of the messages; or that was taken back.
+    /// Emitted when the attempt is won or the win is undone. After a win, the shortest solution replaces the message
+    /// list.
     void wonChanged(bool isWon);
 
 protected:
@@ -48,21 +49,22 @@ private:
     void refresh();
     void refreshBreakIt();
     void refreshStallIt();
-    /// The verdict, as far as it is known: a doubtful try is open until the search has found no way.
+    /// Returns the verdict so far. An undetermined attempt counts as open until the solver finds that it has no
+    /// solution.
     Verdict verdict() const;
     void clearSolution();
     void startSolver();
     void pollSolver();
     void selectMove();
-    /// A move by which no acceptor accepts anything; nullopt: there is none.
+    /// Returns a move that causes no acceptor to accept a value, or nullopt if there is none.
     std::optional<explorer::PaxosMove> stallingMove() const;
-    /// Ends the hint if the user has selected another message than the one that it names.
+    /// Dismisses the hint if the user selects a different message.
     void onSelectionChanged();
-    /// Tells the other views which step the hint proposes.
+    /// Publishes the hinted step to the other views.
     void publishHint();
     QString hintText() const;
     QString solutionText() const;
-    /// Asks for the next try, with other rules if they are given.
+    /// Requests a new attempt, with different rules if `rules` is set.
     void requestAttempt(std::optional<ProtocolVariant> rules, bool isDemo);
     void requestHint();
     void playNextMove();
@@ -76,22 +78,22 @@ private:
     WrappedLabel* m_goal;
     WrappedLabel* m_state;
     WrappedLabel* m_hint;
-    WrappedLabel* m_solutionLabel;  ///< the shortest way, once the try is won
+    WrappedLabel* m_solutionLabel;  ///< Shows the shortest solution after a win.
     QComboBox* m_rules;
     QPushButton* m_undo;
     QPushButton* m_restart;
     QPushButton* m_hintButton;
     QPushButton* m_play;
     QTimer m_refreshTimer;
-    QTimer m_demoTimer;  ///< while the program plays: the time between two moves
+    QTimer m_demoTimer;  ///< Paces the moves of a demo.
     Solver m_solver;
-    QTimer m_pollTimer;          ///< while m_solver searches: the time between two looks at its result
-    QElapsedTimer m_solverTime;  ///< time since the begin of the search
-    /// The shortest way from here or, once the try is won, from the start; nullopt: not known.
+    QTimer m_pollTimer;          ///< Polls the solver while it is running.
+    QElapsedTimer m_solverTime;  ///< Time since the solver started.
+    /// The shortest solution from the current state, or from the start after a win. nullopt if unknown.
     std::optional<Solver::Solution> m_solution;
     bool m_wantsHint = false;
-    int m_hintCount = 0;      ///< number of hints asked for in this try
-    bool m_usedHint = false;  ///< StallIt: a hint was asked for, so that the try cannot be the best
+    int m_hintCount = 0;      ///< Hints requested in this attempt.
+    bool m_usedHint = false;  ///< StallIt only. An attempt with hints cannot set the best score.
 };
 
 }  // namespace qs::app

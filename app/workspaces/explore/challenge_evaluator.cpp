@@ -31,18 +31,19 @@ ChallengeEvaluator::Verdict ChallengeEvaluator::evaluate() {
     const PaxosState& paxos = m_index.live().paxos();
     const bool isCorrectPaxos = m_index.setting().variant == ProtocolVariant::None;
     if (m_kind == Challenge::Kind::StallIt) {
-        if (m_hadTooManyDown || m_hasLostMessage) return Verdict::Invalid;  // each alone could go on for ever
+        // Either one could stall Paxos forever on its own.
+        if (m_hadTooManyDown || m_hasLostMessage) return Verdict::Invalid;
         return m_isValueChosen ? Verdict::Lost : Verdict::Open;
     }
     if (isCorrectPaxos && paxos.hasLostVotes()) return Verdict::Invalid;
     if (paxos.chosen().size() > 1) return Verdict::Won;
     m_failure = currentFailure();
     if (m_failure.value.empty()) return Verdict::Open;
-    // An acceptor that has forgotten something gives another chance, of which the outlook knows nothing.
+    // An acceptor that loses state creates another chance, which the outlook does not account for.
     return isCorrectPaxos ? Verdict::Lost : Verdict::Undetermined;
 }
 
-/// No second value can be chosen as soon as a single one can still win.
+/// A second value cannot be chosen once only one value remains possible.
 Challenge::Defeat ChallengeEvaluator::currentFailure() const {
     const PaxosState& paxos = m_index.live().paxos();
     const ChoosableValues outlook = paxos.choosableValues(m_index.tables());

@@ -1,4 +1,4 @@
-// Judges one try of a challenge by the trace of its run.
+// Evaluates one attempt at a challenge from the run's trace.
 #pragma once
 
 #include "app/common/challenge.h"
@@ -11,28 +11,28 @@ class ChallengeEvaluator final : private Projection {
 public:
     enum class Verdict : std::uint8_t {
         Open,
-        Won,           ///< BreakIt: two values are chosen
-        Lost,          ///< BreakIt: no second value can be chosen any more. StallIt: a value is chosen
-        Undetermined,  ///< BreakIt with a mistake in the rules: lost, unless the coach knows a way
-        Invalid,       ///< a rule of the game was broken
+        Won,           ///< BreakIt: two values were chosen.
+        Lost,          ///< BreakIt: a second value can no longer be chosen. StallIt: a value was chosen.
+        Undetermined,  ///< BreakIt with a buggy variant: lost unless the solver finds a solution.
+        Invalid,       ///< The user broke a rule of the challenge.
     };
 
-    /// Requires: the index follows an ensemble of Paxos in which each node has one role.
+    /// `index` must belong to a Paxos ensemble in which each node has a single role.
     ChallengeEvaluator(const TraceIndex& index, Challenge::Kind kind);
 
-    /// Takes in the new records of the run. Returns whether there were any.
+    /// Processes new trace records. Returns true if there were any.
     bool update();
 
     Verdict verdict() const { return m_verdict; }
-    /// Why the try is lost, or seems to be.
+    /// Returns why the attempt is lost, or appears to be.
     const Challenge::Defeat& failure() const { return m_failure; }
-    /// Number of messages delivered, up to the first choice of a value.
+    /// Returns the number of messages delivered before a value was first chosen.
     int deliveredCount() const { return m_deliveredCount; }
-    /// Whether a message was lost before a value was chosen, with both ends up.
+    /// Returns true if a message between two running nodes was dropped before a value was chosen.
     bool hasLostMessage() const { return m_hasLostMessage; }
-    /// Number of commands that the user has given.
+    /// Returns the number of commands that the user has issued.
     int moveCount() const { return m_moveCount; }
-    /// The coach, at the state of the run.
+    /// Returns the model of the run's current state that the solver searches from.
     const explorer::PaxosCoach& coach() const { return m_coach; }
 
 private:
@@ -44,7 +44,7 @@ private:
     const Challenge::Kind m_kind;
     explorer::PaxosCoach m_coach;
     std::uint64_t m_processedRecords = 0;
-    NodeSet m_down;  ///< nodes that have run, and are crashed or frozen
+    NodeSet m_down;  ///< Nodes that were running and are now crashed or frozen.
     bool m_hadTooManyDown = false;
     bool m_hasLostMessage = false;
     int m_deliveredCount = 0;

@@ -1,4 +1,4 @@
-// The texts of the challenges: the goal, the rules, the moves, and the reason for which a try failed.
+// Text for the challenges: the goal, the rules, the moves, and why an attempt failed.
 #pragma once
 
 #include <QCoreApplication>
@@ -15,15 +15,15 @@ class ChallengeText {
 public:
     static QString title(Challenge::Kind kind);
     static QString goal(Challenge::Kind kind);
-    /// The rules by which the ensemble would play the challenge: Paxos, or with one mistake.
+    /// Returns the name of the protocol variant: correct Paxos, or Paxos with one bug.
     static QString rules(ProtocolVariant variant, const Challenge& challenge);
-    /// Reason why a second value cannot be chosen: who told whom. Requires: the try was lost.
+    /// Explains why a second value cannot be chosen. The attempt must be lost.
     static QString failure(const Challenge::Defeat& failure, const trace::Tables& tables);
-    /// The same of the try before this one.
+    /// Explains why the previous attempt failed.
     static QString previousFailure(const Challenge::Defeat& failure, const trace::Tables& tables);
-    /// The move as an order to the player, without a full stop.
+    /// Formats the move as an instruction to the player, without a final period.
     static QString move(const explorer::PaxosMove& move, const trace::Tables& tables);
-    /// All moves, a line each. Messages of one kind and ballot that are delivered one after the other share a line.
+    /// Formats the moves one per line. Consecutive deliveries of the same message type and ballot share a line.
     static QStringList schedule(const std::vector<explorer::PaxosMove>& moves, const trace::Tables& tables);
 
 private:

@@ -1,5 +1,5 @@
-// The part of the row of large buttons that every protocol has: Heal at its end, and a few words on the faults that are
-// active or armed, or the reason for which no button works in the past.
+// Base class for the main button row of every protocol. It adds the Heal button and a status text that describes the
+// active or armed faults, or explains that the buttons are disabled while viewing history.
 #pragma once
 
 #include <QTimer>
@@ -9,7 +9,7 @@
 
 namespace qs::app {
 
-/// The texts of the commands, a line each.
+/// Formats the commands, one per line.
 QString formatCommands(const std::vector<command::Command>& commands);
 
 class EnsembleButtonRow : public ButtonRow {
@@ -17,18 +17,18 @@ class EnsembleButtonRow : public ButtonRow {
 protected:
     EnsembleButtonRow(const Context& context, QWidget* parent);
 
-    /// Adds Heal, and keeps the row up to date from here on. To be called at the end of the constructor.
+    /// Adds the Heal button and starts automatic updates. Call this at the end of the subclass constructor.
     void finishSetup();
     void refresh();
-    /// Brings the buttons of the protocol up to date. `past`: reason for which nothing can be done; empty: the present
-    /// is shown.
+    /// Updates the protocol-specific buttons. `historyReason` explains why they are disabled while viewing history, and
+    /// is empty in the live state.
     virtual void refreshButtons(const QString& historyReason) = 0;
 
     const Context m_context;
-    QString m_manualDeliveryText;  ///< words while messages wait for the user
+    QString m_manualDeliveryText;  ///< The status text in manual delivery mode.
 
 private:
-    /// The words about the present while the past is shown: it waits, or runs on.
+    /// Returns the status text for viewing history, which says whether the live run is paused.
     QString historyStatusText() const;
 
     LargeButton* m_heal = nullptr;

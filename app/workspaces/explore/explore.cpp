@@ -27,9 +27,8 @@ std::map<NodeId, QString> usageLabels(const QList<ReplicaUsage>& usage) {
     return notes;
 }
 
-/// Makes the topology canvas. It shows the trace, and LiveStatus tells it the rest: the theme, whether time stands,
-/// what the server processes use, and the moment to show while the run goes on. `fillMenu`: adds to the menu of a node
-/// what clients can do there.
+/// Creates the topology view. It displays the trace, and gets the theme, the pause state, the resource usage of the
+/// servers and the live time from LiveStatus. `fillMenu` adds the client actions to a node's context menu.
 TopologyCanvas* createTopologyView(const Context& context, std::function<void(QMenu&, NodeId)> fillMenu) {
     TraceIndex& index = context.run.index;
     LiveStatus& live = context.live;

@@ -1,5 +1,5 @@
-// The workspace Explore. Its picture is the topology canvas: the nodes of the ensemble with their links, messages and
-// clients. Its large buttons (zab_button_row.h, paxos_button_row.h) write to the ensemble, break it and heal it.
+// The Explore tab. Its topology view shows the ensemble's nodes, links, messages and clients. Its main buttons
+// (zab_button_row.h, paxos_button_row.h) write to the ensemble, inject faults and clear them.
 #pragma once
 
 #include "app/model/run/context.h"
@@ -9,7 +9,7 @@
 
 namespace qs::app {
 
-/// `challenge`: the game that is played with the ensemble. Requires: `writer` and `proposing` outlive the workspace.
+/// `challenge` is the active challenge, if any. `writer` and `proposing` must outlive the workspace.
 Workspace exploreWorkspace(const Context& context, Writer& writer, ProposeController& proposing,
                            const Challenge& challenge = {});
 

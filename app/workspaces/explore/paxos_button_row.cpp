@@ -23,7 +23,7 @@ PaxosButtonRow::PaxosButtonRow(const Context& context, ProposeController& propos
       m_propose(add(Icon::Write, u"largePropose"_s, tr("Propose"))),
       m_crash(add(Icon::Fault, u"largeCrash"_s, tr("Crash"))) {
     (m_deliver ? m_deliver : m_propose)->setPrimary(!challenge.showsSolution);
-    if (challenge.showsSolution) m_manualDeliveryText.clear();  // the program delivers
+    if (challenge.showsSolution) m_manualDeliveryText.clear();  // the demo delivers the messages
     if (m_deliver) m_deliver->reserveWidthFor(tr("Follow hint"));
     for (LargeButton* button : {m_propose, m_crash}) {
         button->setMenu(new QMenu(this));
@@ -72,7 +72,7 @@ std::optional<command::Command> PaxosButtonRow::nextStep() const {
     return app::nextStep(m_context.run.index.live(), m_context.run.state.selectedRecord(), m_context.live);
 }
 
-/// The words for the step of the first button. The Inbox has those of a hinted step.
+/// Describes the step that the first button performs. Hinted steps are described in the Messages panel instead.
 QString PaxosButtonRow::nextStepText() const {
     if (!m_context.live.hintedStep().isEmpty()) return tr("Perform the step suggested in the Messages panel");
     const ClusterState& cluster = m_context.run.index.live();

@@ -1,5 +1,5 @@
-// The large buttons of Explore for Paxos: propose, crash, heal, and the challenges. While a challenge is played, its
-// first button delivers the next message, or does what the hint says.
+// The main buttons of the Explore tab for Paxos: Propose, Crash, Heal and the challenges. During a challenge, the first
+// button delivers the next message or performs the hinted step.
 #pragma once
 
 #include "app/views/playback/propose_controller.h"
@@ -22,12 +22,12 @@ private:
     QMenu* makeChallengeMenu();
     std::optional<command::Command> nextStep() const;
     QString nextStepText() const;
-    /// The node that the button crashes: the selected one, else the proposer of the newest ballot, else the first one.
-    /// None: no node runs.
+    /// Returns the node that the Crash button targets: the selected node, otherwise the proposer of the latest ballot,
+    /// otherwise the first node. Returns a null ID if no node is running.
     NodeId crashTarget() const;
 
     ProposeController& m_proposing;
-    LargeButton* m_deliver;  ///< null unless the user plays a challenge
+    LargeButton* m_deliver;  ///< Null unless a challenge is active.
     LargeButton* m_propose;
     LargeButton* m_crash;
 };

@@ -1,5 +1,5 @@
-// Looks for the shortest way to two chosen values on a thread of its own: from some states it takes a second to find.
-// The window asks for the result from time to time.
+// Searches for the shortest sequence of moves that gets two values chosen. It runs on a worker thread because a search
+// can take a second. The GUI thread polls for the result.
 #pragma once
 
 #include <condition_variable>
@@ -17,23 +17,24 @@ public:
     using Solution = std::vector<explorer::PaxosMove>;
 
     Solver();
-    /// Waits until the thread has given up, which takes milliseconds.
+    /// Cancels the search and waits for the thread, which takes a few milliseconds.
     ~Solver();
     Solver(const Solver&) = delete;
     Solver& operator=(const Solver&) = delete;
 
-    /// Searches from the state to which the coach has followed the run. An earlier search is given up.
+    /// Starts a search from the current state of `coach`, canceling any earlier search.
     void solve(const explorer::PaxosCoach& coach);
     void cancel();
-    /// The result of the last search, as of PaxosCoach::way(). Nullopt: it goes on, or was cancelled.
+    /// Returns the result of the last search (see PaxosCoach::way()), or nullopt if it is still running or was
+    /// canceled.
     std::optional<Solution> result() const;
 
 private:
     void runLoop(const std::stop_token& shutdown);
 
-    mutable std::mutex m_mutex;                   ///< guards the three members that follow
-    std::optional<explorer::PaxosCoach> m_coach;  ///< that of the search to begin next
-    std::stop_source m_stop;                      ///< gives up the last search
+    mutable std::mutex m_mutex;                   ///< Guards the next three members.
+    std::optional<explorer::PaxosCoach> m_coach;  ///< The starting state of the next search.
+    std::stop_source m_stop;                      ///< Cancels the current search.
     std::optional<Solution> m_result;
     std::condition_variable_any m_wakeUp;
     std::jthread m_thread;

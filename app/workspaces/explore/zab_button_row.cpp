@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Crashes the leader or, where nobody leads, the running node with the highest number.
+/// Crashes the leader, or the highest-numbered running node if there is no leader.
 const command::Command CrashLeader = command::Kill{{command::NodeSelector::leader()}};
 
 }  // namespace

@@ -1,4 +1,4 @@
-// The large buttons of Explore for ZAB: write, crash the leader, split, heal.
+// The main buttons of the Explore tab for ZAB: Write, Crash leader, Partition and Heal.
 #pragma once
 
 #include "app/views/faults/network_shapes.h"

@@ -13,9 +13,9 @@ namespace qs::app {
 namespace {
 
 constexpr int MinChoiceHeight = 48;
-constexpr int ChoicePadding = 14;  ///< above and below the words
+constexpr int ChoicePadding = 14;  ///< Above and below the text.
 constexpr int IndicatorSize = 18;
-constexpr int IndicatorMargin = 16;  ///< between frame and circle
+constexpr int IndicatorMargin = 16;  ///< Between the frame and the indicator.
 constexpr int IndicatorSpacing = 12;
 constexpr int MarkSize = 18;
 constexpr int ChoiceTextFlags = Qt::TextWordWrap | Qt::AlignLeft | Qt::AlignVCenter;
@@ -39,7 +39,7 @@ void ChoiceButton::setVerdict(Verdict verdict) {
     update();
 }
 
-/// The words have the same room with and without a mark, so that a verdict moves nothing.
+/// Always reserves space for the mark so that grading does not reflow the text.
 QRect ChoiceButton::textBox(const QRect& whole) const {
     const int left = scaled(IndicatorMargin + IndicatorSize + IndicatorSpacing);
     return whole.adjusted(left, 0, -scaled(IndicatorSpacing + MarkSize), 0);
@@ -51,7 +51,7 @@ QSize ChoiceButton::sizeHint() const {
     return {scaled(200), std::max(scaled(MinChoiceHeight), textHeight + 2 * scaled(ChoicePadding))};
 }
 
-/// The height follows from the width, which decides how many lines the words take.
+/// The width determines how the text wraps, and therefore the height.
 void ChoiceButton::resizeEvent(QResizeEvent* event) {
     QAbstractButton::resizeEvent(event);
     setFixedHeight(sizeHint().height());

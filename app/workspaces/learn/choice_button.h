@@ -1,5 +1,5 @@
-// An answer to the question of a lesson: a circle and words, in a frame. Once the run has shown the answer, the right
-// choice has a tick, and a wrong one that was chosen has a cross.
+// A framed radio button for one answer to a lesson question. After the run reveals the answer, the correct choice shows
+// a check mark, and an incorrect selection shows a cross.
 #pragma once
 
 #include <QAbstractButton>

@@ -1,4 +1,4 @@
-// The workspace Learn: the list of lessons or, while the run is a lesson, its picture with the questions beside it.
+// The Learn tab. It shows the lesson list or, during a lesson, the topology view with the questions beside it.
 #pragma once
 
 #include <functional>
@@ -10,15 +10,15 @@
 
 namespace qs::app {
 
-/// The world around the workspace Learn.
+/// Services that the main window provides to the Learn tab.
 struct LearnHooks {
-    std::function<QList<LessonList::Entry>()> listLessons;          ///< the lessons on offer
-    std::function<void(const QString& file, int page)> openLesson;  ///< plays a lesson from the begin of a page on
-    std::function<QWidget*()> createTopologyView;                   ///< makes a topology canvas of the run
-    Workspace lockWorkspace;  ///< the workspace that shows a lock of the run's clients
+    std::function<QList<LessonList::Entry>()> listLessons;          ///< Returns the available lessons.
+    std::function<void(const QString& file, int page)> openLesson;  ///< Plays a lesson from the start of a page.
+    std::function<QWidget*()> createTopologyView;                   ///< Creates a topology view of the run.
+    Workspace lockWorkspace;  ///< The workspace that shows a lock shared by the run's clients.
 };
 
-/// `lesson`: the lesson that the run plays; null: it plays none. Requires: `lesson` outlives the workspace.
+/// `lesson` is the lesson being played, or null if there is none. It must outlive the workspace.
 Workspace learnWorkspace(const Context& context, LessonState* lesson, const LearnHooks& hooks);
 
 }  // namespace qs::app

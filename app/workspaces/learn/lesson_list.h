@@ -1,4 +1,4 @@
-// The list of lessons, by the question that each answers, with how far the pupil has come.
+// The list of lessons. Each entry shows the question that the lesson answers and the student's progress.
 #pragma once
 
 #include <QWidget>
@@ -12,7 +12,7 @@ class EntryList;
 class LessonList : public QWidget {
     Q_OBJECT
 public:
-    /// A lesson that the list offers, in the language of the window.
+    /// A list entry, in the UI language.
     struct Entry {
         QString question;
         QString file;
@@ -21,13 +21,13 @@ public:
 
     explicit LessonList(const QList<Entry>& lessons, QWidget* parent = nullptr);
 
-    /// Shows a button that leads back to the lesson that is played.
+    /// Shows a button that returns to the current lesson.
     void showReturnButton();
-    /// Opens the lesson that is highlighted; without one, the first.
+    /// Opens the highlighted lesson, or the first lesson if none is highlighted.
     void openHighlighted();
 
 signals:
-    /// `page`: the first page that is not done yet, or 1.
+    /// `page` is the first unfinished page, or 1 if the lesson is complete.
     void lessonSelected(const QString& file, int page);
     void returnRequested();
 

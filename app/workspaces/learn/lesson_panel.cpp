@@ -29,18 +29,18 @@ using Stage = LessonPosition::Stage;
 namespace {
 
 constexpr int ColumnMargin = 24;
-constexpr qsizetype MaxHeadingLength = 64;  ///< letters of a question that is a heading as a whole
+constexpr qsizetype MaxHeadingLength = 64;  ///< Longer questions are split into an introduction and a heading.
 
-/// Begin of the last sentence, which is the question itself; 0: the text is short enough to stay whole.
+/// Returns the index of the last sentence, which is the actual question, or 0 if the text is short enough not to split.
 qsizetype lastSentenceStart(const QString& text) {
-    // A Chinese sign is about as wide as two letters.
+    // A CJK character is about as wide as two Latin letters.
     const auto wide = std::ranges::count_if(text, [](QChar c) { return c.unicode() >= 0x2e80; });
     if (text.size() + wide <= MaxHeadingLength) return 0;
     const qsizetype chinese = text.lastIndexOf(u'。');
-    return chinese >= 0 ? chinese + 1 : text.lastIndexOf(u". "_s) + 1;  // 0: there is one sentence
+    return chinese >= 0 ? chinese + 1 : text.lastIndexOf(u". "_s) + 1;  // 0 if there is only one sentence
 }
 
-/// The text with each path, such as /hello, on one line. Else a line could end after its slash.
+/// Inserts word joiners so that a path such as /hello does not wrap after its slash.
 QString withNonBreakingPaths(QString text) {
     static const QRegularExpression begin(u"(?<![A-Za-z0-9])/(?=[A-Za-z0-9])"_s);
     return text.replace(begin, u"/\u2060"_s);
@@ -113,7 +113,7 @@ void LessonPanel::createHeader(QVBoxLayout& column) {
     column.addSpacing(scaled(16));
 }
 
-/// The part that scrolls if the window is low. Its scroll bar stands in the margin of the column.
+/// Creates the part that scrolls in a small window. Its scroll bar occupies the panel's right margin.
 void LessonPanel::createBody(QVBoxLayout& column) {
     m_area = new StableScrollArea(this);
     auto* inside = new QWidget;
@@ -151,10 +151,10 @@ void LessonPanel::createFooter(QVBoxLayout& column) {
     m_doIt = named(new PageButton(tr("Do it for me"), this), u"lessonDoIt"_s);
     m_next = named(new PageButton(tr("Next"), this), u"lessonNext"_s);
     m_next->setPrimary(true);
-    // A click leaves the keyboard where it was, because the button may go at once.
+    // Clicking does not take focus, because the button may be hidden immediately.
     for (PageButton* each : {m_back, m_doIt, m_next})
         each->setFocusPolicy(Qt::TabFocus);
-    // A place for each button, so that nothing moves when one of them goes.
+    // Reserve the hidden button's space so that the others do not move.
     QSizePolicy policy = m_doIt->sizePolicy();
     policy.setRetainSizeWhenHidden(true);
     m_doIt->setSizePolicy(policy);
@@ -180,7 +180,7 @@ int LessonPanel::backPage() const {
 void LessonPanel::refresh() {
     const LessonPosition& position = m_lesson.position();
     const bool hadFocus = isAncestorOf(QApplication::focusWidget());
-    // Qt would hand the keyboard on to Back as soon as the choices are disabled.
+    // Otherwise Qt would move focus to the Back button when the choices are disabled.
     if (hadFocus && position.stage == Stage::Playing) setFocus(Qt::OtherFocusReason);
     if (position.page != m_loadedPage) loadPage();
     if (position.stage == Stage::Explanation) saveProgress();
@@ -205,8 +205,8 @@ void LessonPanel::setPlaybackState(PlaybackState playbackState) {
     collapseToFit();
 }
 
-/// Gives the keyboard to what leads on, if the button that had it is disabled or gone. While nothing leads on, the
-/// column itself keeps it: on Back, a second Enter would undo the step.
+/// Moves focus to the control for the next step if the focused button was disabled or hidden. If there is none, the
+/// panel itself takes focus, because pressing Enter again on the Back button would undo the step.
 void LessonPanel::restoreFocus() {
     const QWidget* focused = QApplication::focusWidget();
     const bool isUsable = focused != this && isAncestorOf(focused) && focused->isEnabled();
@@ -221,7 +221,7 @@ void LessonPanel::restoreFocus() {
     next->setFocus(Qt::OtherFocusReason);
 }
 
-/// Replaces question, choices and task by those of the present page.
+/// Loads the question, choices and task of the current page.
 void LessonPanel::loadPage() {
     m_loadedPage = m_lesson.position().page;
     const LessonPage& page = *m_lesson.page();
@@ -232,7 +232,7 @@ void LessonPanel::loadPage() {
     m_question->setWrappedText(question.mid(last).trimmed());
     qDeleteAll(m_choices);
     m_choices.clear();
-    QWidget* before = m_name;  // in the order of the Tab key
+    QWidget* before = m_name;  // previous widget in the tab order
     for (const Choice& each : page.choices) {
         auto* button = new ChoiceButton(translated(each.label));
         const auto index = static_cast<int>(m_choices.size());
@@ -332,7 +332,7 @@ void LessonPanel::refreshButtons() {
     m_doIt->setToolTip(commands.join(u'\n'));
 }
 
-/// Hides what a low window has no room for once the guess is judged: the other choices, the task and the situation.
+/// After grading, hides the other choices, the task and the introduction if the panel is too short for everything.
 void LessonPanel::collapseToFit() {
     if (m_lesson.position().stage != Stage::Explanation) return;
     const auto alwaysVisible = [&](int i) {

@@ -1,4 +1,4 @@
-// The column beside the picture of a lesson: question, choices, task and explanation, and the buttons that lead on.
+// The panel beside a lesson's topology view. It shows the question, choices, task, explanation and navigation buttons.
 #pragma once
 
 #include <QWidget>
@@ -21,18 +21,18 @@ class WrappedLabel;
 class LessonPanel : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Width = 424;  ///< in pixels, to be scaled
+    static constexpr int Width = 424;  ///< In unscaled pixels.
 
-    /// Requires: `lesson` outlives the column.
+    /// `lesson` must outlive the panel.
     explicit LessonPanel(LessonState& lesson, QWidget* parent = nullptr);
 
     const QList<ChoiceButton*>& choices() const { return m_choices; }
-    /// The time that the window shows. The column says what leads on from a pause or the past.
+    /// The playback state. When paused or viewing history, the panel explains how to continue.
     enum class PlaybackState { Running, Paused, ViewingHistory };
     void setPlaybackState(PlaybackState playbackState);
 
 signals:
-    /// The lesson is to be played again up to the begin of this page.
+    /// Requests that the lesson be replayed up to the start of the given page.
     void backRequested(int page);
     void listRequested();
 
@@ -52,18 +52,18 @@ private:
     void collapseToFit();
     void saveProgress();
     void restoreFocus();
-    /// The page that Back leads to; 0: there is none.
+    /// Returns the page that the Back button goes to, or 0 if there is none.
     int backPage() const;
     void advance();
 
     LessonState& m_lesson;
-    std::size_t m_loadedPage = 0;  ///< the page whose choices are shown; 0: none yet
+    std::size_t m_loadedPage = 0;  ///< The page whose choices are shown, or 0 before the first page.
     PlaybackState m_playbackState = PlaybackState::Running;
     QToolButton* m_name = nullptr;
     QLabel* m_step = nullptr;
     StepBar* m_bar = nullptr;
     QScrollArea* m_area = nullptr;
-    WrappedLabel* m_situation = nullptr;  ///< the sentences before a long question
+    WrappedLabel* m_situation = nullptr;  ///< The introductory sentences of a long question.
     WrappedLabel* m_question = nullptr;
     QVBoxLayout* m_answers = nullptr;
     QList<ChoiceButton*> m_choices;

@@ -12,7 +12,7 @@ QString progressKey(const QString& file) {
     return QStringLiteral("lessons/") + QFileInfo(file).completeBaseName();
 }
 
-/// Key of the list of pages whose last guess was right.
+/// Returns the settings key for the list of correctly answered pages.
 QString answersKey(const QString& file) {
     return QStringLiteral("guesses/") + QFileInfo(file).completeBaseName();
 }

@@ -1,21 +1,21 @@
-// The progress of the pupil in each lesson. The settings keep it by the name of the lesson's file.
+// The student's progress in each lesson, stored in the settings under the lesson's file name.
 #pragma once
 
 #include <QString>
 
 namespace qs::app {
 
-/// Number of pages that were explained; 0: the lesson was never begun.
+/// Returns the number of completed pages, or 0 if the lesson has not been started.
 int pagesDone(const QString& file);
-/// The first page that is not done yet; 1 if all `pages` are.
+/// Returns the first unfinished page, or 1 if all `pages` are complete.
 int resumePage(const QString& file, int pages);
-/// The number of explained pages in words: "done", "2 of 4 steps"; empty: the lesson was never begun.
+/// Formats the progress as "done" or "2 of 4 steps". Returns an empty string if the lesson has not been started.
 QString progressText(int done, int pages);
-/// Keeps the number if it is greater than the one before.
+/// Saves the number of completed pages if it is greater than the stored number.
 void savePagesDone(const QString& file, int pages);
-/// Keeps whether the last guess on a page was right. `page` counts from 1.
+/// Saves whether the latest answer on a page was correct. `page` is 1-based.
 void saveAnswerResult(const QString& file, int page, bool wasCorrect);
-/// Number of pages whose last guess was right.
+/// Returns the number of pages whose latest answer was correct.
 int correctAnswerCount(const QString& file);
 
 }  // namespace qs::app

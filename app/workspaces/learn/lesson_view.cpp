@@ -35,7 +35,7 @@ LessonView::LessonView(const Context& context, LessonState& lesson, const LearnH
     showLock();
 }
 
-/// The column is as wide as its type wants it, so it is made anew for another type.
+/// The panel's width depends on the font size, so the panel is recreated when the font changes.
 void LessonView::updatePanel() {
     if (std::exchange(m_fontScale, fontScale()) == fontScale()) return;
     if (m_panel) {
@@ -63,7 +63,7 @@ void LessonView::changeEvent(QEvent* event) {
     if (event->type() == QEvent::FontChange) updatePanel();
 }
 
-/// Plays the lesson anew up to the next step if the pupil has broken something after the explanation.
+/// Replays the lesson up to the next step if the student injected a fault after the explanation.
 void LessonView::onLessonChanged() {
     const LessonPosition& position = m_lesson.position();
     const Stage before = std::exchange(m_stage, position.stage);
@@ -83,7 +83,7 @@ void LessonView::showLock() {
         return;
     m_lock = new QWidget;
     QWidget* clients = m_hooks.lockWorkspace.createView();
-    clients->findChild<QWidget*>(u"recipeHead"_s)->hide();  // the lesson has chosen the recipe
+    clients->findChild<QWidget*>(u"recipeHead"_s)->hide();  // the lesson determines the recipe
     QWidget* buttons = m_hooks.lockWorkspace.createButtonRow();
     buttons->setFixedHeight(scaled(ButtonRow::Height));
     vbox(m_lock, NoMargins, {{clients, 1}, buttons})->setSpacing(0);

@@ -1,5 +1,5 @@
-// A lesson on the screen: the picture at the left and the column of questions at the right, or the list of lessons in
-// their place. The picture shows the nodes or, once clients of the run share a lock, that lock.
+// Displays a lesson, with the topology view on the left and the questions on the right, or the lesson list instead.
+// Once the run's clients share a lock, the lock view replaces the topology view.
 #pragma once
 
 #include <QStackedWidget>
@@ -35,11 +35,12 @@ private:
     TaskHint* m_hint;
     QWidget* m_player;
     LessonPanel* m_panel = nullptr;
-    qreal m_fontScale = 0;      ///< fontScale() for which the column was made
-    QWidget* m_lock = nullptr;  ///< the lock, in the place of m_topologyView; null: the clients share none
+    qreal m_fontScale = 0;  ///< The fontScale() for which the panel was created.
+    /// The lock view that replaces m_topologyView, or null if the clients share no lock.
+    QWidget* m_lock = nullptr;
     QWidget* m_list = nullptr;
-    LessonPosition::Stage m_stage =
-        LessonPosition::Stage::Playing;  ///< stage of the lesson at the last call of onLessonChanged()
+    /// The lesson's stage at the last call to onLessonChanged().
+    LessonPosition::Stage m_stage = LessonPosition::Stage::Playing;
 };
 
 }  // namespace qs::app

@@ -1,4 +1,4 @@
-// The task of a page: a box that gets its tick by itself, what is to be done, and one line below it.
+// Shows a page's task: a check box that is checked automatically, the instructions, and a status line.
 #pragma once
 
 #include <QWidget>
@@ -12,7 +12,7 @@ class TaskCard : public QWidget {
 public:
     explicit TaskCard(QWidget* parent = nullptr);
 
-    /// Later: the lesson wants a guess first.
+    /// The state is Later until the student has answered the question.
     enum class State { Later, Now, Done };
 
     void setTask(const QString& text);

@@ -16,12 +16,12 @@ namespace qs::app {
 
 namespace {
 
-constexpr int RingRadius = 56;  ///< just inside the labels beside a node
+constexpr int RingRadius = 56;  ///< Just inside a node's labels.
 constexpr int HintHeight = 36;
-constexpr int LabelGap = 14;  ///< between the ring and the hint
+constexpr int LabelGap = 14;  ///< Between the ring and the label.
 constexpr int HintPadding = 14;
 
-/// The entry of the node's menu that gives the command, in the words of that menu; empty: there is none.
+/// Returns the text of the node's context menu item that issues the command, or an empty string if there is none.
 QString menuItemFor(const command::Command& command, const trace::Tables& tables) {
     if (std::holds_alternative<command::Kill>(command)) return TopologyCanvas::tr("Crash");
     if (std::holds_alternative<command::Restart>(command)) return TopologyCanvas::tr("Restart");
@@ -37,7 +37,7 @@ QString menuItemFor(const command::Command& command, const trace::Tables& tables
     return {};
 }
 
-/// The node whose menu gives the command. A request goes to the node of its client.
+/// Returns the node whose context menu issues the command. For a request, this is the client's node.
 NodeId nodeFor(const command::Command& command) {
     const auto first = [](const command::Selection& nodes) { return nodes.set.empty() ? NodeId() : nodes.set[0].node; };
     return std::visit(
@@ -81,7 +81,7 @@ void TaskHint::setHint(const Hint& hint) {
 
 bool TaskHint::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::Resize) resize(m_topologyView.size());
-    // Nodes glide to new places when the network splits or heals, and cards of clients come and go.
+    // Nodes move when the network is partitioned or healed, and client cards appear and disappear.
     if (event->type() == QEvent::Paint && isVisible() &&
         (m_topologyView.pointOf(m_hint.node) != m_paintedCenter || labelRect() != m_paintedLabelRect))
         update();
@@ -92,7 +92,8 @@ qreal TaskHint::ringRadius() const {
     return std::min<qreal>(scaled(RingRadius), 0.1 * height()) * m_topologyView.camera().scale;
 }
 
-/// Place of the words: above the ring, or where they cover no card of a client. Below many nodes stands what they do.
+/// Places the label above the ring, or on another side if it would cover a client card. Above is preferred because many
+/// nodes show their status below.
 QRect TaskHint::labelRect() const {
     const QPointF center = m_topologyView.pointOf(m_hint.node);
     const int wide =

@@ -1,5 +1,5 @@
-// The hint of a task, over the picture: a ring around the node to act on, and beside it the entry of the node's menu.
-// The mouse goes through it.
+// An overlay on the topology view that highlights the node to act on and names the context menu item to use. It is
+// transparent to mouse events.
 #pragma once
 
 #include <QWidget>
@@ -13,18 +13,18 @@ namespace qs::app {
 
 class TopologyCanvas;
 
-/// The node and the entry of its menu with which a task can be done.
+/// The node and context menu item that complete a task.
 struct Hint {
-    NodeId node;   ///< none: no single node's menu does it
-    QString text;  ///< like "Right-click, then Crash"
+    NodeId node;   ///< Null if the task cannot be done from a single node's menu.
+    QString text;  ///< For example, "Right-click, then Crash".
 };
-/// `task`: the commands that do the task, with nodes by number.
+/// `task` lists the commands that complete the task, with nodes identified by number.
 Hint hintFor(const std::vector<std::string>& task, const trace::Tables& tables);
 
 class TaskHint : public QWidget {
     Q_OBJECT
 public:
-    /// Covers `picture`, which becomes its parent.
+    /// Covers `topologyView`, which becomes the parent.
     explicit TaskHint(TopologyCanvas& topologyView);
 
     void setHint(const Hint& hint);
@@ -39,8 +39,8 @@ private:
 
     TopologyCanvas& m_topologyView;
     Hint m_hint;
-    QPointF m_paintedCenter;   ///< place of the ring in the last painting
-    QRect m_paintedLabelRect;  ///< place of the words in the last painting
+    QPointF m_paintedCenter;   ///< Center of the ring when last painted.
+    QRect m_paintedLabelRect;  ///< Label rectangle when last painted.
 };
 
 }  // namespace qs::app

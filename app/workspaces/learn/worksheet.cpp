@@ -17,13 +17,13 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int FontPoints = 11;
-constexpr int QuestionsPerPage = 2;  ///< questions on a page of paper
+constexpr int QuestionsPerPage = 2;
 
 QString toHtml(const BilingualText& text) {
     return translated(text).toHtmlEscaped();
 }
 
-/// Empty lines to write on.
+/// Returns blank ruled lines for handwritten answers.
 QString ruledLines(int lines) {
     return u"<p style='margin-top:16px; margin-bottom:0'>&nbsp;</p><hr>"_s.repeated(lines);
 }

@@ -1,4 +1,4 @@
-// The worksheet of a lesson, for a class: its questions with room to write, and from a new page on the answers.
+// A printable worksheet for a lesson: the questions with space for writing, followed by an answer key on a new page.
 #pragma once
 
 #include <QString>
@@ -7,10 +7,10 @@
 
 namespace qs::app {
 
-/// The worksheet as HTML, in the language of the window.
+/// Returns the worksheet as HTML in the UI language.
 QString worksheetHtml(const Lesson& lesson);
-/// Writes the worksheet as PDF, on A4. Returns the reason for which the file cannot be written; empty: it is written.
-/// Requires: a QGuiApplication.
+/// Writes the worksheet as an A4 PDF. Returns an error message, or an empty string on success. Requires a
+/// QGuiApplication.
 QString saveWorksheet(const Lesson& lesson, const QString& file);
 
 }  // namespace qs::app

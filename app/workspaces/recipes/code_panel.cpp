@@ -21,10 +21,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The connect string in the files, which run as they are against an ensemble at the usual ports.
+/// The connect string in the example files, which run unmodified against an ensemble on the default ports.
 constexpr QLatin1StringView DefaultConnectString("127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183");
 
-/// Name of the file with the program, such as lock.py, Lock.java or lock.c.
+/// Returns the example's file name, such as lock.py, Lock.java or lock.c.
 QString fileOf(command::Recipe recipe, const QString& extension) {
     QString name = toQString(recipe);
     if (extension == u"java") name[0] = name[0].toUpper();

@@ -1,5 +1,5 @@
-// The panel that shows the code: the recipe as a short program for kazoo, Curator or the C client, with the connect
-// string of this ensemble in it, ready to be run.
+// Shows the recipe as a short, runnable program for kazoo, Curator or the C client, with this ensemble's connect string
+// filled in.
 #pragma once
 
 #include <QWidget>
@@ -17,7 +17,7 @@ class WrappedLabel;
 class CodePanel : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Width = 480;  ///< in pixels, to be scaled
+    static constexpr int Width = 480;  ///< In unscaled pixels.
 
     explicit CodePanel(const LiveStatus& live, QWidget* parent = nullptr);
 
@@ -35,7 +35,7 @@ private:
     command::Recipe m_recipe = command::Recipe::Lock;
     QComboBox* m_library;
     QPlainTextEdit* m_code;
-    WrappedLabel* m_noPorts;  ///< stands while no program can connect
+    WrappedLabel* m_noPorts;  ///< Shown if the ensemble accepts no external clients.
 };
 
 }  // namespace qs::app

@@ -1,5 +1,5 @@
-// The picture of a configuration centre: its newest values in a frame, and below it the readers, each with an arrow to
-// the value that it has.
+// The scene for configuration management. A frame shows the most recent values. The readers appear below it, each with
+// an arrow to the value that it has cached.
 #include <QCoreApplication>
 #include <algorithm>
 

@@ -51,14 +51,14 @@ std::vector<QRectF> FramedScene::addFrame(const QString& title, const CardSize& 
     return out;
 }
 
-/// Between the frame and the row there is room for arrows where the picture is high enough.
+/// Leaves space for arrows between the frame and the row if the view is tall enough.
 std::vector<QRectF> FramedScene::layoutClients(const CardSize& card, std::size_t count) {
     const QSizeF size = sizeOf(card);
     const qreal top = std::min(frameBottom() + (m_isCompact ? 60 : 96), m_size.height() - size.height() - 8);
     return row({m_margin, top, m_size.width() - 2 * m_margin, size.height()}, size, count);
 }
 
-/// A row of cards from the left edge of `area`. If some have no room, their number stands behind the row.
+/// Lays out a row of cards from the left edge of `area`, followed by a count of those that do not fit.
 std::vector<QRectF> FramedScene::row(const QRectF& area, QSizeF card, std::size_t count) {
     const QRectF line(area.topLeft(), QSizeF(area.width(), card.height()));
     std::vector<QRectF> out = gridIn(line, card);

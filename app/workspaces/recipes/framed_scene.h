@@ -1,5 +1,5 @@
-// The layout that the pictures of a registry, of a configuration and of names share: a frame with cards and, below it,
-// a row of clients with an arrow from each to what it has read. All measures are in pixels at type scale 1.
+// The layout shared by the service discovery, configuration and naming scenes. It has a frame of cards and a row of
+// clients below it, each with an arrow to what it has read. All lengths are in pixels at font scale 1.
 #pragma once
 
 #include <cstddef>
@@ -13,44 +13,42 @@ class FramedScene {
 public:
     struct CardSize {
         QSizeF normal;
-        QSizeF compact;  ///< size in a picture that is low
+        QSizeF compact;  ///< Used when the view is short.
     };
-    /// The cards that a frame shows if there is no room for all.
+    /// Which cards a frame shows if they do not all fit.
     enum class FillMode {
-        Row,        ///< the first ones, in one row that ends with the number of the others
-        NewestRow,  ///< as many as fit into one row; the others are history
-        Newest,     ///< as many as fit into the rest of the picture; the others are history
+        Row,        ///< The first cards in one row, followed by a count of the rest.
+        NewestRow,  ///< The newest cards that fit in one row.
+        Newest,     ///< The newest cards that fit in the remaining space.
     };
 
-    /// `room`: size of the picture; `scale`: factor by which type is larger than its sizes. `rule`: what the znodes
-    /// mean.
+    /// `subtitle` explains what the znodes mean. `scale` is the font scale factor.
     FramedScene(const std::string& path, const QString& subtitle, QSizeF viewSize, qreal scale);
 
-    /// Adds the frame, and returns the places of its cards, at most `count`.
+    /// Adds the frame and returns the rectangles for up to `count` cards.
     std::vector<QRectF> addFrame(const QString& title, const CardSize& card, std::size_t count, FillMode fill);
-    /// Returns places for a row of clients below the frame, at most `count`. Requires: addFrame() was called.
+    /// Returns the rectangles for up to `count` clients in a row below the frame. Call addFrame() first.
     std::vector<QRectF> layoutClients(const CardSize& card, std::size_t count);
     void addCard(const RecipeCard& card) { m_out.cards.push_back(card); }
-    /// Adds an arrow from the client at `client` up to `end`, with the word beside it.
+    /// Adds an arrow from `client` up to `end`, with an optional label.
     void addWatch(const QRectF& client, QPointF end, const QString& label = {});
-    /// Lower edge of the frame.
     qreal frameBottom() const { return m_out.frames.front().box.bottom(); }
 
-    /// The scene in its real size.
+    /// Returns the scene with the font scale applied.
     RecipeScene scene() const;
-    /// A scene that has nothing but these words, in place of a picture.
+    /// Returns a scene that shows only a placeholder message.
     static RecipeScene empty(const std::string& path, const QString& text);
 
 private:
-    static constexpr qreal CompactHeight = 480;  ///< a picture below this height has smaller cards
-    static constexpr qreal Top = 60;             ///< upper edge of the frame, below the path and the rule
-    static constexpr qreal TitleHeight = 44;     ///< upper part of the frame, with its title
-    static constexpr qreal Inset = 20;           ///< between the frame and its cards
-    static constexpr qreal Bottom = 24;          ///< below a frame that fills the picture
-    static constexpr qreal Gap = 16;             ///< between two cards
-    static constexpr qreal OverflowWidth = 52;   ///< width of the number of those without a card
+    static constexpr qreal CompactHeight = 480;  ///< Shorter views use compact cards.
+    static constexpr qreal Top = 60;             ///< Top of the frame, below the path and subtitle.
+    static constexpr qreal TitleHeight = 44;
+    static constexpr qreal Inset = 20;          ///< Between the frame and its cards.
+    static constexpr qreal Bottom = 24;         ///< Margin below a frame that fills the view.
+    static constexpr qreal Gap = 16;            ///< Between two cards.
+    static constexpr qreal OverflowWidth = 52;  ///< Width of the overflow count.
 
-    /// Places for cards of one size in rows, from the upper left corner of `area`. At least one.
+    /// Returns a grid of equally sized rectangles, at least one, starting at the top left of `area`.
     static std::vector<QRectF> gridIn(const QRectF& area, QSizeF card);
     QSizeF sizeOf(const CardSize& card) const { return m_isCompact ? card.compact : card.normal; }
     std::vector<QRectF> row(const QRectF& area, QSizeF card, std::size_t count);

@@ -17,7 +17,7 @@ namespace qs::app {
 
 using namespace Qt::StringLiterals;
 
-/// One of the answers, with the number of clients that it wakes.
+/// A radio button for one watch mode, with the number of clients that it wakes.
 class WatchModeButton : public QAbstractButton {
 public:
     WatchModeButton(const QString& name, const QString& title, QWidget* parent) : QAbstractButton(parent) {
@@ -28,7 +28,7 @@ public:
         setFocusPolicy(Qt::TabFocus);
         setAttribute(Qt::WA_Hover);
     }
-    /// `note`: what the clients do, in a few words.
+    /// `note` briefly describes what the clients do.
     void setNote(const QString& note) {
         m_note = note;
         setAccessibleDescription(note);
@@ -75,16 +75,16 @@ private:
     std::size_t m_number = 0;
 };
 
-/// Two bars that compare how many notifications a release has sent.
+/// Two bars that compare the number of notifications per release.
 class NotificationChart : public QWidget {
 public:
-    /// `untried`: text in place of a number that is not counted yet.
+    /// `untried` is shown for a mode that has not been measured yet.
     NotificationChart(const QString& next, const QString& all, const QString& untried, QWidget* parent)
         : QWidget(parent), m_labels{next, all}, m_untried(untried) {
         setMinimumHeight(2 * scaled(Row));
     }
 
-    /// `row`: 0 or 1. `number`: how many were counted.
+    /// Sets the count for row 0 or 1.
     void setNumber(std::size_t row, int number) {
         if (std::exchange(m_numbers[row], number) != number) update();
     }
@@ -117,7 +117,7 @@ private:
     static constexpr int Row = 28;
     const QString m_labels[2];
     const QString m_untried;
-    int m_numbers[2] = {0, 0};  ///< 0: not counted yet
+    int m_numbers[2] = {0, 0};  ///< 0 if not measured yet.
 };
 
 HerdPanel::HerdPanel(const Context& context, QWidget* parent)
@@ -149,7 +149,7 @@ HerdPanel::HerdPanel(const Context& context, QWidget* parent)
     applyStyle();
 }
 
-/// Sets the words that a lock and an election do not share.
+/// Sets the text that differs between locks and elections.
 void HerdPanel::updateTexts() {
     const bool isElection = m_recipe == command::Recipe::Election;
     m_next->setNote(tr("each watches its predecessor"));
@@ -162,7 +162,7 @@ void HerdPanel::updateTexts() {
             : tr("Release the lock in each mode and compare. Waking all waiters is called the \"herd effect\"."));
 }
 
-/// A command that changes nothing yet. Requires: group() is not null.
+/// Returns a command for the running recipe that changes no settings. group() must not be null.
 command::RunRecipe HerdPanel::baseCommand() const {
     return {m_recipe, m_context.run.index.tables().text(group()->path)};
 }
@@ -211,8 +211,7 @@ void HerdPanel::showLock(const LockState& lock, command::Recipe recipe) {
     m_many->setText(text.arg(isMany ? FewClients : ManyClients));
 }
 
-/// Notes how many clients the last release woke. What was counted before the answer changed does not belong to the new
-/// one.
+/// Records how many clients the last release woke, ignoring counts from before the mode changed.
 void HerdPanel::recordNotifications(const LockState& lock, bool herd) {
     if (std::exchange(m_isHerd, herd) != herd) m_staleCount = lock.notifiedCount;
     if (lock.notifiedCount != m_staleCount) m_staleCount = 0;

@@ -1,5 +1,5 @@
-// The panel beside the picture of a lock or an election: it asks whom a release or the end of a leader wakes, says how
-// many clients that are, and compares what has been sent with both answers.
+// The panel that demonstrates the herd effect for a lock or election. The user selects which clients are notified of a
+// release, and the panel compares the number of notifications in both modes.
 #pragma once
 
 #include <QWidget>
@@ -18,13 +18,13 @@ class WrappedLabel;
 class HerdPanel : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int Width = 340;  ///< in pixels, to be scaled
+    static constexpr int Width = 340;  ///< In unscaled pixels.
     static constexpr std::uint32_t ManyClients = 50;
     static constexpr std::uint32_t FewClients = 4;
 
     explicit HerdPanel(const Context& context, QWidget* parent = nullptr);
 
-    /// `recipe`: Lock or Election.
+    /// `recipe` must be Lock or Election.
     void showLock(const LockState& lock, command::Recipe recipe);
 
 protected:
@@ -34,7 +34,7 @@ protected:
 private:
     void setWatchMode(bool wakesAll);
     void toggleClientCount();
-    /// How the program's own clients run the recipe; null: none do.
+    /// Returns the built-in clients' recipe settings, or null if they are not running the recipe.
     const trace::RecipeChanged* group() const { return m_context.run.index.shown().recipes().group(m_recipe); }
     command::RunRecipe baseCommand() const;
     void recordNotifications(const LockState& lock, bool herd);
@@ -43,8 +43,9 @@ private:
 
     const Context m_context;
     command::Recipe m_recipe = command::Recipe::Lock;
-    bool m_isHerd = false;  ///< the answer to the question when the lock was last shown
-    int m_staleCount = 0;   ///< notifications of a release before that answer was given; 0: they are over
+    bool m_isHerd = false;  ///< The watch mode when the lock was last shown.
+    /// The notification count left over from before the mode changed, or 0 once it has been superseded.
+    int m_staleCount = 0;
     WrappedLabel* m_question;
     WatchModeButton* m_next;
     WatchModeButton* m_all;

@@ -1,5 +1,5 @@
-// The picture of a lock or an election: cards for the holder and the queue, arrows from each client to the one that it
-// watches, and the file that the lock protects.
+// The scene for a lock or leader election: cards for the holder and the queue, an arrow from each client to the client
+// that it watches, and the shared resource that the lock protects.
 #include <QCoreApplication>
 #include <algorithm>
 #include <numeric>
@@ -13,11 +13,10 @@ namespace qs::app {
 
 namespace {
 
-constexpr VirtualTime WriteActivityWindow = VirtualTime::ofMs(1500);  ///< a holder writes once a second
-constexpr VirtualTime LateWriteDisplayTime =
-    VirtualTime::ofMs(15'000);  ///< time for which a write that came too late is shown
+constexpr VirtualTime WriteActivityWindow = VirtualTime::ofMs(1500);  ///< A holder writes once per second.
+constexpr VirtualTime LateWriteDisplayTime = VirtualTime::ofMs(15'000);
 
-/// Measures in pixels, to be scaled.
+/// Layout dimensions in unscaled pixels.
 struct Dimensions {
     explicit Dimensions(QSizeF available, qreal factor) : scale(factor), size(available / factor) {
         const bool low = size.height() < 480;
@@ -33,14 +32,14 @@ struct Dimensions {
         return {QPointF(x1, y1) * scale, QPointF(x2, y2) * scale};
     }
     qreal right() const { return size.width() - margin; }
-    /// Upper edge of the file. Between it and the cards there is room for an arrow with a plate.
+    /// Returns the top of the shared resource, leaving space below the cards for a labeled arrow.
     qreal resourceTop() const { return std::min(top + holder.height() + 128, size.height() - resourceHeight - 16); }
 
-    static constexpr qreal Gap = 64;            ///< between two cards, with room for an arrow
-    static constexpr qreal OverflowWidth = 52;  ///< width of the number of clients without a card
+    static constexpr qreal Gap = 64;            ///< Between two cards, wide enough for an arrow.
+    static constexpr qreal OverflowWidth = 52;  ///< Width of the overflow count.
     qreal scale;
     QSizeF size;
-    qreal top = 0;  ///< upper edge of the holder's card
+    qreal top = 0;  ///< Top of the holder's card.
     QSizeF holder;
     QSizeF card;
     qreal resourceHeight = 0;
@@ -98,7 +97,7 @@ private:
 
     // --- The queue -------------------------------------------------------------------------------------------------
 
-    /// Number of cards that fit into the row, the holder's included.
+    /// Returns the number of cards that fit in the row, including the holder's.
     std::size_t visibleCardCount() const {
         const qreal available = m_dimensions.right() - m_dimensions.margin - m_dimensions.holder.width();
         const qreal each = Dimensions::Gap + m_dimensions.card.width();
@@ -107,8 +106,8 @@ private:
         return static_cast<std::size_t>(std::max(0.0, (available - Dimensions::OverflowWidth - 16) / each)) + 1;
     }
 
-    /// Places in the queue that get a card: the first ones and, if only clients of this program do, in the last card
-    /// the first client of another program, which the user looks for.
+    /// Returns the queue positions that get a card, normally the first ones. If those are all built-in clients, the
+    /// last card shows the first external client instead, because the user will be looking for it.
     std::vector<std::size_t> visiblePositions() const {
         std::vector<std::size_t> out(std::min(visibleCardCount(), m_lock.queue.size()));
         std::iota(out.begin(), out.end(), 0);
@@ -141,7 +140,7 @@ private:
         const RecipeClient* builtIn = m_tracker.clientOf(entry.session);
         RecipeCard out;
         const bool knowsItHolds =
-            !builtIn || builtIn->token == entry.token;  // other programs tell nothing of what they know
+            !builtIn || builtIn->token == entry.token;  // what an external client knows cannot be observed
         const bool wasNotified = knowsItHolds || builtIn->lastToken == entry.token;
         out.style = entry.isHolder && wasNotified ? RecipeCard::Style::Holder : RecipeCard::Style::Waiting;
         out.box = box;
@@ -174,14 +173,14 @@ private:
 
     QString secondsSince(VirtualTime then) const { return tr("%1 s").arg((m_index.now() - then).ms() / 1000); }
 
-    /// Draws a short arrow to a neighbour, and a line above the cards to any other place.
+    /// Draws a short arrow to an adjacent card, and routes any other watch above the cards.
     void addWatches() {
         std::set<std::size_t> far;
         for (std::size_t i = 1; i < m_out.cards.size(); ++i) {
             const auto watched = m_lock.queue[m_positions[i]].watchedEntry;
             const auto card = std::ranges::find(m_positions, watched.value_or(m_positions[i]));
             const auto at = static_cast<std::size_t>(card - m_positions.begin());
-            if (at >= i) continue;  // it watches nobody, or one without a card
+            if (at >= i) continue;  // no watch, or the watched client has no card
             const QRectF from = m_out.cards[i].box;
             const QRectF to = m_out.cards[at].box;
             if (at + 1 == i) {
@@ -198,12 +197,12 @@ private:
         }
         if (m_lock.isHerd) m_out.subtitle = tr("%1, and several clients watch it").arg(m_out.subtitle);
     }
-    /// Height of the line above the cards.
+    /// Returns the y coordinate of the line above the cards.
     qreal watchLineY() const { return m_out.cards.front().box.top() - 12 * m_dimensions.scale; }
 
-    // --- The file --------------------------------------------------------------------------------------------------
+    // --- The shared resource ---
 
-    /// Whether the client has written lately. A holder without a connection stops by itself.
+    /// Returns true if the client has written recently. A disconnected holder stops writing on its own.
     bool isWriting(const RecipeClient& client) const {
         return client.state == trace::ClientProcessState::Running &&
                m_index.now() - client.wroteAt < WriteActivityWindow;
@@ -258,7 +257,7 @@ private:
         m_out.cards.push_back(card);
     }
 
-    /// A row of the clients of other programs that lost the lock, from `left` to the right edge, the newest first.
+    /// Adds a row of the external clients that lost the lock, newest first, from `left` to the right edge.
     void addFormerHolders(qreal left, qreal top) {
         constexpr qreal Gap = 16;
         const std::size_t all = m_lock.lost.size();
@@ -281,7 +280,8 @@ private:
                  all - shown});
     }
 
-    /// A client that takes itself for the holder, and is not; or whose last write came too late.
+    /// Adds a card for a client that wrongly believes it holds the lock, or whose last write arrived after it lost the
+    /// lock.
     void addStaleHolder() {
         const QRectF box = m_dimensions.box(m_dimensions.right() - LateWidth, m_dimensions.resourceTop(),
                                             {LateWidth, m_dimensions.resourceHeight});
@@ -314,7 +314,7 @@ private:
                                  : tr("Frozen for %1. It still believes it holds the lock."))
                 .arg(secondsSince(client.since));
         if (isElection()) return tr("It still believes it is the leader.");
-        // A client that has just been woken has not had time to write.
+        // A client that was just thawed has not had time to write.
         const bool justResumed = m_index.now() - client.since < WriteActivityWindow;
         return isWriting(client) || justResumed ? tr("It still believes it holds the lock.")
                                                 : tr("It stopped writing when it lost its connection.");
@@ -331,19 +331,19 @@ private:
                                 text});
     }
 
-    static constexpr qreal ArrowLabelHeight = 34;  ///< room that the text beside the arrow to the file needs
+    static constexpr qreal ArrowLabelHeight = 34;  ///< Space needed for the label on the arrow to the resource.
     static constexpr qreal LateWidth = 272;
     static constexpr qreal TokenWidth = 328;
-    static constexpr qreal LostWidth = 380;   ///< usual width of the card of a client that lost the lock
-    static constexpr qreal WriteWidth = 204;  ///< room between the file and the client that writes too late
+    static constexpr qreal LostWidth = 380;   ///< Normal width of a former holder's card.
+    static constexpr qreal WriteWidth = 204;  ///< Space between the resource and the client whose write is late.
 
     const LockState& m_lock;
-    std::vector<std::size_t> m_positions;  ///< for each card of the queue, its index in m_lock.queue
+    std::vector<std::size_t> m_positions;  ///< The index in m_lock.queue of each queue card.
     const command::Recipe m_recipe;
     const TraceIndex& m_index;
     const RecipeTracker& m_tracker;
-    const trace::RecipeChanged* const m_group;  ///< null: no client of this program runs the recipe
-    const bool m_isBuiltIn;                     ///< the lock is that of the program's own clients
+    const trace::RecipeChanged* const m_group;  ///< Null if no built-in client runs the recipe.
+    const bool m_isBuiltIn;                     ///< The lock belongs to the built-in clients.
     const Dimensions m_dimensions;
     RecipeScene m_out;
 };

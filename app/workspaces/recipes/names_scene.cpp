@@ -1,4 +1,4 @@
-// The picture of unique names: a card for each, the newest first, and how far the numbers can be relied on.
+// The scene for the naming service: one card per name, newest first, and the limits of the uniqueness guarantee.
 #include <QCoreApplication>
 
 #include "app/model/store/text.h"

@@ -17,9 +17,9 @@ using command::Recipe;
 
 namespace {
 
-constexpr int SpareMargins = 28;  ///< width that a button can give up beside its words
+constexpr int SpareMargins = 28;  ///< How far a button's padding can shrink.
 constexpr int RowRefreshMs = 100;
-/// Client that deletes the znodes of unique names.
+/// The client that deletes the naming service's znodes.
 constexpr const char* Cleaner = "mop";
 
 }  // namespace
@@ -40,7 +40,7 @@ RecipeButtonRow::RecipeButtonRow(const Context& context, std::shared_ptr<const R
     refresh();
 }
 
-/// The first button of a recipe is filled.
+/// The first button of each recipe is the primary button.
 void RecipeButtonRow::addButton(Recipe recipe, Icon icon, const QString& name, const QString& text,
                                 std::function<ButtonState()> getState) {
     LargeButton* button = add(icon, name, text);
@@ -61,7 +61,7 @@ void RecipeButtonRow::refresh() {
     for (const RecipeAction& action : m_actions) {
         const bool isShown = action.recipe == m_shown->recipe;
         if (isShown) remainingWidth -= action.button->sizeHint().width() - scaled(SpareMargins) + layout()->spacing();
-        // Beside the column of a lesson on a stage, the last buttons go, so that the first ones keep their words.
+        // Next to a lesson panel in presenter mode, hide the last buttons so that the first ones keep their labels.
         action.button->setVisible(isShown && (remainingWidth >= 0 || !isVisible()));
         if (!isShown) continue;
         const ButtonState buttonState = action.buttonState();
@@ -86,7 +86,7 @@ RecipeButtonRow::ButtonState RecipeButtonRow::addClient() const {
     command::RunRecipe request = defaultRecipeCommand(m_shown->recipe);
     const trace::RecipeChanged* group = tracker().group(m_shown->recipe);
     if (!group) {
-        // One client joins the queue of another program that is shown. Elsewhere the first ones begin together.
+        // Add a single client to an external program's queue. Otherwise start the default set of clients.
         const bool isQueue = request.recipe == Recipe::Lock || request.recipe == Recipe::Election;
         const NodeState* node = freshestReplica(m_context.run.index);
         if (isQueue && node && !node->tree.children(m_shown->path).empty()) {
@@ -189,7 +189,7 @@ void RecipeButtonRow::addRegistryButtons() {
 
 // --- Configuration -------------------------------------------------------------------------------------------------
 
-/// The values are named after the versions that they get.
+/// Each value is named after the version that it will have.
 RecipeButtonRow::ButtonState RecipeButtonRow::publish(int values) const {
     const trace::RecipeChanged* group = tracker().group(Recipe::Config);
     const NodeState* node = freshestReplica(m_context.run.index);
@@ -215,7 +215,7 @@ void RecipeButtonRow::addConfigButtons() {
 
 // --- Names ---------------------------------------------------------------------------------------------------------
 
-/// Deletes the znodes of the names, and then their parent.
+/// Deletes the sequential znodes and then their parent.
 RecipeButtonRow::ButtonState RecipeButtonRow::deleteParent() const {
     const trace::RecipeChanged* group = tracker().group(Recipe::Names);
     const NodeState* node = freshestReplica(m_context.run.index);

@@ -1,4 +1,4 @@
-// The large buttons of the recipe that is shown. They act on the program's own clients alone.
+// The main buttons for the selected recipe. They affect only the built-in clients.
 #pragma once
 
 #include <QTimer>
@@ -21,11 +21,11 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    /// The commands that a button gives now.
+    /// What a button does in the current state.
     struct ButtonState {
         std::vector<command::Command> commands = {};
-        QString disabledReason = {};  ///< the reason for which it does nothing; empty: there is none
-        QString text = {};            ///< another text of the button; empty: its usual one
+        QString disabledReason = {};  ///< Empty if the button is enabled.
+        QString text = {};            ///< Overrides the button's label if not empty.
     };
     struct RecipeAction {
         command::Recipe recipe;
@@ -43,14 +43,15 @@ private:
     void refresh();
 
     const RecipeTracker& tracker() const { return m_context.run.index.shown().recipes(); }
-    /// The command by which a further client joins the recipe that is shown, or the first ones.
+    /// Returns the command that adds a client to the selected recipe, or starts the recipe if it is not running.
     ButtonState addClient() const;
-    /// Freezes the client, or wakes the one of this recipe that was frozen last. `client`: empty: there is none,
-    /// because of `why`.
+    /// Thaws this recipe's most recently frozen client, or freezes `client` if none is frozen. If `client` is empty,
+    /// `disabledReason` explains why.
     ButtonState toggleFreeze(const std::string& client, const QString& disabledReason) const;
-    /// The last running client of this program that offers a service; empty: there is none.
+    /// Returns the last running built-in client that provides a service, or an empty string if there is none.
     std::string lastProvider() const;
-    /// The last running client of this program that reads what is shown, with such a watch; empty: there is none.
+    /// Returns the last running built-in client that has this kind of watch on the selected path, or an empty string if
+    /// there is none.
     std::string lastWatcher(tree::WatchKind kind) const;
     /// Applies `what` to the lock holder or the elected leader. Freeze thaws a frozen client if there is one.
     ButtonState actOnHolder(command::Recipe recipe, command::ClientAction::Kind what) const;

@@ -39,8 +39,9 @@ void RecipeCanvas::showScene(SceneFactory factory, const QString& fencingDisable
 }
 
 qreal RecipeCanvas::zoom() const {
-    constexpr qreal MinWidth = 800;      // for the file, a write to it, and the client that writes too late
-    constexpr qreal MinFontScale = 0.9;  // of the type at a desk; a narrower picture shows fewer clients instead
+    constexpr qreal MinWidth = 800;  // fits the resource, a write arrow and the stale holder
+    // Relative to the normal font size; a narrower view shows fewer clients instead.
+    constexpr qreal MinFontScale = 0.9;
     const qreal byWidth = std::max(width() / MinWidth, MinFontScale);
     return std::clamp(std::min<qreal>(height() / qreal(RecipeScene::MinHeight), byWidth) / fontScale(), 0.5, 1.0);
 }
@@ -64,9 +65,10 @@ void RecipeCanvas::refresh() {
     update();
 }
 
-/// Below the words in an empty picture, else at the right end of the first line.
+/// Places the button below the placeholder text of an empty scene, or otherwise at the top right.
 void RecipeCanvas::positionButton(QPushButton& button, bool isShown) {
-    if (!isShown && button.hasFocus()) setFocus(Qt::OtherFocusReason);  // else it jumps to some other button
+    // Otherwise focus jumps to an unrelated button.
+    if (!isShown && button.hasFocus()) setFocus(Qt::OtherFocusReason);
     button.setVisible(isShown);
     const QSize size = button.sizeHint() + QSize(scaled(20), 0);
     const bool isEmpty = !m_scene.placeholder.isEmpty();

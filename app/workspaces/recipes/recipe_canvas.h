@@ -1,6 +1,6 @@
-// The large picture of a recipe. That of a lock has a switch for the fence of the file. While the clients wait for time
-// to go on, there is a button for that, and one that begins a recipe where that must be asked for. The tooltip of a
-// card has the whole name of its znode, and the session.
+// The main view of a recipe. For a lock, it has a check box that enables fencing. It shows a button to resume while the
+// simulation is paused, and a button to start a recipe that does not start automatically. A card's tooltip shows the
+// full znode name and the session.
 #pragma once
 
 #include <QWidget>
@@ -16,24 +16,25 @@ namespace qs::app {
 class RecipeCanvas : public QWidget {
     Q_OBJECT
 public:
-    /// Makes the scene for a picture of that size, with that factor for type.
+    /// Builds the scene for a given view size and font scale.
     using SceneFactory = std::function<RecipeScene(QSizeF, qreal)>;
 
     explicit RecipeCanvas(QWidget* parent = nullptr);
 
-    /// Shows what `make` makes, now and in any further size. `fencingDisabledReason`: the reason for which the fence
-    /// cannot be switched; empty: it can.
+    /// Shows the scene that `factory` builds, and rebuilds it on every resize. `fencingDisabledReason` explains why the
+    /// fencing check box is disabled, or is empty if it is enabled.
     void showScene(SceneFactory factory, const QString& fencingDisabledReason);
     const RecipeScene& scene() const { return m_scene; }
-    /// Size of the scene. It is larger than the canvas if that is too low for a picture, and is drawn smaller then.
+    /// Returns the size of the scene. If the canvas is too short, the scene is larger than the canvas and is scaled
+    /// down.
     QSizeF sceneSize() const { return QSizeF(size()) / zoom(); }
-    /// The picture in words, for readers of the screen.
+    /// Describes the scene for screen readers.
     QString accessibleText() const;
 
 signals:
     void resumeRequested();
     void startRequested();
-    /// The user wants a file with or without a fence.
+    /// Emitted when the user turns fencing on or off.
     void fencingToggled(bool on);
 
 protected:
@@ -53,7 +54,7 @@ private:
     QCheckBox* m_fencing;
     QPushButton* m_resume;
     QPushButton* m_start;
-    bool m_showsFocusRing = false;  ///< the focus came by the Tab key, and is shown
+    bool m_showsFocusRing = false;  ///< True if the canvas received focus from the Tab key.
 };
 
 }  // namespace qs::app

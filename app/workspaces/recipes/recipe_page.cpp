@@ -27,12 +27,12 @@ using command::Recipe;
 namespace {
 
 constexpr int RecipeRefreshMs = 100;
-/// After an update the page waits this many times as long as the update took, as a lock of strangers may have any
-/// number of clients.
+/// After a refresh, the page idles for this multiple of the time that the refresh took, because a lock used by external
+/// clients can have any number of them.
 constexpr int RecipeIdleFactor = 8;
 constexpr int RecipeHeaderHeight = 48;
-constexpr int MinHeightForPanel = 420;  ///< a lower page has no panel about wakes
-constexpr int MinWidthForPanel = 1100;  ///< a narrower page has no panel beside the picture
+constexpr int MinHeightForPanel = 420;
+constexpr int MinWidthForPanel = 1100;
 
 }  // namespace
 
@@ -95,7 +95,7 @@ RecipePage::RecipePage(const Context& context, std::shared_ptr<RecipeSelection> 
     });
 }
 
-// --- The choice ----------------------------------------------------------------------------------------------------
+// --- Recipe selection ---
 
 QWidget* RecipePage::createHeader() {
     auto* head = named(new QWidget(this), u"recipeHead"_s);
@@ -138,7 +138,7 @@ void RecipePage::addRecipeButton(QHBoxLayout& row, Recipe recipe, const QString&
     row.addWidget(button);
 }
 
-/// The recipes have their brief names where the whole ones have no room.
+/// Switches to the short labels if the full ones do not fit.
 void RecipePage::fitHeader() {
     m_header->setFixedHeight(scaled(RecipeHeaderHeight));
     for (const auto& [recipe, choice] : m_recipeButtons)
@@ -181,8 +181,8 @@ std::string RecipePage::builtInPath(Recipe recipe) const {
     return group ? index.tables().text(group->path) : std::string();
 }
 
-/// Whether clients run the recipe below that path. A lock looks like an election, so each leaves out the other's own
-/// clients.
+/// Returns true if clients run the selected recipe under `path`. Locks and elections look alike, so each excludes the
+/// path of the other's built-in clients.
 bool RecipePage::isRecipeAt(const std::string& path) const {
     const TraceIndex& index = m_context.run.index;
     const ClientInfo& clients = m_context.run.clients;
@@ -211,7 +211,7 @@ std::string RecipePage::pickPath(const std::vector<std::string>& paths) const {
     return paths.front();
 }
 
-/// The box with the paths is there only while there is a choice.
+/// The path list is visible only if there is more than one path.
 void RecipePage::updatePathList(const std::vector<std::string>& paths) {
     QStringList names;
     for (const std::string& path : paths)
@@ -231,7 +231,7 @@ void RecipePage::updatePathList(const std::vector<std::string>& paths) {
     fitHeader();
 }
 
-// --- The picture ---------------------------------------------------------------------------------------------------
+// --- Scene ---
 
 void RecipePage::refreshLater() {
     if (!isVisible() || !m_context.run.index.isLive() || m_refreshTimer.isActive()) return;
@@ -311,7 +311,7 @@ RecipeCanvas::SceneFactory RecipePage::sceneAt(const std::string& path) {
     return [lock, recipe, &index](QSizeF size, qreal scale) { return lockSceneOf(lock, recipe, index, size, scale); };
 }
 
-/// The click on the tab comes before the ensemble begins, if it was the first one. So the recipe begins after it.
+/// The first click on a tab arrives before the ensemble has started, so starting the recipe is deferred.
 void RecipePage::showEvent(QShowEvent* event) {
     QWidget::showEvent(event);
     QTimer::singleShot(0, this, [this] {
@@ -326,7 +326,7 @@ void RecipePage::autoStart() {
         m_hooks.startRecipe(defaultRecipeCommand(m_shown->recipe));
 }
 
-/// Nothing is written unasked to servers whose data stays.
+/// Recipes are never started automatically on servers with persistent data.
 bool RecipePage::canStart() const {
     const TraceIndex& index = m_context.run.index;
     return m_context.live.capabilities().inMemory && index.isLive() &&

@@ -1,6 +1,6 @@
-// The workspace's picture: above it a row with the recipes, in the middle the clients that run the chosen one, and for
-// a queue the panel about wakes at its right. It shows the program's own clients, or those of any other program as soon
-// as there are some.
+// The page of the Recipes tab. It has a row of recipes at the top, the clients that run the selected recipe in the
+// middle, and the herd effect panel on the right for locks and elections. It shows the built-in clients, or external
+// clients as soon as there are any.
 #pragma once
 
 #include <QDeadlineTimer>
@@ -25,14 +25,14 @@ namespace qs::app {
 class CodePanel;
 class HerdPanel;
 
-/// Services of the window that the workspace needs.
+/// Services that the main window provides to the Recipes tab.
 struct RecipeHooks {
-    /// Called once for each recipe, when it is first seen in a run in which nobody runs it and the user did nothing
-    /// else.
+    /// Starts a recipe. Called when a recipe is first shown, unless it is already running or the user has changed the
+    /// run.
     std::function<void(const command::RunRecipe&)> startRecipe;
-    std::function<void()> openExplore;  ///< opens the workspace Explore
-    std::function<void()> resume;       ///< ends a pause
-    /// Lets the run hurry to the moment at which clients that have just begun the recipe have something to show.
+    std::function<void()> openExplore;  ///< Switches to the Explore tab.
+    std::function<void()> resume;       ///< Resumes the simulation.
+    /// Fast-forwards until the newly started clients have something to show.
     std::function<void(command::Recipe)> fastForward;
 };
 
@@ -42,7 +42,7 @@ public:
     RecipePage(const Context& context, std::shared_ptr<RecipeSelection> shown, RecipeHooks hooks,
                QWidget* parent = nullptr);
 
-    /// Chooses the picture of the lock at `path`.
+    /// Shows the lock at `path`.
     void showLock(const std::string& path);
 
 protected:
@@ -59,35 +59,35 @@ private:
     void refreshLater();
     void refresh();
     void autoStart();
-    /// Whether the program's own clients can begin the chosen recipe, which none of them runs.
+    /// Returns true if the selected recipe is not running and the built-in clients can start it.
     bool canStart() const;
-    /// Whether the user works with the run, and has not asked for a recipe in it.
+    /// Returns true if the user has interacted with the run but has not started a recipe in it.
     bool isRunInUse() const;
-    /// Path at which the program's own clients run the recipe; empty: none do.
+    /// Returns the path at which the built-in clients run the recipe, or an empty string if they do not.
     std::string builtInPath(command::Recipe recipe) const;
     bool isRecipeAt(const std::string& path) const;
-    /// The path that was chosen, else that of the own clients, else the newest one.
+    /// Returns the selected path, otherwise the built-in clients' path, otherwise the newest path.
     std::string pickPath(const std::vector<std::string>& paths) const;
     RecipeCanvas::SceneFactory sceneAt(const std::string& path);
-    /// The program's own clients of the recipe while time stands still. Both 0: it goes on.
+    /// Counts of the recipe's built-in clients while the simulation is paused. Both are 0 while it is running.
     struct PendingClients {
         int all = 0;
-        int missing = 0;  ///< number of those that are still on their way to the recipe
+        int missing = 0;  ///< Clients that have not joined the recipe yet.
     };
     PendingClients pending() const;
     void updatePathList(const std::vector<std::string>& paths);
     bool isQueue() const;
-    /// Shows the panel that belongs beside the picture, if there is room for one.
+    /// Shows the appropriate side panel if there is enough space.
     void updateSidePanel();
 
     const Context m_context;
     const std::shared_ptr<RecipeSelection> m_shown;
     const RecipeHooks m_hooks;
     std::set<command::Recipe> m_autoStarted;
-    bool m_wasPaused = false;  ///< time stood still when the pace was last looked at
+    bool m_wasPaused = false;  ///< The last observed pause state.
     RecipePaths m_paths;
-    std::map<command::Recipe, std::string> m_selectedPaths;  ///< paths that the user has chosen
-    /// A button of the head, with its text and the one for a narrow page.
+    std::map<command::Recipe, std::string> m_selectedPaths;
+    /// A recipe button with its full and short labels.
     struct RecipeButton {
         QToolButton* button;
         QString text;
@@ -101,7 +101,7 @@ private:
     CodePanel* m_code;
     QToolButton* m_codeButton;
     QTimer m_refreshTimer;
-    QDeadlineTimer m_nextRefresh;  ///< time until which the next update waits
+    QDeadlineTimer m_nextRefresh;  ///< The earliest time for the next refresh.
 };
 
 }  // namespace qs::app

@@ -13,7 +13,7 @@ struct RecipeCardText {
 
 }  // namespace
 
-/// A program outside that is connected gets no bar: it may have stopped, and the trace would not tell.
+/// A connected external client gets no timeout bar, because the trace would not show if it had hung.
 void RecipeCard::setSessionState(const SessionLifetime& session, std::int32_t timeoutMs) {
     isExpiring = session.state != SessionLifetime::State::Renewed;
     const bool isKnown = isExpiring || !session.isExternal;

@@ -1,6 +1,5 @@
-// The picture of a recipe as a list of shapes with their places and texts, which scene_painter.h draws: cards for
-// clients and znodes, arrows between them, and frames around those that belong together. Each recipe has a function
-// that makes its picture.
+// Describes a recipe's scene as positioned shapes and text for scene_painter.h to draw: cards for clients and znodes,
+// arrows between them, and frames that group them. Each recipe has a function that builds its scene.
 #pragma once
 
 #include <QLineF>
@@ -19,26 +18,27 @@ namespace qs::app {
 struct RecipeCard {
     enum class Style {
         Waiting,
-        Holder,  ///< in large type
+        Holder,  ///< Drawn in a large font.
         Good,
-        Stale,  ///< behind the time, or not certain
+        Stale,  ///< Out of date or uncertain.
         Bad,
     };
     Style style = Style::Waiting;
     QRectF box;
-    std::optional<Icon> icon;  ///< before `who`
+    std::optional<Icon> icon;  ///< Drawn before `title`.
     QString title;
-    QString badge;                         ///< beside `who`
-    QString znode;                         ///< may be empty
-    QString data;                          ///< text in the znode, below its name; may be empty
-    QString state;                         ///< in a card that `isTextOnly` a sentence, which may take several lines
-    bool isTextOnly = false;               ///< there is no znode, and no life
-    QString heldFor;                       ///< time for which the client has held the lock; may be empty
-    std::optional<qreal> timeoutFraction;  ///< part of the session's timeout that is left, 0 to 1; none: not known
-    QString sessionText;                   ///< text beside that part; empty: the card shows no session
-    bool isExpiring = false;               ///< nothing renews the session
+    QString badge;            ///< Secondary text next to `title`.
+    QString znode;            ///< May be empty.
+    QString data;             ///< The znode's data, shown below its name. May be empty.
+    QString state;            ///< If `isTextOnly` is set, this is a sentence that may wrap.
+    bool isTextOnly = false;  ///< The card shows no znode or session.
+    QString heldFor;          ///< How long the client has held the lock. May be empty.
+    std::optional<qreal>
+        timeoutFraction;      ///< Remaining fraction of the session timeout, from 0 to 1, or nullopt if unknown.
+    QString sessionText;      ///< Label for the timeout bar. Empty if the card shows no session.
+    bool isExpiring = false;  ///< The session is not being renewed.
     QString tip;
-    /// Sets `life`, `sessionText` and `isExpiring`.
+    /// Sets `timeoutFraction`, `sessionText` and `isExpiring`.
     void setSessionState(const SessionLifetime& session, std::int32_t timeoutMs);
     bool operator==(const RecipeCard&) const = default;
 };
@@ -46,47 +46,48 @@ struct RecipeCard {
 struct RecipeArrow {
     enum class Style { Watch, Herd, Written, Rejected, StaleWrite };
     Style style = Style::Watch;
-    QLineF line;         ///< the head is at its end; for Herd, the way to the line above the cards
-    QString boxedLabel;  ///< text on a plate beside the arrow; may be empty
-    QString label;       ///< text below the arrow or, if that points up, beside it; may be empty
+    /// The arrowhead is at the end point. Herd segments have no arrowhead and lead to the line above the cards.
+    QLineF line;
+    QString boxedLabel;  ///< Text in a box next to the arrow. May be empty.
+    QString label;       ///< Text below a horizontal arrow or beside a vertical one. May be empty.
     bool operator==(const RecipeArrow&) const = default;
 };
 
-/// The file that the lock protects or, for the lock of another program, a word on the token.
+/// The shared resource that the lock protects or, for an external lock, a note about the fencing token.
 struct SharedResource {
     QRectF box;
     QString title;
-    QString token;           ///< with its label; for the word on the token, the same token as programs print it
-    QString note;            ///< for the word on the token alone
-    QRectF fencingBox = {};  ///< place of the switch for the fence
+    QString token;           ///< The labeled token. For the note, it is formatted as client programs print it.
+    QString note;            ///< Used only for the note.
+    QRectF fencingBox = {};  ///< Geometry of the fencing check box.
     bool hasFencing = false;
     bool isResource = true;
     bool operator==(const SharedResource&) const = default;
 };
 
-/// A frame around cards that belong together, with its title at the top.
+/// A titled frame around a group of cards.
 struct RecipeFrame {
     QRectF box;
     QString title;
     bool operator==(const RecipeFrame&) const = default;
 };
 
-/// The end of a row in which not all have a card.
+/// The "+N" marker at the end of a row that does not fit.
 struct RecipeOverflow {
     QRectF box;
-    std::size_t count = 0;  ///< number of those without a card
+    std::size_t count = 0;  ///< Number of items without a card.
     bool operator==(const RecipeOverflow&) const = default;
 };
 
 struct RecipeScene {
-    static constexpr qreal MinHeight = 320;  ///< height that every picture fits into, in pixels, to be scaled
+    static constexpr qreal MinHeight = 320;  ///< Every scene fits in this height, in unscaled pixels.
 
     QString path;
-    QString subtitle;                ///< what the znodes mean, in a few words, or what is wrong with them
-    bool isWarning = false;          ///< `rule` says what is wrong
-    bool showsResumeButton = false;  ///< the picture waits for time to go on, and has a button for it
-    bool showsStartButton = false;   ///< nobody runs the recipe, and the picture has a button that begins it
-    QString placeholder;             ///< text in place of the picture while there is nothing to show; else empty
+    QString subtitle;                ///< Briefly explains what the znodes mean, or what is wrong with them.
+    bool isWarning = false;          ///< `subtitle` describes a problem.
+    bool showsResumeButton = false;  ///< The scene cannot progress while the simulation is paused.
+    bool showsStartButton = false;   ///< No client is running the recipe.
+    QString placeholder;             ///< Shown instead of the scene if not empty.
     std::vector<RecipeFrame> frames;
     std::vector<RecipeCard> cards;
     std::vector<RecipeOverflow> overflows;
@@ -95,8 +96,8 @@ struct RecipeScene {
     bool operator==(const RecipeScene&) const = default;
 };
 
-// `size`: room for the picture; `scale`: factor by which type is larger than its sizes (fontScale()).
-/// `recipe`: Lock or Election.
+// `size` is the available space, and `scale` is the font scale factor (fontScale()).
+/// `recipe` must be Lock or Election.
 RecipeScene lockSceneOf(const LockState& lock, command::Recipe recipe, const TraceIndex& index, QSizeF size,
                         qreal scale);
 RecipeScene registrySceneOf(const RegistryState& registry, QSizeF size, qreal scale);

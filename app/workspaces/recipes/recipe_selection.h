@@ -1,4 +1,4 @@
-// The recipe that the workspace shows, and its path. The page sets it, and the row of buttons follows.
+// The selected recipe and its path. The page sets it, and the button row reads it.
 #pragma once
 
 #include <string>
@@ -9,10 +9,10 @@ namespace qs::app {
 
 struct RecipeSelection {
     command::Recipe recipe = command::Recipe::Lock;
-    std::string path = {};  ///< empty: nothing was shown so far
+    std::string path = {};  ///< Empty until a recipe has been shown.
 };
 
-/// The command with which clients of this program begin the recipe.
+/// Returns the command that starts the recipe with built-in clients and default settings.
 command::RunRecipe defaultRecipeCommand(command::Recipe recipe);
 
 }  // namespace qs::app

@@ -1,4 +1,4 @@
-// The workspace Recipes: what programs use ZooKeeper for, as pictures of running clients.
+// The Recipes tab. Demonstrates common uses of ZooKeeper with running clients.
 #pragma once
 
 #include "app/ui/frame/workspace.h"
@@ -7,8 +7,8 @@
 namespace qs::app {
 
 Workspace recipesWorkspace(const Context& context, const RecipeHooks& hooks);
-/// The same place for an ensemble that cannot run recipes: it says why, and offers another ensemble. `begin`: begins
-/// one that can.
+/// A placeholder for ensembles that cannot run recipes. It explains why and offers a button that calls `startZab` to
+/// start a ZAB ensemble.
 Workspace recipesPlaceholderWorkspace(const std::function<void()>& startZab);
 
 }  // namespace qs::app

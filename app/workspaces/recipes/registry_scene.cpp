@@ -1,5 +1,5 @@
-// The picture of a service registry: the services that are listed in a frame, and below it the consumers with what each
-// of them takes for true.
+// The scene for service discovery. A frame shows the registered instances. The consumers appear below it, each with its
+// cached view of the registry.
 #include <QCoreApplication>
 #include <algorithm>
 

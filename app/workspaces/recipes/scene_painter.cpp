@@ -8,8 +8,8 @@ namespace qs::app {
 namespace {
 
 constexpr qreal Radius = 6;
-constexpr int Inset = 16;           ///< between the frame of a card and its text
-constexpr int ArrowheadLength = 9;  ///< length of the head of an arrow
+constexpr int Inset = 16;  ///< Padding inside a card.
+constexpr int ArrowheadLength = 9;
 
 class ScenePainter {
 public:
@@ -111,7 +111,7 @@ public:
     }
 
 private:
-    /// Draws one line, shortened in its middle where it does not fit. Returns where the text ends.
+    /// Draws one line of text, elided in the middle if necessary. Returns the x coordinate where the text ends.
     qreal drawLine(const QRectF& box, const QString& text, const QFont& font, const QColor& color,
                    Qt::Alignment align = Qt::AlignLeft | Qt::AlignVCenter) {
         const QFontMetricsF metrics(font);
@@ -122,7 +122,7 @@ private:
         return box.left() + metrics.horizontalAdvance(shown);
     }
 
-    /// Up to five lines: the name, the znode, its data, the state, and the life of the session.
+    /// Draws up to five lines: the name, the znode, its data, the state and the session timeout.
     void drawCardLines(const RecipeCard& card, const QColor& color) {
         const bool holds = card.style == RecipeCard::Style::Holder;
         const QRectF inside = card.box.adjusted(scaled(Inset), scaled(10), -scaled(Inset), -scaled(10));
@@ -151,7 +151,7 @@ private:
         if (!card.sessionText.isEmpty()) drawSessionTimeout(card, line, color);
     }
 
-    /// The life that the session has left, in words above a bar, or in a word beside it.
+    /// Draws the remaining session timeout as a bar, with its label above or beside it.
     void drawSessionTimeout(const RecipeCard& card, const QRectF& line, const QColor& color) {
         const QFont small = uiFont(FontSize::Small);
         const qreal end = drawLine(line, card.sessionText, small, card.isExpiring ? m_theme.looking : m_theme.muted);
@@ -237,7 +237,7 @@ private:
 void paintScene(QPainter& painter, const RecipeScene& scene, const Theme& theme, QRectF bounds) {
     ScenePainter out(painter, theme);
     if (!scene.placeholder.isEmpty()) return out.drawPlaceholder(scene.placeholder, bounds);
-    if (scene.cards.empty() && scene.frames.empty()) return;  // the page has not made its first scene yet
+    if (scene.cards.empty() && scene.frames.empty()) return;  // the page has not built its first scene yet
     out.drawTitle(scene, bounds);
     for (const RecipeFrame& each : scene.frames)
         out.drawFrame(each);

@@ -32,9 +32,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr QSize DefaultSize(1100, 720);
-constexpr int MaxVisibleServers = 5;      ///< number of servers for which the table has room; it scrolls to the others
-constexpr int FrameWidth = 5;             ///< width of the coloured frame, in pixels
-constexpr int MessageTimeoutMs = 20'000;  ///< time for which an answer stays
+constexpr int MaxVisibleServers = 5;  ///< The table scrolls if there are more.
+constexpr int FrameWidth = 5;         ///< Width of the colored frame, in pixels.
+constexpr int MessageTimeoutMs = 20'000;
 
 QStringList namesOf(const client::ConnectString& ensemble) {
     QStringList out;
@@ -43,7 +43,7 @@ QStringList namesOf(const client::ConnectString& ensemble) {
     return out;
 }
 
-/// The dialogs of the window that are on the screen, each before the one that it belongs to.
+/// Returns the window's visible dialogs, children before their parents.
 QList<QPointer<QDialog>> openDialogsOf(const QWidget& window) {
     QList<QPointer<QDialog>> out;
     for (QDialog* each : window.findChildren<QDialog*>())
@@ -105,7 +105,7 @@ void AttachWindow::setUpActions() {
     connect(m_signIn, &QAction::triggered, this, &AttachWindow::showSignInDialog);
 }
 
-/// The upper side of the frame, with the name of the ensemble.
+/// Creates the banner at the top of the frame, which shows the ensemble's name.
 QWidget* AttachWindow::createBanner() {
     auto* band = named(new QWidget(this), u"attachBand"_s);
     auto* name = new ElidedLabel(band);
@@ -171,7 +171,7 @@ void AttachWindow::showState() {
     m_signIn->setText(users.isEmpty() ? tr("&Sign in...") : tr("&Signed in: %1").arg(buttonText(users.join(u", "_s))));
 }
 
-/// The password goes to the server with the next request, and is kept nowhere else but in the session.
+/// The password is sent to the server with the next request and is stored only in the session.
 void AttachWindow::showSignInDialog() {
     auto* dialog = new SignInDialog(usersOf(m_client.identities()), this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -195,8 +195,8 @@ void AttachWindow::paintEvent(QPaintEvent* event) {
     if (m_connection.shade().isValid()) QPainter(this).fillRect(rect(), m_connection.shade());
 }
 
-/// Waits for the answer about the editor's text, because a refused event would also call off the end of the program. A
-/// dialog with typed text asks by itself, and the window stays.
+/// Asks about unsaved editor text synchronously, because ignoring the event would also cancel quitting the application.
+/// A dialog with unsaved input shows its own prompt, and the window stays open.
 void AttachWindow::closeEvent(QCloseEvent* event) {
     for (const QPointer<QDialog>& dialog : openDialogsOf(*this))
         if (dialog && !dialog->close()) return event->ignore();
@@ -212,7 +212,7 @@ void AttachWindow::closeEvent(QCloseEvent* event) {
     event->setAccepted(box.clickedButton() == discard);
 }
 
-// --- Ways into the window ------------------------------------------------------------------------------------------
+// --- Opening and closing windows ---
 
 namespace {
 
@@ -222,7 +222,7 @@ ConnectDialog* makeDialog(QWidget* parent) {
     QObject::connect(dialog, &QDialog::accepted, dialog, [dialog, below = QPointer(parent)] {
         auto* window = new AttachWindow(dialog->connection(), dialog->tls());
         window->show();
-        // The first click of a double click closes the dialog, and the second one raises the window below it.
+        // The first click of a double-click closes the dialog, and the second raises the window behind it.
         QTimer::singleShot(QApplication::doubleClickInterval(), window, [window, below] {
             if (!below || !below->isActiveWindow()) return;
             window->raise();
@@ -239,7 +239,7 @@ void showConnectDialog(QWidget* parent) {
 }
 
 bool closeAttachWindows() {
-    QList<QPointer<AttachWindow>> open;  // windows can be deleted while one of them asks
+    QList<QPointer<AttachWindow>> open;  // a window can be deleted while another shows its prompt
     for (QWidget* each : QApplication::topLevelWidgets())
         open << qobject_cast<AttachWindow*>(each);
     return std::ranges::all_of(open, [](AttachWindow* window) { return !window || window->close(); });
@@ -254,7 +254,7 @@ void openAttachWindow(const QString& address) {
     dialog->setConnection(connection);
     QObject::connect(dialog, &QDialog::rejected, qApp, &QCoreApplication::quit);
     dialog->open();
-    dialog->accept();  // says what is wrong
+    dialog->accept();  // shows the error
 }
 
 }  // namespace qs::app

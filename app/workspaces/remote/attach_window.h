@@ -1,5 +1,6 @@
-// A window into an ensemble that others run: its servers, its znodes, charts and sessions. Changes nothing until the
-// user allows it. An ensemble with a name or a colour has them in the window's frame.
+// A window for inspecting an external ZooKeeper ensemble: its servers, znodes, charts and sessions. It is read-only
+// until the user allows changes. If the connection has a color, the window gets a colored frame with the ensemble's
+// name.
 #pragma once
 
 #include <QTimer>
@@ -22,8 +23,8 @@ class SessionPage;
 class AttachWindow : public QWidget {
     Q_OBJECT
 public:
-    /// The window deletes itself when it is closed. `tls`: as loaded from the connection's files; none: plain TCP.
-    /// Requires: the address is valid.
+    /// The window deletes itself when closed. `tls` is loaded from the connection's files, or is nullopt for plain TCP.
+    /// The connection's address must be valid.
     explicit AttachWindow(const Connection& connection, const std::optional<Tls>& tls = {});
 
 protected:
@@ -47,20 +48,20 @@ private:
     ServerTable* m_servers;
     ElidedLabel* m_state;
     ElidedLabel* m_messageLabel;
-    QLabel* m_accessLabel;  ///< says in the frame, or else beside the buttons, whether changes are allowed
+    QLabel* m_accessLabel;  ///< Shows whether changes are allowed, in the banner or next to the buttons.
     QAction* m_allow;
     QAction* m_signIn;
     RemoteZnodes* m_znodes;
     SessionPage* m_sessions;
-    QTimer m_messageTimer;  ///< takes away what was said
+    QTimer m_messageTimer;  ///< Clears the message.
 };
 
-/// Opens a window into the ensemble at this address, with the name, the colour and the files that were saved for it. If
-/// one of the files is of no use, as its key has a passphrase, a dialog asks. Requires: the address is valid.
+/// Opens a window for the ensemble at `address`, using the saved name, color and TLS files. Shows the connect dialog if
+/// a file cannot be loaded, for example because the key needs a passphrase. The address must be valid.
 void openAttachWindow(const QString& address);
-/// Asks for an ensemble, and opens a window into it.
+/// Shows the connect dialog and opens a window for the selected ensemble.
 void showConnectDialog(QWidget* parent);
-/// Closes every AttachWindow. False: the user has kept one open, because of unsaved text.
+/// Closes all AttachWindows. Returns false if the user kept one open because of unsaved changes.
 bool closeAttachWindows();
 
 }  // namespace qs::app

@@ -24,7 +24,7 @@ namespace {
 
 constexpr int AddressWidthChars = 44;
 
-/// A small square of the colour; an empty one for none.
+/// Returns a color swatch, which is transparent for an invalid color.
 QIcon swatch(const QColor& shade) {
     QPixmap out(16, 16);
     out.fill(Qt::transparent);
@@ -58,7 +58,7 @@ ConnectDialog::ConnectDialog(QWidget* parent)
     form->addRow(tr("&Name"), m_name);
     form->addRow(tr("C&olor"), m_color);
     form->addRow({}, m_encrypted);
-    QWidget* files = createTlsForm();  // before the buttons, as the Tab key goes in this order
+    QWidget* files = createTlsForm();  // created before the buttons to get the correct tab order
     QDialogButtonBox* buttons = dialogButtons(this);
     m_connect = buttons->addButton(tr("&Connect"), QDialogButtonBox::AcceptRole);
     m_connect->setObjectName(u"attachConnect"_s);

@@ -1,5 +1,5 @@
-// Dialog that asks for an ensemble that others run: its address, a name and a colour for it, and the files for TLS. It
-// offers the ensembles of the last times.
+// The dialog for connecting to an external ensemble. It asks for the address, an optional name and color, and the TLS
+// files, and lists recent connections.
 #pragma once
 
 #include <QDialog>
@@ -23,14 +23,13 @@ class ConnectDialog : public QDialog {
 public:
     explicit ConnectDialog(QWidget* parent = nullptr);
 
-    /// Fills the fields.
     void setConnection(const Connection& connection);
     Connection connection() const;
-    /// The files that the connection names, as they were read. Requires: the dialog was accepted.
+    /// Returns the loaded TLS files. Valid only after the dialog was accepted.
     const std::optional<Tls>& tls() const { return m_tls; }
 
 public slots:
-    /// Reads the files for TLS, and stays open if one of them is of no use.
+    /// Loads the TLS files, and keeps the dialog open if any of them is invalid.
     void accept() override;
 
 private:

@@ -72,7 +72,7 @@ void RemoteClient::sendRequest(const client::Request& request, QObject* context,
     m_connection->submit(request);
 }
 
-// --- Users ---------------------------------------------------------------------------------------------------------
+// --- Authentication ---
 
 void RemoteClient::signIn(const QString& user, const QString& password, QObject* context,
                           std::function<void(const QString&)> done) {
@@ -81,7 +81,7 @@ void RemoteClient::signIn(const QString& user, const QString& password, QObject*
     request.data = (user + u':' + password).toStdString();
     sendRequest(request, context,
                 [this, credentials = request.data, done = std::move(done)](const client::Response& response) {
-                    // The client proves what it has once sent at each new connection.
+                    // The client resends its credentials on every reconnect.
                     const QString problem = response.connectionLoss ? QString() : failureReason(response);
                     if (problem.isEmpty()) addIdentity(m_identities, credentials);
                     emit stateChanged();
@@ -104,7 +104,7 @@ void RemoteClient::signOut() {
 
 void RemoteClient::handleEffect(client::Effect& effect) {
     std::visit(overload{
-                   // A client that gives a connection up by itself says so by dialling again.
+                   // A Dial is the only indication that the client dropped its connection on its own.
                    [this](const client::Dial&) {
                        if (std::exchange(m_server, {})) emit stateChanged();
                    },
@@ -122,7 +122,9 @@ void RemoteClient::handleEffect(client::Effect& effect) {
                        const bool isNew = std::exchange(m_hadSession, true) && !session.resumed;
                        if (std::exchange(m_hasFailedRequest, false) || isNew) emit resyncNeeded();
                    },
-                   [](const client::SessionExpired&) {}, [](const auto&) {},  // ClientSocket carries out the others
+                   // ClientSocket handles the other effects.
+                   [](const client::SessionExpired&) {},
+                   [](const auto&) {},
                },
                effect);
 }

@@ -1,4 +1,4 @@
-// The session of a window with an ensemble that others run. Answers come by callback, on the thread that asked.
+// A client session with an external ensemble. Responses are delivered by callback on the calling thread.
 #pragma once
 
 #include <QPointer>
@@ -14,50 +14,49 @@ namespace qs::app {
 
 class RemoteSession;
 
-/// The reason that a request was not carried out, or that it is unknown whether it was, as the end of a sentence;
-/// empty: it was.
+/// Returns a clause that explains why a request failed or why its outcome is unknown, or an empty string on success.
 QString failureReason(const client::Response& response, const command::ClientRequest& request);
-/// The same for a request that creates nothing.
+/// Overload for requests that do not create a znode.
 QString failureReason(const client::Response& response);
 
 class RemoteClient : public QObject {
     Q_OBJECT
 public:
-    /// The function may take parts out of the answer. Its children are sorted.
+    /// The callback may move data out of the response. Child names are sorted.
     using Callback = std::function<void(client::Response&)>;
 
-    /// Connects at once. Requires: at most NodeId::MaxTraced servers.
+    /// Starts connecting immediately. The ensemble must have at most NodeId::MaxTraced servers.
     explicit RemoteClient(const client::ConnectString& ensemble, const std::optional<Tls>& tls = {},
                           QObject* parent = nullptr);
-    /// Ends the session, and does not wait for that.
+    /// Closes the session asynchronously.
     ~RemoteClient() override;
 
-    /// Calls `done` with the answer, unless `context` is deleted before. A request that cannot be sent for ten seconds
-    /// is withdrawn. Paths are those below the chroot.
+    /// Sends the request and calls `done` with the response, unless `context` is destroyed first. A request that cannot
+    /// be sent within ten seconds is withdrawn. Paths are relative to the chroot.
     void sendRequest(const client::Request& request, QObject* context, Callback done);
 
-    /// Adds a user to the session. `done` gets the reason of a refusal; empty: there is none. The servers take any
-    /// password here; a wrong one merely fits no ACL.
+    /// Adds digest credentials to the session. `done` receives an error message, or an empty string on success. Servers
+    /// accept any password. An incorrect one simply matches no ACL.
     void signIn(const QString& user, const QString& password, QObject* context,
                 std::function<void(const QString&)> done);
-    /// Takes all users from the session by beginning a new one, as the protocol has no other way. The ephemeral znodes
-    /// of the old session go. The outcome of requests under way stays unknown.
+    /// Removes all credentials by starting a new session, because the protocol has no other way to do so. The old
+    /// session's ephemeral znodes are deleted. The outcome of in-flight requests is unknown.
     void signOut();
-    /// The identities that the session has, as addIdentity() (acl_dialog.h) lists them.
+    /// Returns the session's identities in the format of addIdentity() (acl_dialog.h).
     const QStringList& identities() const { return m_identities; }
 
     SessionId session() const { return m_session; }
     bool connected() const { return m_isConnected; }
-    /// One sentence: the server that answers, or the reason that none does.
+    /// Returns a sentence that names the connected server or explains why there is none.
     QString statusText() const;
 
 signals:
-    /// The connection or the users have changed.
+    /// Emitted when the connection state or the credentials change.
     void stateChanged();
-    /// A server answers again. What was read may be old, or missing: the session and its watches are new, or requests
-    /// have got no answer before.
+    /// Emitted after reconnecting if cached data may be stale or missing, either because the session and its watches
+    /// are new or because requests failed.
     void resyncNeeded();
-    /// A watch fired.
+    /// Emitted when a watch fires.
     void watchFired(const std::string& path, qs::tree::WatchEventType type);
 
 private:
@@ -74,17 +73,17 @@ private:
     const client::ConnectString m_ensemble;
     const std::optional<Tls> m_tls;
     RemoteSession* const m_connection;
-    int m_generation = 0;  ///< number of calls of open() so far
+    int m_generation = 0;  ///< Incremented by each call to open().
     SessionId m_session;
     bool m_isConnected = false;
     QStringList m_identities;
-    std::map<std::uint64_t, PendingRequest> m_pending;  ///< requests without an answer, by number
-    std::uint64_t m_lastRequestId = 0;                  ///< number of the last request
-    NodeId m_server;                                    ///< the server that answers; none: nobody does
-    bool m_isReadOnly = false;                          ///< that server has no quorum, and only reads
-    QString m_lastError;                                ///< why the last attempt to connect failed; empty: none has
+    std::map<std::uint64_t, PendingRequest> m_pending;  ///< Keyed by request ID.
+    std::uint64_t m_lastRequestId = 0;
+    NodeId m_server;            ///< The connected server, or a null ID if disconnected.
+    bool m_isReadOnly = false;  ///< The connected server has no quorum and is in read-only mode.
+    QString m_lastError;        ///< Why the last connection attempt failed, or empty if none has.
     bool m_hadSession = false;
-    bool m_hasFailedRequest = false;  ///< a request has got no answer since the last resyncNeeded()
+    bool m_hasFailedRequest = false;  ///< A request has received no response since the last resyncNeeded().
 };
 
 }  // namespace qs::app

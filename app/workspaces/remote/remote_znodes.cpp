@@ -39,7 +39,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Stat and ACL from the answer to a getACL; none: it was refused.
+/// Extracts the stat and ACL from a getACL response. Returns nullopt if the request failed.
 std::optional<tree::Znode> znodeWithAcl(const client::Response& response) {
     auto entries = tree::parseAcl(response.data);
     if (!failureReason(response).isEmpty() || !entries) return std::nullopt;
@@ -197,7 +197,7 @@ QWidget* RemoteZnodes::createAclPage() {
     return whole;
 }
 
-// --- The chosen znode ----------------------------------------------------------------------------------------------
+// --- The selected znode ---
 
 void RemoteZnodes::selectZnode(const std::string& path) {
     m_path = path;
@@ -220,7 +220,7 @@ void RemoteZnodes::setSearchRoot(const std::string& path) {
     m_browser->setSearchRoot(path, serverPath(path));
 }
 
-/// The path as the servers have it.
+/// Returns the server-side path, including the chroot.
 QString RemoteZnodes::serverPath(const std::string& path) const {
     return QString::fromStdString(client::withChroot(m_chroot, path));
 }
@@ -255,13 +255,13 @@ void RemoteZnodes::onDataLoaded(const client::Response& response) {
         m_znode->data = tree::Data(response.data);
     }
     const tree::Znode* znode = m_znode ? &*m_znode : nullptr;
-    // A search of one leaf would be of no use. A chosen hit leaves the top of its search as it is.
+    // Searching a single leaf is pointless, so search its parent. Selecting a search result keeps the search root.
     if (znode && znode->childCount == 0 && m_path != "/" && m_view->currentIndex().isValid())
         setSearchRoot(std::string(tree::parentPath(m_path)));
     const QString hint =
         response.error == tree::ErrorCode::NoAuth ? tr("Sign in as a user that the ACL allows.") : QString();
     m_placeholder->setText(tr("Cannot read %1: %2. %3").arg(serverPath(m_path), problem, hint).trimmed());
-    // Text that is not saved stays when its znode is deleted.
+    // Unsaved text is kept when its znode is deleted.
     const bool isEdited = isGone ? hasUnsavedText(m_path) : m_editor->path() == m_path;
     if (znode || (isGone && isEdited)) m_editor->setZnode(m_path, znode);
     m_data->setCurrentWidget(znode || isEdited ? static_cast<QWidget*>(m_editor) : m_placeholder);
@@ -284,7 +284,7 @@ void RemoteZnodes::goToServerPath(const QString& path) {
     goTo(client::withoutChroot(m_chroot, path.toStdString()));
 }
 
-/// Chooses the znode. The names on the way to it are read first, one level after the other.
+/// Selects the znode after listing its ancestors one level at a time.
 void RemoteZnodes::goTo(const std::string& path) {
     if (const char* problem = tree::validatePathStructure(path))
         return emit statusMessage(
@@ -305,7 +305,7 @@ void RemoteZnodes::goToNew(const std::string& path) {
     m_source->refetch(above);
 }
 
-/// If there is no such znode, the user stays where he is, with the path that he has typed.
+/// If the znode does not exist, the selection and the typed path are left unchanged.
 void RemoteZnodes::continueNavigation() {
     if (m_targetPath.empty()) return;
     if (!m_input.isIdle()) {
@@ -328,7 +328,7 @@ void RemoteZnodes::continueNavigation() {
                                             .arg(serverPath(wanted), serverPath(nearest))
                                       : tr("Cannot list the children of %1: %2.").arg(serverPath(nearest), problem));
     }
-    m_browser->showTree();  // the row may be the current one already
+    m_browser->showTree();  // the row may already be current
     m_view->setCurrentIndex(at);
     m_view->scrollTo(at);
 }
@@ -353,13 +353,12 @@ QString RemoteZnodes::unsavedSummary() const {
     return m_batch.appendRemainingWork(formatPathList(unionOfPaths(m_editor->exactUnsavedPaths(), m_dialogs.paths())));
 }
 
-/// Whether text of that znode is not saved.
 bool RemoteZnodes::hasUnsavedText(const std::string& path) const {
     const std::vector<std::string> unsaved = m_editor->unsavedPaths();
     return std::ranges::find(unsaved, path) != unsaved.end();
 }
 
-/// Chooses a hit of the search, or a znode that is deleted by now and still has typed text.
+/// Selects a search result, or a deleted znode that still has unsaved text.
 void RemoteZnodes::selectWithoutRow(const std::string& path) {
     m_view->setCurrentIndex({});
     selectZnode(path);
@@ -378,8 +377,8 @@ QString RemoteZnodes::pendingReason() const {
                : tr("Waiting for a server. If none responds within ten seconds, your changes remain unsaved.");
 }
 
-/// Looks first whether the znode was deleted and created again: the servers compare the version alone, and a new znode
-/// can have the same.
+/// First checks that the znode has not been deleted and recreated. Servers compare only the version, which a new znode
+/// may share.
 void RemoteZnodes::save(const std::string& path, const std::string& bytes, std::int32_t version, Zxid created) {
     client::Request check;
     check.verb = client::Verb::Exists;
@@ -393,7 +392,7 @@ void RemoteZnodes::save(const std::string& path, const std::string& bytes, std::
     });
 }
 
-/// Writes the text of the editor, which learns what becomes of it.
+/// Writes the editor's text and reports the result to the editor.
 void RemoteZnodes::write(const command::ClientRequest& request) {
     if (!m_changesAllowed) return finishSave(request.path, request.data, tr("changes are no longer allowed"), true);
     m_client.sendRequest(client::requestOf(request), this, [this, request](const client::Response& response) {
@@ -416,7 +415,7 @@ void RemoteZnodes::showCreateDialog() {
     dialog->open();
 }
 
-/// Counts first what would go.
+/// Counts the znodes to delete before asking for confirmation.
 void RemoteZnodes::prepareDeletion() {
     struct Subtree {
         tree::Tree::Builder znodes;  ///< Includes the ancestors. Contains no data or ACLs.
@@ -429,7 +428,7 @@ void RemoteZnodes::prepareDeletion() {
     }
     auto* walk = new SubtreeWalk(m_client, m_path, {}, this);
     auto* progress = new QProgressDialog(tr("Counting znodes..."), tr("Cancel"), 0, 0, this);
-    QTimer::singleShot(500, progress, &QWidget::show);  // without a maximum it never shows itself
+    QTimer::singleShot(500, progress, &QWidget::show);  // a dialog without a maximum does not show itself
     connect(walk, &QObject::destroyed, progress, &QObject::deleteLater);
     connect(progress, &QProgressDialog::canceled, walk, &QObject::deleteLater);
     connect(walk, &ZnodeWalk::visited, progress,
@@ -495,7 +494,7 @@ void RemoteZnodes::submitDialog(const RequestDialog& dialog) {
     check.verb = client::Verb::GetAcl;
     check.path = request.path;
     m_client.sendRequest(check, this, [this, request, access](const client::Response& response) {
-        if (!access) return;  // the user has discarded it meanwhile
+        if (!access) return;  // the user closed the dialog in the meantime
         const std::optional<tree::Znode> current = znodeWithAcl(response);
         const QString problem = current ? access->checkSameZnode(&*current) : failureReason(response);
         problem.isEmpty() ? send(request, current) : reportFailure(request, problem, true, current);

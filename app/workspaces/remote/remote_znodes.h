@@ -1,5 +1,5 @@
-// The znodes of an ensemble that others run: the tree, and the data, stat and ACL of the chosen one. Changes nothing
-// until the user allows it.
+// Browses the znodes of an external ensemble. It shows the tree and the data, stat and ACL of the selected znode. It is
+// read-only until the user allows changes.
 #pragma once
 
 #include <QWidget>
@@ -32,20 +32,20 @@ class ZnodeEditor;
 class RemoteZnodes : public QWidget {
     Q_OBJECT
 public:
-    /// `chroot`: that of the client; the user sees whole paths.
+    /// `chroot` is the client's chroot. Paths shown to the user include it.
     RemoteZnodes(RemoteClient& client, const std::string& chroot, QWidget* parent = nullptr);
 
     void setChangesAllowed(bool allowed);
-    /// Chooses the znode. `path`: as the servers have it.
+    /// Selects a znode by its server-side path, which includes the chroot.
     void goToServerPath(const QString& path);
-    /// Reads the shown znode and the names below it again, as somebody who signs in may see more.
+    /// Reloads the selected znode and its children, for example because signing in may reveal more.
     void reload();
-    /// The znodes whose text is not known to be saved, and a deletion that is under way: "/a, /b". Empty: there are
-    /// none.
+    /// Lists the znodes with unsaved changes and any deletion in progress, such as "/a, /b". Returns an empty string if
+    /// there are none.
     QString unsavedSummary() const;
 
 signals:
-    /// The outcome of the last deed as a sentence; empty: there is nothing to say.
+    /// Reports the result of the last action. An empty message clears the status.
     void statusMessage(const QString& message);
     void sessionRequested(qs::SessionId session);
 
@@ -77,9 +77,9 @@ private:
     void prepareDeletion();
     void showDeleteDialog();
     void showAclDialog();
-    /// Sends the request of a dialog, and says what became of it. The present ACL is read before a new one is sent.
+    /// Sends a dialog's request and reports the result. Before an ACL is changed, the current ACL is read.
     void submitDialog(const RequestDialog& dialog);
-    /// `present`: the znode with that ACL; none: the request is for a new znode.
+    /// `current` is the znode with its current ACL, or nullopt if the request creates a znode.
     void send(const command::ClientRequest& request, const std::optional<tree::Znode>& current);
     void reportFailure(const command::ClientRequest& request, const QString& problem, bool isKnown,
                        const std::optional<tree::Znode>& current);
@@ -89,16 +89,16 @@ private:
     RemoteClient& m_client;
     const std::string m_chroot;
     ClientZnodeSource* m_source;
-    WriteBatch m_batch;  ///< the deletion of a subtree
+    WriteBatch m_batch;  ///< Deletes a subtree.
     QLineEdit* m_pathEdit;
     QTreeView* m_view;
     ZnodeBrowser* m_browser;
-    UnsavedPathsLabel* m_unsaved;  ///< names what is not saved and not in sight
-    LatestAsyncResult<std::pair<std::string, WritePlan>> m_deletion{
-        [this] { showDeleteDialog(); }};  ///< a path, and its plan
+    UnsavedPathsLabel* m_unsaved;  ///< Lists unsaved znodes other than the visible one.
+    /// The path to delete and its plan.
+    LatestAsyncResult<std::pair<std::string, WritePlan>> m_deletion{[this] { showDeleteDialog(); }};
     PendingDialogs m_dialogs{*this};
-    InputMonitor m_input{*this};  ///< since m_targetPath was set, or the request for a new znode was made
-    QStackedWidget* m_data;       ///< the editor, or the reason that there is nothing to edit
+    InputMonitor m_input{*this};  ///< Detects user input since m_targetPath was set or a create request was sent.
+    QStackedWidget* m_data;       ///< Shows the editor, or a placeholder that explains why there is nothing to edit.
     QLabel* m_placeholder;
     ZnodeEditor* m_editor;
     StatView* m_stat;
@@ -108,10 +108,11 @@ private:
     QAction* m_delete;
     QAction* m_changeAcl;
     bool m_changesAllowed = false;
-    std::string m_path;                    ///< the chosen znode; empty: none is
-    std::optional<tree::Znode> m_znode;    ///< its state as read last
-    std::optional<tree::Znode> m_withAcl;  ///< its stat and ACL as read last; none: it may not be read
-    std::string m_targetPath;              ///< znode to choose as soon as the names on the way to it are read
+    std::string m_path;                  ///< The selected znode, or empty if there is none.
+    std::optional<tree::Znode> m_znode;  ///< The most recently read state of the selected znode.
+    /// Its most recently read stat and ACL, or nullopt if access was denied.
+    std::optional<tree::Znode> m_withAcl;
+    std::string m_targetPath;  ///< The znode to select once its ancestors have been listed.
 };
 
 }  // namespace qs::app

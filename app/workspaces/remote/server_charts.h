@@ -1,5 +1,5 @@
-// Charts of what the servers of an ensemble tell about themselves, since the window was opened: latency, connections,
-// waiting requests, znodes.
+// Charts of the metrics that the servers have reported since the window was opened: latency, connections, outstanding
+// requests and znode count.
 #pragma once
 
 #include <QElapsedTimer>
@@ -19,15 +19,16 @@ class TimeChart;
 class ServerCharts : public QWidget {
     Q_OBJECT
 public:
-    /// Samples older than this are forgotten.
+    /// Older samples are discarded.
     static constexpr double RetentionSeconds = 3600;
 
-    /// `names`: one for each server.
+    /// `names` has one entry per server.
     explicit ServerCharts(const QStringList& names, QWidget* parent = nullptr);
 
-    /// Takes what a server has told by now; nullopt: it has not answered, and its curves get a gap.
+    /// Adds a sample at the current time. nullopt means that the server did not respond, and leaves a gap in its
+    /// curves.
     void add(int server, const std::optional<ServerReport>& report);
-    /// The same for a given time since the window was opened. Requires: times ascend.
+    /// Adds a sample at the given number of seconds since the window was opened. Times must be ascending.
     void add(int server, const std::optional<ServerReport>& report, double second);
 
 protected:
@@ -39,7 +40,7 @@ private:
     struct Sample {
         double second = 0;
         std::optional<ServerReport> report;
-        std::optional<double> latencyMs;  ///< mean since the sample before; nullopt: not known
+        std::optional<double> latencyMs;  ///< Mean latency since the previous sample, or nullopt if unknown.
     };
 
     static std::array<ChartDescriptor, MetricCount> topics();
@@ -50,8 +51,8 @@ private:
 
     const QStringList m_names;
     QElapsedTimer m_elapsed;
-    double m_now = 0;                            ///< time of the newest sample
-    std::vector<std::vector<Sample>> m_samples;  ///< of each server, oldest first
+    double m_now = 0;                            ///< Time of the latest sample.
+    std::vector<std::vector<Sample>> m_samples;  ///< Per server, oldest first.
     TimeWindow m_window;
     std::array<TimeChart*, MetricCount> m_charts{};
 };

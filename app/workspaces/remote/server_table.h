@@ -1,4 +1,4 @@
-// Item model of the servers of an ensemble that others run. Asks each of them for its state every five seconds.
+// Table model of the servers of an external ensemble. It polls each server with srvr every five seconds.
 #pragma once
 
 #include <QTimer>
@@ -23,16 +23,17 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
 
 signals:
-    /// A server has answered; nullopt: it has not, or does not serve. `server`: its row.
+    /// Emitted after each poll of the server in row `server`. `report` is nullopt if the server did not respond or is
+    /// not serving.
     void reported(int server, const std::optional<qs::app::ServerReport>& report);
 
 private:
     struct Row {
         client::ServerAddress address;
         std::optional<ServerReport> report = {};
-        QString problem = {};    ///< why there is no report, in a few words; empty: nobody has answered yet
-        QString details = {};    ///< the same in a sentence
-        bool isPolling = false;  ///< a question is under way
+        QString problem = {};    ///< A short reason why there is no report. Empty before the first response.
+        QString details = {};    ///< The full reason.
+        bool isPolling = false;  ///< A request is in flight.
     };
 
     void pollAll();

@@ -82,7 +82,7 @@ void SessionPage::poll() {
     m_table->poll();
 }
 
-/// Shows what the servers have told, with the same session chosen as before.
+/// Updates the page after a poll and restores the selection.
 void SessionPage::onTableUpdated() {
     const QStringList restricted = m_table->restrictedServers();
     m_warning->setVisible(!restricted.isEmpty() || !m_table->limitError().isEmpty());

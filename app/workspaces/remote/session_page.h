@@ -1,5 +1,5 @@
-// The clients of an ensemble that others run, and the ephemeral znodes of the chosen one. Asks the servers only while
-// it is visible.
+// Lists the clients of an external ensemble and the ephemeral znodes of the selected session. It polls the servers only
+// while visible.
 #pragma once
 
 #include <QTimer>
@@ -23,11 +23,11 @@ public:
     SessionPage(const RemoteClient& client, const std::vector<client::ServerAddress>& servers,
                 const std::optional<Tls>& tls, QWidget* parent = nullptr);
 
-    /// Chooses the session, as soon as the servers have told of it.
+    /// Selects the session as soon as a server reports it.
     void selectSession(SessionId session);
 
 signals:
-    /// `path`: as the servers have it.
+    /// `path` is the server-side path, including the chroot.
     void znodeRequested(const QString& path);
 
 protected:
@@ -46,7 +46,7 @@ private:
     QLineEdit* m_filter;
     QListWidget* m_ephemerals;
     WrappedLabel* m_warning;
-    SessionId m_selected;  ///< stays chosen when the table is read anew
+    SessionId m_selected;  ///< Stays selected when the table is reloaded.
     QTimer m_timer;
 };
 

@@ -29,7 +29,7 @@ SessionTable::SessionTable(const std::vector<client::ServerAddress>& servers, co
         m_servers.push_back({server});
 }
 
-// --- Questions -----------------------------------------------------------------------------------------------------
+// --- Queries ---
 
 ServerEndpoint SessionTable::endpointOf(std::size_t server) const {
     const client::ServerAddress& address = m_servers[server].address;
@@ -45,7 +45,7 @@ void SessionTable::poll() {
         queryFourLetterWords(server);
 }
 
-/// The table of servers already shows all other problems.
+/// The server table already shows all other errors.
 void SessionTable::recordError(std::size_t server, const QString& problem) {
     if (problem != responseTooLarge(MaxListingBytes)) return;
     m_limitError = tr("%1: %2. This list is incomplete.").arg(nameOf(m_servers[server].address), problem);
@@ -73,7 +73,7 @@ void SessionTable::queryFourLetterWords(std::size_t server) {
                        });
 }
 
-/// Servers that share a host are not asked: the usual port could belong to another one of them.
+/// Skips servers that share a host, because the default port could belong to any of them.
 void SessionTable::queryAdminServer(std::size_t server) {
     const std::string& host = m_servers[server].address.host;
     const auto sharesHost = [&host](const ServerEntry& other) { return other.address.host == host; };
@@ -117,7 +117,7 @@ void SessionTable::queryAdminServer(std::size_t server, const QString& command,
     });
 }
 
-/// Ends the questions to one server. After the last one the rows are made anew.
+/// Marks one server's queries as finished. Rebuilds the rows after the last server.
 void SessionTable::finishServer() {
     if (--m_pendingServers > 0) return;
     if (!m_hasOwners) m_owners.clear();

@@ -1,6 +1,6 @@
-// Item model of the clients of an ensemble that others run, with what their sessions own. Each server is asked for its
-// own clients, and one of them for the ephemeral znodes, by the four-letter words cons and dump. A server that does not
-// allow them is asked through its admin server, if it has one at the usual port.
+// Table model of the clients of an external ensemble and their ephemeral znodes. It sends the four-letter word cons to
+// every server and dump to one of them. If a server does not allow these commands, it falls back to the AdminServer on
+// the default port.
 #pragma once
 
 #include <QNetworkAccessManager>
@@ -17,42 +17,42 @@ class SessionTable : public TableModel {
     Q_OBJECT
 public:
     enum Column { Client, Server, Session, Ephemerals, Requests, LastRequest, Latency };
-    static constexpr int AdminPort = 8080;  ///< as in ZooKeeper's default configuration
+    static constexpr int AdminPort = 8080;  ///< ZooKeeper's default.
 
     SessionTable(const std::vector<client::ServerAddress>& servers, const std::optional<Tls>& tls,
                  QObject* parent = nullptr);
 
-    /// Asks all servers, unless answers are still missing.
+    /// Polls all servers, unless a poll is already in progress.
     void poll();
-    /// The session of this window, which is marked.
+    /// Sets this window's own session, which is marked in the table.
     void setOwnSession(SessionId session) { m_ownSession = session; }
-    /// The servers that do not allow to be asked, as "host:port".
+    /// Returns the servers that do not allow the queries, as "host:port".
     QStringList restrictedServers() const;
     /// Returns a message if a response was discarded because of its size, or an empty string otherwise.
     const QString& limitError() const { return m_limitError; }
 
     SessionId sessionAt(int row) const { return m_rows[static_cast<std::size_t>(row)].client.session; }
-    /// The row of the session; -1: there is none.
+    /// Returns the session's row, or -1 if there is none.
     int rowOf(SessionId session) const;
-    /// Paths of the ephemeral znodes of the session, as the servers have them.
+    /// Returns the server-side paths of the session's ephemeral znodes.
     QStringList ephemeralsOf(SessionId session) const;
 
     std::size_t size() const override { return m_rows.size(); }
     QVariant data(const QModelIndex& index, int role) const override;
 
 signals:
-    /// All servers have answered, or have let the time for it pass.
+    /// Emitted when every server has responded or timed out.
     void updated();
 
 private:
     struct ServerEntry {
         client::ServerAddress address;
-        bool isRestricted = false;  ///< does not allow to be asked
+        bool isRestricted = false;  ///< The server does not allow the queries.
         QList<ConnectedClient> clients = {};
     };
     struct Row {
         ConnectedClient client;
-        QString server;  ///< empty: no server tells who has the session
+        QString server;  ///< Empty if no server reports a connection for the session.
     };
 
     ServerEndpoint endpointOf(std::size_t server) const;
@@ -67,12 +67,12 @@ private:
     std::vector<ServerEntry> m_servers;
     const std::optional<Tls> m_tls;
     QNetworkAccessManager m_network;
-    int m_pendingServers = 0;  ///< number of questions under way
-    bool m_hasOwners = false;  ///< m_owners is from the present round of questions, or on its way
+    int m_pendingServers = 0;  ///< Number of servers with queries in flight.
+    bool m_hasOwners = false;  ///< m_owners is from the current poll, or has been requested.
     Owners m_owners;
     QString m_limitError;
     SessionId m_ownSession;
-    std::vector<Row> m_rows;  ///< by session
+    std::vector<Row> m_rows;  ///< Sorted by session.
 };
 
 }  // namespace qs::app

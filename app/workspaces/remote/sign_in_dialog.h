@@ -1,4 +1,4 @@
-// Dialog that tells who the session is signed in as, adds a user to it, and takes all of them back.
+// Shows the session's signed-in users, and lets the user add credentials or sign out.
 #pragma once
 
 #include <QDialog>
@@ -10,7 +10,7 @@ namespace qs::app {
 class SignInDialog : public QDialog {
     Q_OBJECT
 public:
-    /// `users`: those of the session.
+    /// `users` lists the users that are already signed in.
     explicit SignInDialog(const QStringList& users, QWidget* parent = nullptr);
 
     QString user() const;

@@ -34,7 +34,7 @@ SubtreeWalk::SubtreeWalk(RemoteClient& client, const std::string& path, Options 
     readZnode(path);
 }
 
-/// Freeing the names of a long list takes longer than a key may take.
+/// Freeing a long list of names could block the UI.
 SubtreeWalk::~SubtreeWalk() {
     destroyAsync(std::move(m_todo));
 }
@@ -43,14 +43,14 @@ void SubtreeWalk::sendNextRequests() {
     const int limit = m_options.withData ? MaxInFlight / 2 : MaxInFlight;
     while (!m_isStopped && !m_todo.empty() && m_inFlight < limit) {
         Folder& folder = m_todo.front();
-        const std::string name = std::move(folder.names[folder.next++]);  // frees a long list bit by bit
+        const std::string name = std::move(folder.names[folder.next++]);  // frees a long list incrementally
         readZnode(folder.prefix + name);
         if (folder.next == folder.names.size()) m_todo.pop_front();
     }
     if (m_inFlight == 0 && !std::exchange(m_isStopped, true)) emit finished({});
 }
 
-/// Calls `done` unless the znode is gone or the walk is over.
+/// Calls `done` unless the znode no longer exists or the walk has stopped.
 void SubtreeWalk::issueRequest(client::Verb verb, const std::string& path, RemoteClient::Callback done) {
     client::Request request;
     request.verb = verb;

@@ -1,6 +1,5 @@
-// Visits a znode of an ensemble that others run and everything below it. Each znode takes one request for its stat or
-// its data and, if it has children, one for their names. No watch is set, and few requests are under way at a time, so
-// that other clients are served meanwhile.
+// Walks a subtree of an external ensemble. Each znode takes one request for its stat or data, and one more to list any
+// children. The walk sets no watches and limits the requests in flight so that other clients are not starved.
 #pragma once
 
 #include <deque>
@@ -18,14 +17,15 @@ tree::Znode znodeOf(const tree::Stat& stat);
 class SubtreeWalk : public ZnodeWalk {
     Q_OBJECT
 public:
-    /// Greatest number of requests under way; half of it if they are for data.
+    /// Maximum number of requests in flight. Halved when fetching data.
     static constexpr int MaxInFlight = 16;
-    /// The walk fails if the paths that it has found take more memory than this. A server can invent an endless tree.
+    /// The walk fails if the paths found so far use more memory than this. A malicious server could report an endless
+    /// tree.
     static constexpr std::size_t MaxPathBytes = std::size_t{256} << 20U;
 
     struct Options {
         bool withData = false;
-        bool skipsProtected = false;  ///< a znode that the ACL keeps closed does not end the walk
+        bool skipsProtected = false;  ///< Skip znodes whose ACL denies access instead of failing.
     };
 
     /// Walks the subtree at `path`. Znodes that are deleted during the walk are omitted. A skipped znode is visited
@@ -35,9 +35,9 @@ public:
 
 private:
     struct Folder {
-        std::string prefix;  ///< the beginning of the paths of its children
+        std::string prefix;  ///< The common prefix of the children's paths.
         std::vector<std::string> names;
-        std::size_t next = 0;  ///< index of the first name that was not asked for. Invariant: there is one
+        std::size_t next = 0;  ///< Index of the next name to request. Always less than names.size().
     };
 
     void sendNextRequests();
@@ -48,7 +48,7 @@ private:
     RemoteClient& m_client;
     const Options m_options;
     std::deque<Folder> m_todo;
-    int m_inFlight = 0;           ///< number of requests under way
+    int m_inFlight = 0;
     std::size_t m_pathBytes = 0;  ///< The estimated memory for all paths found so far.
 };
 

@@ -1,5 +1,4 @@
-// Area with a frame, a heading with an icon, and one line that says what it is for. At the right of both there is room
-// for buttons.
+// A framed area with an icon, a title and a one-line description. Buttons can be added to the right of the header.
 #pragma once
 
 #include <QVBoxLayout>
@@ -15,21 +14,19 @@ namespace qs::app {
 class Card : public QWidget {
     Q_OBJECT
 public:
-    /// Margin at both sides of what stands in the body. A list has none, so that the marks of its rows reach further
-    /// out than their texts.
+    /// Horizontal margin for the body's contents. Lists omit it so that row highlights extend beyond the text.
     static constexpr int Inset = 12;
 
     Card(Icon icon, const QString& title, const QString& description, QWidget* parent = nullptr);
 
-    /// The layout below the heading.
+    /// Returns the layout below the header.
     QVBoxLayout& body() { return *m_column; }
-    /// Text at the right end of the heading.
+    /// Returns the label at the right end of the title row.
     QLabel& trailingLabel() { return *m_trailingLabel; }
-    /// Adds a widget at the right of the heading and of the line below it.
+    /// Adds a widget to the right of the title and description.
     void addHeaderWidget(QWidget* widget);
-    /// Shows another line below the heading.
     void setDescription(const QString& description);
-    /// `below`: padding at the lower edge.
+    /// `bottom` is the padding at the bottom edge.
     void setPadding(int pixels, int bottom);
 
 protected:
@@ -38,13 +35,13 @@ protected:
 private:
     const Icon m_icon;
     QVBoxLayout* m_column;
-    QHBoxLayout* m_header;  ///< heading and words, and at their right what was added
+    QHBoxLayout* m_header;  ///< The title and description, followed by the header widgets.
     QLabel* m_title;
     QLabel* m_trailingLabel;
     QLabel* m_description;
 };
 
-/// A label of one line in muted colour.
+/// Creates a single-line label in the muted color.
 QLabel* mutedLabel(const QString& text, FontSize size, QWidget* parent);
 
 }  // namespace qs::app

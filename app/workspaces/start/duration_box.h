@@ -1,5 +1,5 @@
-// A spin box for durations, written as in scenario files ("10ms", "2s"). A step leads to the next value of the series
-// 1, 2, 5, 10, 20 ... microseconds, but never past a bound.
+// A spin box for durations in scenario file syntax ("10ms", "2s"). It steps through the series 1, 2, 5, 10, 20, ...
+// microseconds within its bounds.
 #pragma once
 
 #include <QAbstractSpinBox>
@@ -15,7 +15,7 @@ class DurationBox : public QAbstractSpinBox {
 public:
     explicit DurationBox(const sim::Bounds<VirtualTime>& range, QWidget* parent = nullptr);
 
-    /// The duration; nullopt if the text is no duration or is out of bounds.
+    /// Returns the duration, or nullopt if the text is invalid or out of bounds.
     std::optional<VirtualTime> value() const;
     void setValue(VirtualTime value);
     const sim::Bounds<VirtualTime>& bounds() const { return m_range; }
@@ -34,7 +34,7 @@ private:
     const sim::Bounds<VirtualTime> m_range;
 };
 
-/// The next value above (`up`) or below `from` in the series 1, 2, 5, 10, 20 ... microseconds. Below 1 comes 0.
+/// Returns the next value above (`up`) or below `from` in the series 0, 1, 2, 5, 10, 20, ... microseconds.
 VirtualTime roundStep(VirtualTime from, bool up);
 
 }  // namespace qs::app

@@ -1,4 +1,4 @@
-// Button that begins an ensemble, with a picture of its nodes.
+// A button that starts an ensemble and shows a diagram of its nodes.
 #pragma once
 
 #include "app/ui/widgets/page_button.h"
@@ -12,7 +12,7 @@ class EnsembleButton : public PageButton {
 public:
     static constexpr int PaxosRoles = -1;
 
-    /// `voters`: number of nodes in the picture. 0: the picture shows settings; PaxosRoles: three columns of nodes.
+    /// `voters` is the number of nodes to draw. Pass 0 for a settings icon, or PaxosRoles for three columns of nodes.
     EnsembleButton(const QString& label, int voters, QWidget* parent = nullptr);
 
 protected:

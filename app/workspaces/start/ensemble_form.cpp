@@ -119,7 +119,7 @@ EnsembleForm::EnsembleForm(QWidget* parent)
         connect(page, &FormPage::changed, this, &EnsembleForm::changed);
     connect(this, &QTabWidget::currentChanged, this, &EnsembleForm::changed);
     setValue({});
-    setFocusProxy(m_voters);  // the dialog opens with the focus in the first field; Shift+Tab leads to the tabs
+    setFocusProxy(m_voters);  // the first field gets the initial focus; Shift+Tab reaches the tab bar
 }
 
 void EnsembleForm::setValue(const EnsembleOptions& value) {

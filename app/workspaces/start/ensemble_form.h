@@ -1,6 +1,6 @@
 // The form for a new simulated ensemble. It has a field for each setting in EnsembleOptions except
-// SimulatorConfig::clockOriginMs. Values have the same limits as in scenario files. The open page decides on the
-// protocol: ZAB, whose seldom needed settings have a page of their own, Paxos, or an AP store.
+// SimulatorConfig::clockOriginMs, with the same limits as in scenario files. The current tab selects the protocol: ZAB,
+// Paxos or the AP store. The advanced ZAB settings have a separate tab.
 #pragma once
 
 #include <QTabWidget>
@@ -26,7 +26,7 @@ signals:
 private:
     using enum FormPage::Column;
 
-    quint16 clientPort() const;  ///< 0: no program from outside connects
+    quint16 clientPort() const;  ///< 0 if external clients are disabled.
 
     FormPage* m_basicPage;
     QSpinBox* m_voters;

@@ -39,7 +39,8 @@ EnsembleOptions lastEnsemble(const QSettings& settings) {
 
 void rememberEnsemble(QSettings& settings, const EnsembleOptions& options) {
     settings.setValue(u"newEnsemble/line"_s, scenarioLine(options));
-    if (options.simulator.protocol != Protocol::Paxos)  // it has no outside clients, whatever the user wants elsewhere
+    // Paxos has no external clients, so keep the preference for the other protocols.
+    if (options.simulator.protocol != Protocol::Paxos)
         settings.setValue(u"newEnsemble/externalClients"_s, options.clientPort != 0);
     settings.setValue(u"newEnsemble/paused"_s, options.paused);
 }

@@ -1,5 +1,5 @@
-// The settings of a simulated ensemble to start: those of the `ensemble` line of a scenario, and those that no scenario
-// contains.
+// The settings for starting a simulated ensemble: those on a scenario's `ensemble` line, plus a few that scenarios do
+// not store.
 #pragma once
 
 #include <QString>
@@ -13,18 +13,18 @@ namespace qs::app {
 
 struct EnsembleOptions {
     sim::SimulatorConfig simulator;
-    quint16 clientPort = 2181;  ///< client port of replica 1; 0: no outside clients
-    bool paused = false;        ///< the run starts paused
+    quint16 clientPort = 2181;  ///< The client port of node 1, or 0 to disable external clients.
+    bool paused = false;        ///< Start the run paused.
 };
 
-/// The `ensemble` line of a scenario with these settings.
+/// Returns the scenario `ensemble` line for these settings.
 QString scenarioLine(const EnsembleOptions& options);
-/// The shell command that starts an ensemble with these settings; nullopt: the command line options cannot express
-/// them.
+/// Returns the shell command that starts an ensemble with these settings, or nullopt if the command-line options cannot
+/// express them.
 std::optional<QString> shellCommand(const EnsembleOptions& options);
 
-/// The settings that rememberEnsemble() stored; default settings if there are none. The number of the client port is
-/// not stored: clientPort is the default port, or 0 if outside clients were off.
+/// Returns the settings stored by rememberEnsemble(), or the defaults. The port number is not stored, so clientPort is
+/// the default port, or 0 if external clients were disabled.
 EnsembleOptions lastEnsemble(const QSettings& settings);
 void rememberEnsemble(QSettings& settings, const EnsembleOptions& options);
 

@@ -9,7 +9,8 @@ namespace qs::app {
 
 namespace {
 
-/// Whether a word of the text begins with `word`. Chinese has no blanks between words: there any place will do.
+/// Returns true if a word in `text` starts with `word`. Chinese has no spaces between words, so it matches at any
+/// position.
 bool hasWord(const QString& text, const QString& word) {
     const auto isLatin = [](QChar c) { return c.isLetterOrNumber() && c.unicode() < 0x2E80; };
     for (qsizetype at = 0; (at = text.indexOf(word, at, Qt::CaseInsensitive)) >= 0; ++at)
@@ -29,7 +30,7 @@ void EntryModel::setContent(const StartContent& content) {
     search({});
 }
 
-/// Whether each word of the search is in the text of the entry or, with `includeNote`, in its note or its topics.
+/// Returns true if every search term is in the entry's title or, with `includeNote`, in its note or topics.
 bool EntryModel::matches(const Entry& entry, bool includeNote) const {
     return std::all_of(m_searchTerms.begin(), m_searchTerms.end(), [&](const QString& word) {
         const auto isTopic = [&word](const QString& topic) { return topic.startsWith(word, Qt::CaseInsensitive); };
@@ -69,8 +70,8 @@ void EntryModel::search(const QString& text) {
     endResetModel();
 }
 
-/// The name of the scenario, if the search found that and not the question. Else the length of a lesson and the
-/// progress in it; among the results of a search, a film is named as one.
+/// Returns the scenario name if the search matched that instead of the question, and otherwise a lesson's length or
+/// progress. Demos are labeled as such in search results.
 QString EntryModel::noteOf(const Entry& entry) const {
     if (entry.isFile || !matches(entry, false)) return entry.note;
     if (entry.steps == 0) return m_searchTerms.isEmpty() ? QString() : tr("demo");

@@ -1,5 +1,5 @@
-// The questions and files of the start page as a list. Without a search it has the questions of one kind: lessons,
-// which ask and wait, or films, which play. With a search it has the questions and files that match.
+// List model of the questions and files on the Start tab. Without a search, it lists either the interactive lessons or
+// the demos. During a search, it lists all matching questions and files.
 #pragma once
 
 #include <QAbstractListModel>
@@ -12,26 +12,26 @@ namespace qs::app {
 class EntryModel : public QAbstractListModel {
     Q_OBJECT
 public:
-    /// NoteRole: smaller text at the right end of the row: kind and length of a file, the name of an example if the
-    /// search found that and not the question, or the length of a lesson and the progress in it. PathRole: the scenario
-    /// or run to open.
+    /// NoteRole is the secondary text at the right of a row: a file's type and duration, the scenario name if the
+    /// search matched that instead of the question, or a lesson's length or progress. PathRole is the scenario or run
+    /// to open.
     enum Role { NoteRole = EntryList::NoteRole, PathRole = EntryList::FirstFreeRole, IsFileRole };
 
     using QAbstractListModel::QAbstractListModel;
 
-    /// Replaces all entries, and ends a search.
+    /// Replaces all entries and clears the search.
     void setContent(const StartContent& content);
 
-    /// Chooses the kind of questions that are listed without a search.
+    /// Selects whether demos or lessons are listed when there is no search.
     void setShowsDemos(bool on);
     bool showsDemos() const { return m_showsDemos; }
-    /// Number of the lessons, of those that were played to their end, and of the films.
+    /// The numbers of lessons, completed lessons and demos.
     int lessonCount() const;
     int completedLessonCount() const;
     int demoCount() const;
 
-    /// Keeps the entries that have each word of `text` in their question or name, or at the begin of one of their
-    /// topics. Those that have them in what can be read come first. Case does not matter.
+    /// Shows the entries that match every word of `text` in their question, name or topic prefixes, ignoring case.
+    /// Matches in the visible title come first.
     void search(const QString& text);
 
     int rowCount(const QModelIndex& parent = {}) const override;
@@ -53,7 +53,7 @@ private:
     QString noteOf(const Entry& entry) const;
 
     QList<Entry> m_all;
-    QStringList m_searchTerms;  ///< words of the search
+    QStringList m_searchTerms;
     QList<Entry> m_shown;
     bool m_showsDemos = false;
 };

@@ -39,14 +39,13 @@ FolderInfo scanFolder(const QString& folder) {
     return out;
 }
 
-/// The threads that read folders. The pool is never destroyed, because its destructor would wait for a disk that does
-/// not answer.
+/// Returns the thread pool for scans. It is never destroyed, because its destructor could hang on an unresponsive disk.
 QThreadPool& pool() {
-    constexpr int Threads = 8;  // so many, because a thread that waits for a dead disk stays occupied
+    constexpr int Threads = 8;  // generous, because a thread that hangs on a dead disk is never freed
     static auto* const instance = [] {
         auto* made = new QThreadPool;
         made->setMaxThreadCount(Threads);
-        // A thread that runs after the end of the application would use Qt objects that are destroyed then.
+        // A thread that outlives the application would use destroyed Qt objects.
         qAddPostRoutine([] {
             constexpr int WaitMs = 500;
             pool().clear();

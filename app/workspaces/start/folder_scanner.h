@@ -1,5 +1,4 @@
-// Finds out on another thread what a folder holds. The disk, or a process that keeps servers running there, may be slow
-// to answer.
+// Inspects a folder on a worker thread, because the disk or a daemon running there may be slow to respond.
 #pragma once
 
 #include <QFuture>
@@ -13,13 +12,13 @@
 
 namespace qs::app {
 
-/// The contents of a folder, as far as they matter for an ensemble of server processes.
+/// What a folder contains that is relevant to a local cluster.
 struct FolderInfo {
-    QString error;  ///< reason why no ensemble can start in the folder; empty: none was found
-    std::optional<ServerFiles::ClusterInfo> managedCluster;  ///< an ensemble that this program has configured
-    std::optional<ServerSet> externalServers;                ///< servers whose zoo.cfg files were written by others
-    bool hasDaemon = false;                                  ///< a keeper (daemon_socket.h) runs the servers already
-    bool inUse = false;                                      ///< another window runs the servers, or this one does
+    QString error;  ///< Why a cluster cannot start in the folder, or empty if no problem was found.
+    std::optional<ServerFiles::ClusterInfo> managedCluster;  ///< A cluster that Quorumscope configured.
+    std::optional<ServerSet> externalServers;  ///< Servers whose zoo.cfg files were not written by Quorumscope.
+    bool hasDaemon = false;                    ///< A daemon is already running the servers.
+    bool inUse = false;                        ///< This window or another one is running the servers.
 };
 
 class FolderScanner : public QObject {
@@ -27,8 +26,8 @@ class FolderScanner : public QObject {
 public:
     explicit FolderScanner(QObject* parent = nullptr);
 
-    /// Starts to read the folder; emits finished() with the result. A later call replaces an earlier one that has not
-    /// ended. Never blocks, not even on a disk that does not answer.
+    /// Starts scanning the folder and emits finished() with the result. A later call supersedes an unfinished one.
+    /// Never blocks, even on an unresponsive disk.
     void scan(const QString& folder);
     bool isScanning() const { return m_isScanning; }
 
@@ -37,7 +36,7 @@ signals:
 
 private:
     QFutureWatcher<void> m_watcher;
-    std::shared_ptr<FolderInfo> m_info;  ///< the result; another thread writes it until m_watcher has finished
+    std::shared_ptr<FolderInfo> m_info;  ///< The result, which the worker thread writes until m_watcher finishes.
     bool m_isScanning = false;
 };
 

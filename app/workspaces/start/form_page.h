@@ -1,5 +1,5 @@
-// A page of the form for a new ensemble: rows in two columns, so that the dialog fits a small screen. Each field has a
-// label, a name and a tool tip, and a change of a field is a change of the page.
+// One page of the new ensemble form. It uses two columns so that the dialog fits on a small screen. Each field has a
+// label, an object name and a tooltip. Editing any field emits changed().
 #pragma once
 
 #include <QWidget>
@@ -23,10 +23,10 @@ public:
     enum Column { Left, Right };
     struct FieldSpec {
         QString label;
-        QString name;  ///< object name
+        QString name;  ///< The object name.
         QString tip = {};
     };
-    /// A number that can be switched off. The switch stands in place of its label.
+    /// An optional number, with a check box in place of its label.
     struct OptionalNumber {
         QCheckBox* isOn;
         QSpinBox* number;
@@ -34,17 +34,17 @@ public:
 
     explicit FormPage(QWidget* parent = nullptr);
 
-    // Each adds a row to the column, below those that it has.
+    // Each of these functions appends a row to the given column.
     QSpinBox* addNumber(Column column, const FieldSpec& spec, const sim::Bounds<int>& range,
                         const QString& suffix = {});
     DurationBox* addDuration(Column column, const FieldSpec& spec, const sim::Bounds<VirtualTime>& range);
-    /// `hint`: stands in the empty field. `button`: stands beside the field; null: none.
+    /// `hint` is the placeholder text. `button`, if not null, is placed next to the field.
     QLineEdit* addLineEdit(Column column, const FieldSpec& spec, const QString& hint = {}, QWidget* button = nullptr);
     QCheckBox* addCheckBox(Column column, const FieldSpec& spec);
-    /// `choices`: the words of each choice, and its data.
+    /// `choices` holds the text and data of each item.
     QComboBox* addComboBox(Column column, const FieldSpec& spec,
                            std::initializer_list<std::pair<QString, int>> choices);
-    /// `isOn`: the words of the switch.
+    /// `isOn` describes the check box.
     OptionalNumber addOptionalNumber(Column column, const FieldSpec& isOn, const FieldSpec& number,
                                      const sim::Bounds<int>& range);
 

@@ -1,5 +1,5 @@
-// The content of a form for a new ensemble, and the reading of its fields. The first field that cannot be read gives
-// the form its problem.
+// The values read from a new ensemble form, with helpers that validate its fields. The first invalid field determines
+// the error.
 #pragma once
 
 #include <QCoreApplication>
@@ -15,7 +15,7 @@ struct FormResult {
     Q_DECLARE_TR_FUNCTIONS(FormResult)
 public:
     EnsembleOptions value;
-    QString error;  ///< text that names the first invalid field; empty if all are valid
+    QString error;  ///< Describes the first invalid field, or is empty if all fields are valid.
 
     void setError(const QString& message) {
         if (error.isEmpty()) error = message;

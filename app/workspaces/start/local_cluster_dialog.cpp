@@ -26,7 +26,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int FolderColumns = 44;
-constexpr int SlowReadMs = 300;  ///< if reading the folder takes longer, the dialog says so
+constexpr int SlowReadMs = 300;  ///< A progress message is shown for scans that take longer.
 constexpr int LinesShown = 5;
 
 /// Returns the path in `field`. Expands a leading tilde, as a shell does.
@@ -119,7 +119,8 @@ LocalClusterDialog::LocalClusterDialog(const ManagedServers& initial, bool keepR
 }
 
 void LocalClusterDialog::browse() {
-    // Not getExistingDirectory(): its dialog lies on the stack, and this one may be deleted while it is open.
+    // getExistingDirectory() is unsafe here: its dialog is on the stack, and the parent may be deleted while it is
+    // open.
     auto* dialog = new QFileDialog(this, tr("Cluster folder"), m_folder->text());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::Directory);
@@ -136,8 +137,8 @@ void LocalClusterDialog::onFolderChanged() {
     m_acceptPending = false;
 }
 
-/// Shows what the folder holds. Disables the fields of settings that existing servers determine. Closes the dialog if
-/// accept() has waited for the folder and an ensemble can start there.
+/// Shows what the folder contains and disables the fields that existing servers determine. Closes the dialog if
+/// accept() was waiting for the scan and a cluster can start.
 void LocalClusterDialog::onScanFinished(const FolderInfo& info) {
     m_slowTimer.stop();
     const bool accepts = std::exchange(m_acceptPending, false);
@@ -178,7 +179,7 @@ void LocalClusterDialog::accept() {
     if (m_start->isEnabled()) finish();
 }
 
-/// Makes the folder before the dialog closes, because the present run ends then.
+/// Creates the folder before closing the dialog, because closing ends the current run.
 void LocalClusterDialog::finish() {
     const auto error =
         m_info.externalServers || m_info.hasDaemon ? std::nullopt : ServerFiles::claimDirectory(typedPath(*m_folder));
@@ -243,8 +244,7 @@ void LocalClusterDialog::done(int result) {
     QDialog::done(result);
 }
 
-/// Updates m_status and m_start after a change, unless the folder is still being read. In that case the change cancels
-/// an accept() that waits for the folder.
+/// Updates m_status and m_start after an edit, unless a scan is in progress. An edit cancels a pending accept().
 void LocalClusterDialog::refresh() {
     m_acceptPending = false;
     if (m_scanner->isScanning()) return;

@@ -1,7 +1,7 @@
-// The dialog for an ensemble of server processes. It asks for the folder, the number of servers, the first client port,
-// further lines of zoo.cfg, and whether the servers outlive the window. If the folder holds an ensemble, the number of
-// servers is fixed. Port and lines are fixed, too, if its servers run already or this program did not write their
-// zoo.cfg files.
+// The dialog for starting a local cluster. It asks for the folder, the number of servers, the first client port, extra
+// zoo.cfg lines, and whether to keep running in the background. The number of servers is fixed if the folder already
+// contains a cluster. The port and extra lines are also fixed if the servers are running or Quorumscope did not write
+// their zoo.cfg files.
 #pragma once
 
 #include <QDialog>
@@ -20,29 +20,30 @@ class QSpinBox;
 
 namespace qs::app {
 
-/// The ports and the folder that the present run frees when it ends.
+/// The ports and folder that the current run releases when it ends.
 struct ClosingRun {
     std::set<quint16> ports;
-    QString folder = {};  ///< folder of its servers; empty: it has none, or they go on without it
+    /// The folder of its servers. Empty if it has none or they keep running in the background.
+    QString folder = {};
 };
 
 class LocalClusterDialog : public QDialog {
     Q_OBJECT
 public:
-    /// `closing`: the present run, which ends before the servers start.
+    /// `closing` describes the current run, which ends before the servers start.
     LocalClusterDialog(const ManagedServers& initial, bool keepRunning, ClosingRun closing = {},
                        QWidget* parent = nullptr);
 
-    /// The reason for which these servers cannot have their ports, in the language of the window; empty: they can.
+    /// Returns a translated error message if the servers' ports are unavailable, or an empty string.
     static QString checkPorts(const LocalBackendOptions& servers, const std::set<quint16>& closing);
 
-    /// Requires: the dialog was accepted.
+    /// Valid only after the dialog was accepted.
     LocalBackendOptions options() const;
 
 public slots:
-    /// Closes the dialog as accepted once the folder has been read, and made if there was none. The dialog stays open
-    /// if no ensemble can start with these settings, or if the user changes one of them before. A dialog that was not
-    /// shown yet shows itself then, and also if the folder is slow or holds an ensemble of another size.
+    /// Accepts the dialog once the folder has been scanned and, if necessary, created. The dialog stays open if the
+    /// settings are invalid or the user edits them in the meantime. A hidden dialog is shown in those cases, and also
+    /// if the scan is slow or the folder contains a cluster of a different size.
     void accept() override;
     void done(int result) override;
 
@@ -59,16 +60,16 @@ private:
     const ClosingRun m_closing;
     FolderScanner* m_scanner;
     FolderInfo m_info;
-    QTimer m_slowTimer;            ///< fires if reading the folder takes long enough to tell the user
-    bool m_acceptPending = false;  ///< accept() was called and waits for the folder to be read
-    bool m_userKeepRunning;  ///< choice of the user for m_background, which a folder with running servers overrides
-    int m_userPort;          ///< choice of the user for m_port; running servers and zoo.cfg files of others override it
+    QTimer m_slowTimer;            ///< Fires if the scan takes long enough to show a progress message.
+    bool m_acceptPending = false;  ///< accept() was called and is waiting for the scan.
+    bool m_userKeepRunning;  ///< The user's choice for m_background, which a folder with running servers overrides.
+    int m_userPort;  ///< The user's choice for m_port, which running servers or external zoo.cfg files override.
     QLineEdit* m_folder;
     QSpinBox* m_voters;
     QSpinBox* m_observers;
     QSpinBox* m_port;
     QPlainTextEdit* m_extraConfig;
-    QCheckBox* m_production;  ///< ticked while m_extraConfig has the lines of productionTimeouts()
+    QCheckBox* m_production;  ///< Checked while m_extraConfig contains the lines from productionTimeouts().
     QCheckBox* m_background;
     QLabel* m_status;
     QPushButton* m_start;

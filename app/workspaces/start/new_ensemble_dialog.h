@@ -1,5 +1,5 @@
-// The dialog for a new simulated ensemble. It also shows the chosen settings as text to copy: as a line for a scenario
-// and as a shell command.
+// The dialog for a new simulated ensemble. It also shows the settings as a scenario line and as a shell command, for
+// copying.
 #pragma once
 
 #include <QDialog>
@@ -21,10 +21,10 @@ class NewEnsembleDialog : public QDialog {
 public:
     explicit NewEnsembleDialog(const EnsembleOptions& initial, QWidget* parent = nullptr);
 
-    /// Sets whether the present run has unsaved changes. If so, the dialog warns that they will be lost, and offers to
+    /// Sets whether the current run has unsaved changes. If so, the dialog warns that they will be lost and offers to
     /// save the run.
     void setUnsaved(bool unsaved);
-    /// Requires: the dialog was accepted.
+    /// Valid only after the dialog was accepted.
     EnsembleOptions options() const;
 
 signals:
@@ -40,7 +40,8 @@ private:
     QPlainTextEdit* m_command;
     QLabel* m_problem;
     QWidget* m_warning;
-    QStackedWidget* m_footer;  ///< shows m_warning if the run is unsaved and the settings are valid, else m_problem
+    /// Shows m_warning if the run is unsaved and the settings are valid, and m_problem otherwise.
+    QStackedWidget* m_footer;
     bool m_unsaved = false;
     QPushButton* m_start;
 };

@@ -1,4 +1,4 @@
-// The page for a new ensemble of Paxos: how many nodes have which role, the times, and the rules by which they play.
+// The form page for a new Paxos ensemble: the number of nodes in each role, the timing, and the protocol variant.
 #pragma once
 
 #include "app/workspaces/start/simulator_fields.h"
@@ -17,7 +17,7 @@ private:
     QSpinBox* m_proposers;
     QSpinBox* m_acceptors;
     QSpinBox* m_learners;
-    QCheckBox* m_combinedRoles;  ///< each node plays all roles
+    QCheckBox* m_combinedRoles;
     QComboBox* m_rules;
     QComboBox* m_backoff;
     DurationBox* m_retry;

@@ -43,7 +43,7 @@ SearchField::SearchField(const QString& placeholder, QWidget* parent)
             [this](const QString& text) { m_shortcutLabel->setVisible(text.isEmpty()); });
 }
 
-/// The frame of this widget shows whether the line has the keyboard.
+/// Repaints the frame, which indicates whether the line edit has focus.
 bool SearchField::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut) update();
     return QWidget::eventFilter(watched, event);

@@ -1,4 +1,4 @@
-// Field of one line for a search, with a magnifying glass and the key that leads to it.
+// A single-line search field with a magnifying glass icon and a hint that shows its keyboard shortcut.
 #pragma once
 
 #include <QWidget>
@@ -11,7 +11,6 @@ namespace qs::app {
 class SearchField : public QWidget {
     Q_OBJECT
 public:
-    /// `placeholder`: shown while the field is empty.
     explicit SearchField(const QString& placeholder, QWidget* parent = nullptr);
 
     QLineEdit& lineEdit() { return *m_lineEdit; }

@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr quint32 MaxRandomSeed = 1'000'000;  ///< limit of random seeds; they stay short enough to say aloud
+constexpr quint32 MaxRandomSeed = 1'000'000;  ///< Keeps random seeds short enough to read aloud.
 
 }  // namespace
 

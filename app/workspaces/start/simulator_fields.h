@@ -1,4 +1,4 @@
-// The settings that a simulated ensemble has whatever its protocol: seed, delays, and whether it begins in a pause.
+// The form fields shared by all simulated protocols: seed, delays, and whether to start paused.
 #pragma once
 
 #include "app/workspaces/start/form_page.h"
@@ -9,7 +9,7 @@ namespace qs::app {
 class SimulatorFields {
     Q_DECLARE_TR_FUNCTIONS(SimulatorFields)
 public:
-    /// Adds the fields to the page, below the rows that it has. Their object names begin with `prefix`.
+    /// Appends the fields to the page. Their object names start with `prefix`.
     SimulatorFields(FormPage& page, const QString& prefix);
 
     void setValue(const EnsembleOptions& value);

@@ -1,4 +1,4 @@
-// The offers of the start page, as plain values in the language of the window.
+// The content of the Start tab, as plain values in the UI language.
 #pragma once
 
 #include <QList>
@@ -6,27 +6,27 @@
 
 namespace qs::app {
 
-/// A scenario that comes with the program.
+/// A built-in scenario.
 struct StartQuestion {
-    QString question;  ///< question that the scenario answers
-    QString name;      ///< name of the scenario
+    QString question;  ///< The question that the scenario answers.
+    QString name;      ///< The scenario's name.
     QString file;
-    QString topics = {};    ///< further words by which a search finds it, with blanks between them
-    int steps = 0;          ///< number of questions that the scenario asks as a lesson; 0: it is a film, which plays
-    QString progress = {};  ///< how far the pupil has come in a lesson; empty: not begun, or no lesson
-    bool isDone = false;    ///< the lesson was played to its end
+    QString topics = {};    ///< Additional search keywords, separated by spaces.
+    int steps = 0;          ///< The number of steps in a lesson, or 0 for a demo.
+    QString progress = {};  ///< The student's progress. Empty for a demo or a lesson that has not been started.
+    bool isDone = false;    ///< The lesson has been completed.
 };
 
-/// A scenario or saved run that was opened or saved before.
+/// A recently opened or saved scenario or run.
 struct StartFile {
     QString name;
-    QString note;  ///< kind and length, such as "run, 2 min"
+    QString note;  ///< Type and duration, such as "run, 2 min".
     QString path;
 };
 
 struct StartContent {
     QList<StartQuestion> questions;
-    QList<StartFile> files;  ///< latest first
+    QList<StartFile> files;  ///< Most recent first.
 };
 
 }  // namespace qs::app

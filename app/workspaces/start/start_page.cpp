@@ -22,14 +22,14 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int MaxWidth = 1176;
-constexpr int MaxCardsHeight = 720;  ///< greatest height of the row of cards
-// In Chinese the lines are higher, and the pictures of the ensembles need the room all the same.
-constexpr int CompactStartHeight = 784;  ///< height of the page below which gaps are smaller
-constexpr int MinHeightForNote = 652;    ///< height of the page below which a line of the card Play goes
-constexpr int MaxTileHeight = 240;       ///< greatest height of a button with a picture
+constexpr int MaxCardsHeight = 720;
+// Chinese text has taller lines, but the ensemble diagrams need the same space.
+constexpr int CompactStartHeight = 784;  ///< Shorter pages use smaller gaps.
+constexpr int MinHeightForNote = 652;    ///< Shorter pages hide the fault tolerance note.
+constexpr int MaxTileHeight = 240;       ///< Maximum height of an ensemble button.
 constexpr int ButtonSpacing = 12;
 constexpr int FilesShown = 3;
-/// Widths of the two columns of cards, as a proportion.
+/// Relative widths of the two columns of cards.
 constexpr int LeftShare = 616;
 constexpr int RightShare = 536;
 
@@ -94,7 +94,7 @@ void StartPage::setContent(const StartContent& content) {
     QWidget* files = createRecentFilesRow(content.files);
     delete m_column->replaceWidget(m_files, files);
     m_files->hide();
-    m_files->deleteLater();  // not deleted at once, as one of its buttons may be the one that is being clicked
+    m_files->deleteLater();  // deferred because one of its buttons may be handling a click
     m_files = files;
 }
 
@@ -235,13 +235,13 @@ void StartPage::openSearchResult() {
     if (!m_search->lineEdit().text().trimmed().isEmpty()) m_list->openCurrent();
 }
 
-/// Shows what fits `text`, of both kinds. The first entry found is chosen, so that Enter opens it.
+/// Lists all entries that match `text` and selects the first one, so that Enter opens it.
 void StartPage::search(const QString& text) {
     m_entries->search(text);
     updateLearnCard();
 }
 
-/// Writes into the card what its list holds.
+/// Updates the Learn card's labels and buttons to match its list.
 void StartPage::updateLearnCard() {
     const int count = m_entries->rowCount();
     const bool searching = !m_search->lineEdit().text().trimmed().isEmpty();
@@ -265,7 +265,7 @@ void StartPage::updateLearnCard() {
     if (count > 0) m_list->moveSelection(0);
 }
 
-/// Lets the keys of the search field move the choice in the list and open it.
+/// Lets the user navigate the list and open an entry while the search field has focus.
 bool StartPage::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::KeyPress) return QScrollArea::eventFilter(watched, event);
     switch (static_cast<QKeyEvent*>(event)->key()) {
@@ -292,7 +292,7 @@ void StartPage::resizeEvent(QResizeEvent* event) {
     updateSpacing();
 }
 
-/// On a low page the gaps give way, not the type.
+/// Reduces the spacing, but not the font size, on a short page.
 void StartPage::updateSpacing() {
     const bool low = height() < scaled(CompactStartHeight);
     m_column->setContentsMargins(0, low ? 16 : 40, 0, low ? 16 : 24);
@@ -301,7 +301,8 @@ void StartPage::updateSpacing() {
     m_faultToleranceLabel->setVisible(height() >= scaled(MinHeightForNote));
     const int padding = low ? 16 : 24;
     for (Card* card : m_cards)
-        card->setPadding(padding, card == m_cards.first() ? padding - Card::Inset : padding);  // the list comes first
+        // The first card contains the list.
+        card->setPadding(padding, card == m_cards.first() ? padding - Card::Inset : padding);
 }
 
 }  // namespace qs::app

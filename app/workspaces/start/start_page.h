@@ -1,5 +1,5 @@
-// The page with which one begins: questions that a run answers, an ensemble of one's own, real servers, and files. It
-// only asks; what is asked for is done by the receivers of its signals.
+// The Start tab. It offers lessons and demos, a simulated ensemble, a local cluster and recent files. The page only
+// emits signals, and their receivers perform the actions.
 #pragma once
 
 #include <QScrollArea>
@@ -23,27 +23,27 @@ class StartPage : public QScrollArea, public Searchable {
 public:
     explicit StartPage(const StartContent& content, QWidget* parent = nullptr);
 
-    /// Shows other offers, and ends a search.
+    /// Replaces the content and clears the search.
     void setContent(const StartContent& content);
-    /// Moves the keyboard to the search field.
+    /// Moves focus to the search field.
     void find() override;
-    /// Opens the entry that is chosen among those that a search has found. Does nothing without a search.
+    /// Opens the selected search result. Does nothing if there is no search.
     void openSearchResult();
 
 signals:
     void questionSelected(const QString& file);
     void fileSelected(const QString& path);
-    /// An ensemble of the Lab with so many voters and the usual settings.
+    /// Requests a simulated ensemble with this many voters and default settings.
     void ensembleRequested(int voters);
-    /// An ensemble of Paxos with its three roles apart.
+    /// Requests a Paxos ensemble with separate proposers, acceptors and learners.
     void paxosRequested();
     void customEnsembleRequested();
-    /// Three server processes with the usual settings.
+    /// Requests a local cluster of three servers with default settings.
     void localClusterRequested();
     void customClusterRequested();
-    /// Two systems beside each other, under the same cut.
+    /// Requests the Compare tab.
     void comparisonRequested();
-    /// A look into servers that run already.
+    /// Requests a connection to an external ensemble.
     void connectRequested();
     void openRequested();
 
@@ -53,7 +53,7 @@ protected:
 
 private:
     Card* createLearnCard();
-    /// A button that lists questions of one kind.
+    /// Creates the button that switches the list to demos or to lessons.
     QPushButton* createCategoryButton(bool demos);
     Card* createSimulateCard();
     Card* createCompareCard();
@@ -66,13 +66,13 @@ private:
     EntryModel* m_entries;
     SearchField* m_search;
     EntryList* m_list;
-    QLabel* m_emptyLabel;  ///< shown in place of the list if a search finds nothing
-    QWidget* m_files;      ///< the row with the recent files
+    QLabel* m_emptyLabel;  ///< Replaces the list when it is empty.
+    QWidget* m_files;      ///< The row of recent files.
     QList<Card*> m_cards;
-    QLabel* m_faultToleranceLabel;          ///< how many crashes an ensemble survives; hidden on a very low page
-    QList<QPushButton*> m_categoryButtons;  ///< lessons, films
-    QBoxLayout* m_column;                   ///< search field, cards and files
-    QBoxLayout* m_right;                    ///< the cards at the right
+    QLabel* m_faultToleranceLabel;          ///< Hidden if the page is very short.
+    QList<QPushButton*> m_categoryButtons;  ///< Lessons, then demos.
+    QBoxLayout* m_column;                   ///< The search field, cards and recent files.
+    QBoxLayout* m_right;                    ///< The right column of cards.
 };
 
 }  // namespace qs::app

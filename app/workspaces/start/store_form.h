@@ -1,4 +1,4 @@
-// The page for a new AP store: how many servers there are, and how they tell each other what they have.
+// The form page for a new AP store: the number of servers and how they replicate data.
 #pragma once
 
 #include "app/workspaces/start/simulator_fields.h"

@@ -1,21 +1,21 @@
-// Round numbers for axes.
+// Chooses round numbers for chart axes.
 #pragma once
 
 #include "engine/base/virtual_time.h"
 
 namespace qs::app {
 
-/// Virtual seconds, as axes and tables show them.
+/// Converts virtual time to seconds for display.
 inline double inSeconds(VirtualTime t) {
     return static_cast<double>(t.us) / 1e6;
 }
 
-/// The smallest of 1, 2, 3, 4, 5, 6, 8, 10, 20, 30 ... that is not below `value`; 1 for anything up to 1.
+/// Rounds `value` up to the next of 1, 2, 3, 4, 5, 6, 8, 10, 20, 30, and so on. The result is at least 1.
 double niceCeiling(double value);
-/// Seconds between two labels of a time axis: the smallest round span (0.001, 0.002, 0.005 ... 1, 2, 5, 10, 15, 30 s,
-/// 1 min ...) of which at most `most` fit into `seconds`. Requires: seconds > 0, most > 0.
+/// Returns the tick interval of a time axis in seconds: the smallest round interval (0.001, 0.002, 0.005, ..., 1, 2, 5,
+/// 10, 15, 30, 60, ...) that divides `seconds` into at most `maxTicks` parts. Both arguments must be positive.
 double niceStep(double seconds, int maxTicks);
-/// Number of decimals that a label needs for multiples of `step`, a result of niceStep().
+/// Returns the number of decimal places needed to label multiples of `step`, which must come from niceStep().
 int decimalsOf(double step);
 
 }  // namespace qs::app

@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Least width of a bucket for a rate. A single commit in a bucket of 250 ms would show as 4 per second.
+/// Minimum bucket width for rates. In a 250 ms bucket, a single commit would appear as 4 per second.
 constexpr VirtualTime RateWidth = VirtualTime::ofMs(1000);
 
 std::vector<Bucket> completedBuckets(const Activity& activity, const TimeSpan& span, VirtualTime now,
@@ -59,7 +59,7 @@ ChartContent latency(const Activity& activity, const TimeSpan& span, VirtualTime
     return out;
 }
 
-/// One curve for each replica, of the member `value` of its NodeActivity.
+/// Returns one curve per replica, plotting the given member of NodeActivity.
 QList<Curve> curvesOfNodes(const Activity& activity, const std::vector<Bucket>& buckets,
                            std::int32_t NodeActivity::*value) {
     QList<Curve> out;

@@ -1,5 +1,4 @@
-// The content of the charts, computed from the activity of a run: curves, lanes, marks and texts. Independent of
-// widgets.
+// Computes chart content (curves, lanes, markers and text) from the activity of a run. Does not depend on widgets.
 #pragma once
 
 #include <QCoreApplication>
@@ -16,22 +15,23 @@ enum class ChartKind { Throughput, Latency, Lag, Elections, Queues, Availability
 inline constexpr std::array ChartKinds{ChartKind::Throughput, ChartKind::Latency, ChartKind::Lag,
                                        ChartKind::Elections,  ChartKind::Queues,  ChartKind::Availability};
 
-/// Selects the colour and the dashes of a curve. The curve of a node looks the same in every chart.
+/// Determines the color and dash pattern of a curve. A node's curve has the same style in every chart.
 struct CurveStyle {
     enum class Kind { Commit, Request, Election, Outstanding, Node };
     Kind kind = Kind::Commit;
-    int variant = 0;  ///< Request: 0 is the lowest quantile; Node: the id of the node
+    int variant = 0;  ///< For Request, the quantile index (0 is the lowest). For Node, the node ID.
 };
 
 struct Curve {
-    QString name;       ///< name of the curve; empty for Throughput and Elections, which have only one
-    QString shortName;  ///< short form of the name, for a heading that would otherwise be too high
+    QString name;       ///< Empty for Throughput and Elections, which have only one curve.
+    QString shortName;  ///< Used when the heading would otherwise be too tall.
     CurveStyle style;
-    QList<QPointF> points;     ///< points of the curve; x is in virtual seconds, ascending
-    bool isContinued = false;  ///< the next curve is the same one after a gap, and stands for both in the legend
+    QList<QPointF> points;  ///< Sorted by x, which is in virtual seconds.
+    /// True if the next curve continues this one after a gap and represents both in the legend.
+    bool isContinued = false;
 };
 
-/// A replica's row in the chart of availability.
+/// A replica's row in the availability chart.
 struct ServiceLane {
     NodeId node;
     struct Interval {
@@ -39,34 +39,34 @@ struct ServiceLane {
         double to = 0;
         Service service = Service::Serving;
     };
-    QList<Interval> intervals;  ///< periods in virtual seconds, in order, without gaps, over the shown part of the run
+    QList<Interval> intervals;  ///< Contiguous intervals, in virtual seconds, that cover the visible time range.
 };
 
 struct ChartContent {
     QList<Curve> curves;
-    QList<ServiceLane> lanes;  ///< rows of the replicas; only for ChartKind::Availability
-    QList<double> marks;       ///< times at which a vertical line marks an election, in virtual seconds
-    bool empty = true;         ///< no value differs from 0: the chart shows ChartText::empty()
+    QList<ServiceLane> lanes;  ///< One row per replica. Used only by ChartKind::Availability.
+    QList<double> marks;       ///< Election times in virtual seconds, drawn as vertical lines.
+    bool empty = true;         ///< True if all values are 0. The chart then shows ChartText::placeholder().
 };
 
 /// A fault, shown as a band in every chart.
 struct FaultBand {
     FaultKind kind;
     NodeId from;
-    NodeId to;         ///< none: a fault of the node `from`, not of a link
-    double begin = 0;  ///< beginning of the fault in virtual seconds, but not before the shown span
-    double end = 0;    ///< end of the fault in virtual seconds, but not after the shown span or the newest moment
+    NodeId to;         ///< Unset if the fault affects the node `from` rather than a link.
+    double begin = 0;  ///< Virtual seconds, clamped to the visible range.
+    double end = 0;    ///< Virtual seconds, clamped to the visible range and the current time.
 };
 
-/// The words of one chart, and how it shows numbers.
+/// The labels and the number format of a chart.
 struct ChartDescriptor {
-    QString id;  ///< as idOf()
+    QString id;  ///< See idOf().
     QString title;
     QString unit;
-    QString description;     ///< explains what the chart shows
-    QString placeholder;     ///< stands in the chart while ChartContent::empty
-    bool isInteger = false;  ///< the values are whole numbers
-    bool hasLanes = false;   ///< rows of replicas in place of curves
+    QString description;
+    QString placeholder;  ///< Shown instead of the data while ChartContent::empty is true.
+    bool isInteger = false;
+    bool hasLanes = false;  ///< True if the chart has one row per replica instead of curves.
 
     QString text(double value) const;
 };
@@ -77,22 +77,21 @@ public:
     static ChartDescriptor descriptor(ChartKind kind);
     static QString title(ChartKind kind);
     static QString unit(ChartKind kind);
-    /// Explains what the chart shows.
     static QString description(ChartKind kind);
     static QString placeholder(ChartKind kind);
     static QString service(Service service);
     static QString fault(const FaultBand& band);
-    /// The node in words: "node 2".
+    /// Returns a label such as "node 2".
     static QString nodeName(NodeId node);
     static QString openProposals();
 };
-/// Name of the chart in settings and in the names of widgets; never shown to the user.
+/// Returns the chart's identifier for settings and object names. It is never shown to the user.
 QString idOf(ChartKind kind);
 
-/// Limit for the number of buckets that a curve shows, because Qt Charts is slow.
+/// Maximum number of buckets per curve, because Qt Charts is slow.
 inline constexpr int MaxPoints = 300;
 
-/// `now`: the newest moment that the charts show. Curves end with the last bucket that has ended by `now`.
+/// `now` is the latest time to show. Curves end with the last bucket that is complete at `now`.
 ChartContent contentOf(ChartKind kind, const Activity& activity, const TimeSpan& span, VirtualTime now);
 QList<FaultBand> faultsIn(const Activity& activity, const TimeSpan& span, VirtualTime now);
 

@@ -1,5 +1,5 @@
-// The whole activity of a run as comma-separated values (RFC 4180): one line per bucket, one column per quantity, names
-// in English and numbers with a point, for other programs to read.
+// Exports the activity of a run as CSV (RFC 4180), with one row per bucket and one column per metric. The output is
+// machine-readable, so it always uses English names and decimal points.
 #pragma once
 
 #include <QByteArray>
@@ -8,10 +8,11 @@
 
 namespace qs::app {
 
-/// A header line, then one line for each bucket that has ended by `now`. Columns: begin_s, width_s, committed,
-/// elections, writes, write_p50_ms, write_p90_ms, write_p99_ms, write_max_ms, open_proposals; for each node N lag_N,
-/// in_flight_N and served_N (fraction of the bucket in which the node was Service::Serving); faults: all faults that
-/// lasted at any moment of the bucket, as "dead 3; cut 1->2". A bucket without an answered write has empty latencies.
+/// Returns a header row and one row for each bucket that is complete at `now`. The columns are begin_s, width_s,
+/// committed, elections, writes, write_p50_ms, write_p90_ms, write_p99_ms, write_max_ms and open_proposals. They are
+/// followed by lag_N, in_flight_N and served_N (the fraction of the bucket spent in Service::Serving) for each node N.
+/// The last column, faults, lists the faults active during the bucket, such as "dead 3; cut 1->2". Latencies are empty
+/// if no write completed in the bucket.
 QByteArray csvOf(const Activity& activity, VirtualTime now);
 
 }  // namespace qs::app

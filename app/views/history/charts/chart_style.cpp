@@ -8,7 +8,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The pen of a node. Nodes 1 to 7 have a hue each; from node 8 on the hues begin again with other dashes.
+/// Nodes 1 to 7 each have their own color. Higher IDs reuse the colors with different dash patterns.
 QPen nodePen(int sid, const Theme& t) {
     static constexpr std::array Styles{Qt::SolidLine, Qt::DashLine, Qt::DotLine, Qt::DashDotLine};
     const std::array hues{t.following, t.leading, t.commit, t.request, t.observing, t.looking, t.frozen};

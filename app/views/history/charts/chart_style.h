@@ -1,5 +1,5 @@
-// Colours, dashes and fills of the charts. Quantiles and service states differ in dashes or fills as well as in colour.
-// The curves of nodes 1 to 7 differ only in colour.
+// Colors, dash patterns and fills for the charts. Quantiles and service states differ in pattern as well as color. The
+// curves of nodes 1 to 7 differ only in color.
 #pragma once
 
 #include <QBrush>
@@ -13,9 +13,9 @@ namespace qs::app {
 QPen penOf(const CurveStyle& style, const Theme& theme);
 QPen penOf(FaultKind kind, const Theme& theme);
 QColor colorOf(Service service, const Theme& theme);
-/// Paints `service` within the rectangle `where` of a lane: a filling, or a line for NotServing and Down.
+/// Paints a service state in the rectangle `where` of a lane: a line for NotServing and Down, and a fill otherwise.
 void paintService(QPainter& p, const QRectF& where, Service service, const Theme& theme);
-/// Text that looks like the dashes of the pen, or like the fill of the service state; for legends.
+/// Returns a legend symbol that resembles the pen's dash pattern or the service state's fill.
 QString glyphOf(const QPen& pen);
 QString glyphOf(Service service);
 

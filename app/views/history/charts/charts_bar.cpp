@@ -23,7 +23,7 @@ ChartsBar::ChartsBar(QWidget* parent)
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(4);
-    // Other constraints can reserve the width of m_chips, which a narrow bar hides.
+    // Any other constraint could reserve space for m_chips even while it is hidden.
     row->setSizeConstraint(QLayout::SetNoConstraint);
     row->addWidget(m_chips);
     row->addWidget(m_chooser);
@@ -61,7 +61,7 @@ QWidget* ChartsBar::makeChips() {
         auto* chip = new QToolButton(chips);
         chip->setObjectName(u"chip_%1"_s.arg(idOf(kind)));
         chip->setDefaultAction(action);
-        chip->setAutoRaise(true);  // only a chip that is checked or under the mouse has a frame
+        chip->setAutoRaise(true);  // Only checked or hovered chips have a frame.
         row->addWidget(chip);
     }
     return chips;
@@ -108,7 +108,7 @@ void ChartsBar::resizeEvent(QResizeEvent* event) {
     m_chooser->setVisible(!fits);
 }
 
-/// m_mode has the entry "Zoomed" only while the charts are zoomed.
+/// The "Zoomed" item exists only while the charts are zoomed.
 void ChartsBar::setMode(TimeWindow::Mode mode) {
     const int zoomed = m_mode->findData(int(TimeWindow::Mode::Zoomed));
     if (mode == TimeWindow::Mode::Zoomed) {

@@ -1,5 +1,5 @@
-// The bar above the charts: the choice of charts, the span of the run, the button Freeze, and a menu of further
-// commands. If the bar is narrow, the choice of charts is a menu, too.
+// The toolbar above the charts: chart selection, time range, the Freeze button and a menu of other commands. In a
+// narrow toolbar, the chart selection collapses into a menu.
 #pragma once
 
 #include <QWidget>

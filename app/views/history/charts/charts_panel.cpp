@@ -20,7 +20,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int RefreshMs = 250;
-/// In heights of a line.
+/// Minimum chart width, in line heights.
 constexpr int ChartWidth = 12;
 const QString SelectedChartsKey = u"charts/chosen"_s;
 const QString WholeRunKey = u"charts/wholeRun"_s;
@@ -89,7 +89,7 @@ void ChartsPanel::connectBar() {
     });
 }
 
-// --- Choice of charts ----------------------------------------------------------------------------------------------
+// --- Chart selection ---
 
 QList<ChartKind> ChartsPanel::selectedCharts() const {
     QList<ChartKind> out;
@@ -99,8 +99,8 @@ QList<ChartKind> ChartsPanel::selectedCharts() const {
     return out;
 }
 
-/// Shows or hides a chart, and stores the choice in the settings. A fourth chart replaces the one that was chosen
-/// first. The last remaining chart cannot be hidden.
+/// Shows or hides a chart and saves the selection. Selecting a fourth chart replaces the oldest one. The last visible
+/// chart cannot be hidden.
 void ChartsPanel::setChartSelected(ChartKind kind, bool on) {
     if (on && !m_selectedCharts.contains(kind)) {
         m_selectedCharts.append(kind);
@@ -157,7 +157,7 @@ void ChartsPanel::showSelectedCharts() {
     refreshNow();
 }
 
-// --- Span of time --------------------------------------------------------------------------------------------------
+// --- Time range ---
 
 TimeSpan ChartsPanel::span() const {
     return m_window.span(latestTime());
@@ -232,7 +232,7 @@ void ChartsPanel::alignHeadings() {
         chartOf(kind)->reserveHeadingHeight(highest);
 }
 
-/// Arranges the charts side by side, or one below the other if the panel is higher than wide, or too narrow for them.
+/// Arranges the charts side by side, or stacks them if the panel is too narrow or is taller than it is wide.
 void ChartsPanel::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     const int wanted = static_cast<int>(m_selectedCharts.size()) * fontMetrics().height() * ChartWidth;

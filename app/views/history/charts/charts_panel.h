@@ -1,5 +1,5 @@
-// The charts panel: up to three charts over the same span of the run. New records redraw them at most four times a
-// second. A click in a chart shows that moment in all views.
+// The Charts panel shows up to three charts with a shared time range. New records trigger at most four redraws per
+// second. Clicking a chart moves all views to that time.
 #pragma once
 
 #include <QTimer>
@@ -29,12 +29,12 @@ public:
     void setTheme(const Theme& theme);
     void refreshNow();
 
-    /// The shown charts, in the order in which they are arranged.
+    /// Returns the visible charts in display order.
     QList<ChartKind> selectedCharts() const;
     TimeSpan span() const;
-    /// Saves a picture of the charts; reports the result with statusMessage().
+    /// Saves the charts as an image and reports the result through statusMessage().
     void savePng(const QString& file);
-    /// Saves the activity of the whole run (chart_csv.h); reports the result with statusMessage().
+    /// Exports the activity of the whole run (see chart_csv.h) and reports the result through statusMessage().
     void saveCsv(const QString& file);
 
 signals:
@@ -57,7 +57,7 @@ private:
     void alignHeadings();
     void askForFile(const QString& title, const QString& filter, const QString& suggestedName,
                     void (ChartsPanel::*save)(const QString&));
-    /// The newest moment that the charts show.
+    /// Returns the latest time that the charts show.
     VirtualTime latestTime() const { return m_frozenAt.value_or(m_index.live().now()); }
 
     const TraceIndex& m_index;
@@ -66,8 +66,8 @@ private:
     ChartsBar* m_bar;
     QWidget* m_area;
     QBoxLayout* m_row;
-    std::map<ChartKind, TimeChart*> m_charts;  ///< every chart that was chosen so far, shown or hidden
-    QList<ChartKind> m_selectedCharts;         ///< the shown charts, in the order in which they were chosen
+    std::map<ChartKind, TimeChart*> m_charts;  ///< All charts created so far, visible or not.
+    QList<ChartKind> m_selectedCharts;         ///< The visible charts, in order of selection.
     TimeWindow m_window;
     std::optional<VirtualTime> m_frozenAt;
     QTimer m_timer;

@@ -109,7 +109,7 @@ void PlotView::drawBackground(QPainter* p, const QRectF& rect) {
     p->restore();
 }
 
-/// The height of the line at the top of the plot in which the words on faults stand.
+/// Returns the height of the row of fault labels at the top of the plot.
 double PlotView::faultLabelHeight() const {
     return 1.3 * QFontMetricsF(smallFont(font())).height();
 }
@@ -137,9 +137,10 @@ void PlotView::paintFaults(QPainter& p, const QRectF& plot) const {
 
 void PlotView::paintLanes(QPainter& p, const QRectF& plot) const {
     p.setFont(smallFont(font()));
-    const double top = plot.top() + faultLabelHeight();  // the words on faults stand above the lanes
+    const double top = plot.top() + faultLabelHeight();  // Leave space for the fault labels.
     const double height = (plot.bottom() - top) / static_cast<double>(m_content.lanes.size());
-    const auto every = static_cast<qsizetype>(std::ceil(p.fontMetrics().ascent() / height));  // lanes with a number
+    // Label every nth lane.
+    const auto every = static_cast<qsizetype>(std::ceil(p.fontMetrics().ascent() / height));
     for (qsizetype i = 0; i < m_content.lanes.size(); ++i) {
         const ServiceLane& lane = m_content.lanes[i];
         const QRectF row(plot.left(), top + static_cast<double>(i) * height, plot.width(), height);
@@ -256,7 +257,7 @@ void PlotView::keyPressEvent(QKeyEvent* event) {
         case Qt::Key_0:
             return emit resetRequested();
         default:
-            // The base class gets no keys, because it would scroll.
+            // Do not pass keys to the base class, which would scroll the view.
             event->ignore();
     }
 }

@@ -1,5 +1,5 @@
-// The plot of one chart: the curves of Qt Charts, with fault bands behind them, and lanes, marks and the shown moment
-// in front. Mouse and keys select a moment or a span, zoom and pan; the view reports that with signals.
+// The plot area of a chart. Draws fault bands behind the Qt Charts curves, and lanes, markers and the cursor in front.
+// Emits signals when the user selects a time or a range, zooms or pans.
 #pragma once
 
 #include <QChartView>
@@ -10,14 +10,14 @@
 
 namespace qs::app {
 
-/// A period of faults that overlap or touch, in virtual seconds.
+/// An interval of overlapping or adjacent faults, in virtual seconds.
 struct FaultInterval {
     double begin = 0;
     double end = 0;
     QList<FaultBand> faults;
 };
 QList<FaultInterval> mergeFaultBands(QList<FaultBand> bands);
-/// The faults in a few words. Links that were cut by one command, as in a split, are one fault.
+/// Returns a short description of the faults. Links cut by a single command, such as a partition, count as one fault.
 QString faultSummary(const QList<FaultBand>& faults);
 
 class PlotView : public QChartView {
@@ -29,13 +29,13 @@ public:
     /// Sets the virtual seconds at the left and the right edge of the plot.
     void setSpan(double from, double to);
     void setContent(const ChartContent& content, const QList<FaultBand>& faults, const QString& placeholder);
-    /// Marks the shown moment with a vertical line. None: no line, because the newest moment is shown.
+    /// Draws a vertical line at the cursor time. Pass nullopt in live mode to hide the line.
     void setCursorTime(std::optional<double> second);
 
     double secondAt(const QPoint& inViewport) const;
     double xOf(double second) const;
 
-    static constexpr double ZoomStep = 0.7;  ///< factor by which a key press or a notch of the wheel changes the span
+    static constexpr double ZoomStep = 0.7;  ///< Zoom factor per key press or wheel notch.
 
 signals:
     void clicked(double second);
@@ -68,7 +68,7 @@ private:
     QList<FaultInterval> m_faults;
     QString m_placeholder;
     std::optional<double> m_cursorTime;
-    std::optional<int> m_pressedAt;  ///< x at which the left button was pressed; none: the button is up
+    std::optional<int> m_pressedAt;  ///< The x position of the left-button press, or nullopt if the button is up.
     int m_draggedTo = 0;
 };
 

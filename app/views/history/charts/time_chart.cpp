@@ -22,9 +22,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int HeadingHeightDivisor = 4;      ///< a heading above the chart's height divided by this is shortened
-constexpr int MinLinesForQuarterTicks = 16;  ///< least height of a plot with labels at the quarters, in lines of text
-constexpr double ColumnsPerLabel = 9;        ///< least distance of two labels of the time axis, in widths of a digit
+constexpr int HeadingHeightDivisor = 4;  ///< A heading taller than the chart height divided by this value is shortened.
+/// Minimum plot height, in lines of text, for labeling each quarter of the value axis.
+constexpr int MinLinesForQuarterTicks = 16;
+constexpr double ColumnsPerLabel = 9;  ///< Minimum spacing of time axis labels, in digit widths.
 
 QString colored(const QColor& color, const QString& text) {
     return u"<span style='color:%1'>%2</span>"_s.arg(color.name(), text);
@@ -95,10 +96,10 @@ void TimeChart::setContent(const ChartContent& content, const QList<FaultBand>& 
     }
     for (qsizetype i = content.curves.size(); i < m_series.size(); ++i)
         m_series[i]->clear();
-    // The highest value of the axis is twice a round number, so that the label in the middle is round, too.
+    // Make the axis maximum twice a round number, so that the middle label is also round.
     const double half = niceCeiling(highest / 2);
     m_value->setRange(0, 2 * half);
-    // The quarters of the axis have labels only if their values are whole numbers.
+    // Label the quarters only if their values are integers.
     const bool tall = m_view->height() >= MinLinesForQuarterTicks * fontMetrics().height();
     m_value->setTickCount(tall && std::fmod(half, 2) == 0 ? 5 : 3);
     updateTimeAxis(span);
@@ -187,7 +188,7 @@ void TimeChart::applyPalette() {
         axis->setLabelsFont(small);
     }
     if (m_descriptor.hasLanes) {
-        // PlotView writes the ids of the nodes in the place of the labels; transparent labels reserve the room.
+        // PlotView draws node IDs instead of axis labels. Transparent labels reserve the space.
         m_value->setLabelsBrush(QBrush(Qt::transparent));
         m_value->setLabelFormat(u"nnn"_s);
         m_value->setGridLineVisible(false);

@@ -1,4 +1,4 @@
-// One chart: a heading with the legend and the newest values, and the plot below it.
+// A single chart: a heading with the legend and the latest values, above a plot.
 #pragma once
 
 #include <QWidget>
@@ -26,9 +26,9 @@ public:
     void setContent(const ChartContent& content, const QList<FaultBand>& faults, const TimeSpan& span);
     PlotView& plot() { return *m_view; }
     QString heading() const;
-    /// Height that the heading needs at the present width, in pixels.
+    /// Returns the heading's height in pixels at the current width.
     int headingHeight() const;
-    /// Starts the plot below a heading of `height` pixels, so that the plots of neighbouring charts are aligned.
+    /// Reserves `height` pixels for the heading, so that adjacent plots line up.
     void reserveHeadingHeight(int height);
 
 protected:
@@ -40,7 +40,7 @@ private:
     void syncSeries();
     void updateTimeAxis(const TimeSpan& span);
     void updateHeading();
-    /// `widest`: every number stands in its widest form.
+    /// If `widest` is true, numbers are replaced by the widest possible placeholder.
     QString headingText(bool brief, bool widest) const;
     QString legend(bool brief, bool widest) const;
 
@@ -49,10 +49,12 @@ private:
     ChartContent m_content;
     TimeSpan m_span{};
     WrappedLabel* m_heading;
-    std::pair<QString, QSize> m_layoutKey;  ///< widest heading and size of the chart for which the next two were chosen
-    bool m_brief = false;                   ///< the heading has the short names
-    int m_maxHeadingHeight = 0;             ///< height of the widest heading, so that no number moves the plot
-    QSpacerItem* m_gap;                     ///< space between heading and plot
+    /// The widest heading and the chart size for which the next two fields were computed.
+    std::pair<QString, QSize> m_layoutKey;
+    bool m_brief = false;  ///< True if the heading uses short names.
+    /// Height of the widest heading. Reserved so that changing values do not shift the plot.
+    int m_maxHeadingHeight = 0;
+    QSpacerItem* m_gap;  ///< space between heading and plot
     QChart* m_chart;
     PlotView* m_view;
     QValueAxis* m_time;

@@ -42,8 +42,8 @@ void addPaths(const tree::Tree& tree, const std::string& at, QStringList& out) {
     }
 }
 
-/// The line as the history keeps it, which is stored in a file: with the hash of a password. A line that is no command
-/// may hold one, too, and ends before it.
+/// Returns the line with any password replaced by its hash, because the history is stored on disk. A line that does not
+/// parse may also contain a password, so it is truncated after "auth".
 QString withoutPassword(const QString& line) {
     const QString word = u" auth "_s;
     const auto command = command::parse(line.toStdString());
@@ -53,7 +53,7 @@ QString withoutPassword(const QString& line) {
     return isAuth ? QString::fromStdString(command::formatRedacted(*command)) : line;
 }
 
-/// The lines of earlier windows. Those of an older version of this program may hold passwords.
+/// Loads the history of earlier sessions. Entries saved by older versions may contain passwords and are redacted.
 QStringList storedHistory() {
     QStringList out;
     const QStringList stored = QSettings().value(HistoryKey).toStringList();
@@ -191,7 +191,7 @@ void CommandConsole::showResponse(const QString& response) {
     m_response->show();
 }
 
-/// The state of every node at the moment that the window shows, a line each.
+/// Returns the state of each node at the cursor, one line per node.
 QString CommandConsole::statusText() const {
     QStringList out;
     for (const auto& [id, node] : m_index.nodes()) {
@@ -206,7 +206,7 @@ void CommandConsole::showError(const QString& problem) {
     m_response->setVisible(!problem.isEmpty());
 }
 
-/// Appends the lines that are new since the last call, in one step: a run at full speed causes thousands a second.
+/// Appends all new lines in one batch, because a run at full speed produces thousands per second.
 void CommandConsole::flushLog() {
     m_flushTimer.stop();
     const auto& lines = m_live.lines();
@@ -219,7 +219,7 @@ void CommandConsole::flushLog() {
 
 bool CommandConsole::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::ShortcutOverride && m_line->text().isEmpty()) {
-        // On an empty line the undo keys belong to the window, which undoes faults.
+        // When the input is empty, leave the undo and redo shortcuts to the main window, which uses them for faults.
         const auto* key = static_cast<QKeyEvent*>(event);
         return key->matches(QKeySequence::Undo) || key->matches(QKeySequence::Redo);
     }
@@ -229,10 +229,10 @@ bool CommandConsole::eventFilter(QObject* watched, QEvent* event) {
     return QWidget::eventFilter(watched, event);
 }
 
-/// Moves the focus back to where it was before focusInput(). False: that is unknown, or hidden by now.
+/// Restores the focus saved by focusInput(). Returns false if that widget is unknown or no longer visible.
 bool CommandConsole::restoreFocus() {
     if (!m_previousFocus || !m_previousFocus->isVisible()) return false;
-    m_previousFocus->activateWindow();  // it may belong to a panel that floats
+    m_previousFocus->activateWindow();  // The widget may be in a floating panel.
     m_previousFocus->setFocus(Qt::OtherFocusReason);
     return true;
 }
@@ -243,7 +243,7 @@ bool CommandConsole::handleKey(int key) {
         navigateHistory(key == Qt::Key_Up ? -1 : 1);
         return true;
     }
-    // On an empty line, Tab moves the focus to the next control, as everywhere.
+    // When the input is empty, Tab moves the focus as usual.
     if (key != Qt::Key_Tab || m_line->text().isEmpty()) return false;
     complete();
     return true;

@@ -1,5 +1,5 @@
-// Command line with completion and history. Above it is the log of LiveStatus: the commands that the ensemble answered,
-// typed or clicked, with the answers. A command with a syntax error is not sent; the error is shown below the line.
+// A command line with completion and history, below a log of all commands (typed or clicked) and their responses from
+// LiveStatus. A command with a syntax error is not sent, and the error is shown below the input.
 #pragma once
 
 #include <QPointer>
@@ -27,11 +27,11 @@ class CommandConsole : public QWidget {
 public:
     CommandConsole(const TraceIndex& index, CommandSink& sink, LiveStatus& live, QWidget* parent = nullptr);
 
-    /// Lets Tab complete the names of all clients of the run. Requires: `requests` outlive the console.
+    /// Enables tab completion for the names of all clients in the run. `requests` must outlive the console.
     void setClients(const RequestTracker& requests) { m_requests = &requests; }
-    /// Takes over the command that was typed into another console and not given.
+    /// Copies the unsubmitted input from another console.
     void copyInputFrom(const CommandConsole& other);
-    /// Moves the keyboard focus to the line. Esc moves it back.
+    /// Focuses the input field. Pressing Esc restores the previous focus.
     void focusInput();
 
 protected:
@@ -54,7 +54,7 @@ private:
     const TraceIndex& m_index;
     CommandSink& m_sink;
     LiveStatus& m_live;
-    const RequestTracker* m_requests = nullptr;  ///< null: only the names that were typed are known
+    const RequestTracker* m_requests = nullptr;  ///< If null, only client names that were typed are completed.
     QLineEdit* m_line;
     QPointer<QWidget> m_previousFocus;  ///< widget that had the focus before focusInput()
     QLabel* m_response;
@@ -63,11 +63,11 @@ private:
     QStringListModel* m_candidates;
     QCompleter* m_completer;
     qsizetype m_completedFrom = 0;
-    quint64 m_written = 0;  ///< number of lines of LiveStatus::totalLineCount() that the log shows or has dropped
+    quint64 m_written = 0;  ///< How many of LiveStatus::totalLineCount() have been appended to the log or skipped.
     QTimer m_flushTimer;
     QStringList m_history;
-    qsizetype m_historyIndex = 0;  ///< position in the history; m_history.size(): the new line
-    QString m_draft;               ///< text of the new line while the user looks at older ones
+    qsizetype m_historyIndex = 0;  ///< Equals m_history.size() while a new command is being edited.
+    QString m_draft;               ///< The new command, saved while the user browses the history.
 };
 
 }  // namespace qs::app

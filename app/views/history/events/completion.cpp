@@ -80,7 +80,7 @@ public:
     }
 
 private:
-    /// The words that the ensemble knows.
+    /// Filters `words` to those that the ensemble's protocol supports.
     QStringList supported(command::KeywordKind kind, QStringList words) const {
         words.removeIf([&](const QString& word) {
             return !command::supportsKeyword(m_vocabulary.protocol, kind, word.toStdString());
@@ -90,7 +90,7 @@ private:
     QStringList nodes() const { return supported(command::KeywordKind::Nodes, nodeSetKeywords()) + m_vocabulary.nodes; }
     QStringList nodesThen(const QStringList& then) const { return m_previousWords.size() == 1 ? nodes() : then; }
 
-    /// The words, if they can stand in the place of nodes.
+    /// Returns `words` if the current argument is a node list, and nothing otherwise.
     QStringList nodesOnly(const QStringList& words) const {
         return m_previousWords.size() == 1 ? words : QStringList();
     }
@@ -106,7 +106,7 @@ private:
         return out;
     }
 
-    /// Candidates for a link such as 2->3: the sender with its arrow, or after the arrow the receiver.
+    /// Returns candidates for a link such as 2->3: the sender with an arrow, or the receiver once the arrow is typed.
     QStringList links() const {
         const qsizetype arrow = m_prefix.indexOf(u"->"_s);
         QStringList out;

@@ -1,4 +1,4 @@
-// Completion of a command line: verbs, nodes, links, kinds of messages, timers and znode paths.
+// Tab completion for commands: verbs, nodes, links, message types, timers and znode paths.
 #pragma once
 
 #include <QStringList>
@@ -7,19 +7,19 @@
 
 namespace qs::app {
 
-/// Names that a command may contain, besides the words of the command language.
+/// Names that can appear in a command, in addition to the keywords.
 struct Vocabulary {
-    QStringList nodes;                          ///< numbers of the nodes
+    QStringList nodes;                          ///< Node IDs.
     QStringList clients;                        ///< names of simulated clients, from earlier commands
     QStringList paths;                          ///< paths of known znodes; at most a few hundred
-    qs::Protocol protocol = qs::Protocol::Zab;  ///< words of other protocols are not offered
+    qs::Protocol protocol = qs::Protocol::Zab;  ///< Keywords of other protocols are not suggested.
 };
 
 struct Completions {
-    qsizetype from = 0;      ///< index in the line of the first character of the completed word
-    QStringList candidates;  ///< candidates that begin like that word
+    qsizetype from = 0;      ///< Offset in the line of the word being completed.
+    QStringList candidates;  ///< Candidates that start with that word.
 };
-/// Completions of the word that ends at `cursor`.
+/// Returns the completions for the word that ends at `cursor`.
 Completions completionsOf(const QString& line, qsizetype cursor, const Vocabulary& vocabulary);
 
 }  // namespace qs::app

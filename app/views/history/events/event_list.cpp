@@ -18,10 +18,10 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int FilterDelayMs = 150;
-constexpr int EventRowPadding = 6;  ///< room above and below the text of a row together
-constexpr int MaxLines = 8;         ///< a longer text is cut; its tooltip has all of it
+constexpr int EventRowPadding = 6;  ///< Total vertical padding of a row.
+constexpr int MaxLines = 8;         ///< Longer text is truncated. The tooltip shows all of it.
 
-/// Wraps the text of a row that is higher than others. Its first line stands where it stands in the other rows.
+/// Wraps and top-aligns the text of multiline rows, so that the first line has the same offset as in single-line rows.
 class EventRowDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -43,7 +43,7 @@ void styleTable(QTableView& view) {
     view.setSelectionBehavior(QAbstractItemView::SelectRows);
     view.setSelectionMode(QAbstractItemView::SingleSelection);
     view.verticalHeader()->hide();
-    // Only rows in view are asked for their height, as asking each of a million rows would stall the window.
+    // Only visible rows are measured, because measuring a million rows would block the UI.
     view.verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     view.verticalHeader()->setDefaultSectionSize(view.fontMetrics().height() + EventRowPadding);
     view.horizontalHeader()->setStretchLastSection(true);
@@ -88,7 +88,7 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
     column->addWidget(m_filter);
     column->addWidget(m_all);
     column->addWidget(m_view, 1);
-    column->addStretch();  // takes what fitTable() leaves
+    column->addStretch();  // Absorbs the space that fitTable() does not use.
 
     auto* delay = new QTimer(this);
     delay->setSingleShot(true);
@@ -112,7 +112,7 @@ EventList::EventList(const RecordStore& records, EventLogModel& model, ViewState
     });
     connect(m_view->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex& now) {
         if (!now.isValid()) return;
-        m_follow = false;  // the second click of a double click must find the same row
+        m_follow = false;  // Stop scrolling, so that the second click of a double-click hits the same row.
         m_state.selectRecord(now.data(EventLogModel::SeqRole).toULongLong());
     });
     const auto fitAgain = [this] {
@@ -176,7 +176,7 @@ void EventList::showRecord(quint64 seq) {
     m_view->scrollTo(m_model.index(row, 0), QAbstractItemView::PositionAtCenter);
 }
 
-/// Makes the table as high as a number of whole rows of one line.
+/// Rounds the table's height down to a whole number of single-line rows.
 void EventList::fitTable() {
     const int available = contentsRect().bottom() + 1 - layout()->contentsMargins().bottom() - m_view->y();
     const int row = m_view->verticalHeader()->defaultSectionSize();
@@ -184,7 +184,7 @@ void EventList::fitTable() {
     m_view->setMaximumHeight(around + std::max(1, (available - around) / row) * row);
 }
 
-/// Gives the rows in view the height that their texts need. The chosen row stays in view.
+/// Resizes the visible rows to fit their text, keeping the current row in view.
 void EventList::fitRows() {
     if (!isVisible()) return;
     QHeaderView& rows = *m_view->verticalHeader();
@@ -196,7 +196,7 @@ void EventList::fitRows() {
         m_fitted.insert(row);
         const QString text = m_model.index(row, EventLogModel::Description).data().toString();
         const int textHeight = m_view->fontMetrics().boundingRect(textRect, Qt::TextWordWrap, text).height();
-        const bool isLong = textHeight * 10 > line * 17;  // a line of Chinese is higher than one of English
+        const bool isLong = textHeight * 10 > line * 17;  // A line of Chinese is taller than a line of English.
         const int height = isLong ? std::min(textHeight, textRect.height()) + EventRowPadding : one;
         if (rows.sectionSize(row) == height) return false;
         rows.resizeSection(row, height);
@@ -213,7 +213,7 @@ void EventList::fitRows() {
     const bool follows = m_follow;
     const QModelIndex current = m_view->currentIndex();
     const bool wasInView = m_view->viewport()->rect().contains(m_view->visualRect(current).center());
-    while (fitAll()) {  // ends, because each row is fitted once
+    while (fitAll()) {  // Terminates because each row is resized only once.
         m_view->doItemsLayout();
         if (follows) {
             m_view->scrollToBottom();
@@ -234,7 +234,7 @@ void EventList::showEvent(QShowEvent* event) {
     m_fit.start();
 }
 
-/// Selects no row and follows the newest one.
+/// Clears the selection and follows the latest event.
 void EventList::followLatest() {
     m_view->setCurrentIndex({});
     m_follow = true;

@@ -1,6 +1,5 @@
-// List of the events in words, newest last, with a filter. It scrolls with new events until the user selects one or
-// looks at an older one. Enter or a double click shows the moment of an event. A row in view is as high as its text
-// needs.
+// A filterable list of event descriptions, newest last. It follows new events until the user selects one or scrolls up.
+// Pressing Enter or double-clicking moves the cursor to the event. Visible rows grow to fit their text.
 #pragma once
 
 #include <QSet>
@@ -21,10 +20,10 @@ namespace qs::app {
 class EventList : public QWidget, public Searchable {
     Q_OBJECT
 public:
-    /// `model` lists records of the store `records`.
+    /// `model` must be a model over `records`.
     EventList(const RecordStore& records, EventLogModel& model, ViewState& state, QWidget* parent = nullptr);
 
-    /// Selects the row of the record and scrolls to it. If the filter hides the record, all events are shown first.
+    /// Selects the record's row and scrolls to it. Clears the filter first if it hides the record.
     void showRecord(quint64 seq);
     void find() override;
 
@@ -47,8 +46,8 @@ private:
     QCheckBox* m_all;
     QTableView* m_view;
     QLabel* m_empty;
-    QSet<int> m_fitted;  ///< rows whose height was set for the present width
-    QTimer m_fit;        ///< calls fitRows() once for many changes
+    QSet<int> m_fitted;  ///< Rows whose height has been computed for the current width.
+    QTimer m_fit;        ///< Coalesces calls to fitRows().
     bool m_follow = true;
 };
 

@@ -1,4 +1,4 @@
-// The panel of events: what happened, line by line, and below it the command line.
+// The Events panel: the event list above the console.
 #pragma once
 
 #include <QWidget>

@@ -22,8 +22,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int PollIntervalMs = 500;
-constexpr qint64 MaxReadBytes =
-    qint64{256} * 1024;  ///< limit in bytes; of a larger addition to the log, only the end is read
+constexpr qint64 MaxReadBytes = qint64{256} * 1024;  ///< If the log has grown by more than this, only the end is read.
 
 }  // namespace
 
@@ -106,7 +105,7 @@ void ServerLogPanel::find() {
 void ServerLogPanel::readNow() {
     QFile file(m_path);
     const qint64 size = file.size();
-    if (size < m_offset) {  // the log was started anew
+    if (size < m_offset) {  // The log was truncated or replaced.
         m_offset = 0;
         m_partial.clear();
     }
@@ -118,7 +117,7 @@ void ServerLogPanel::readNow() {
     m_offset += bytes.size();
     if (skips) {
         m_partial.clear();
-        bytes.remove(0, bytes.indexOf('\n') + 1);  // drops the incomplete first line
+        bytes.remove(0, bytes.indexOf('\n') + 1);  // Drop the incomplete first line.
     }
     m_partial += bytes;
     qsizetype begin = 0;
@@ -141,8 +140,8 @@ void ServerLogPanel::rebuildView() {
         appendLine(line);
 }
 
-/// Appends a line if it fits the filter. The view scrolls along only if it was at the end, so that the user can read
-/// older lines.
+/// Appends a line if it matches the filter. The view scrolls only if it was already at the end, so that the user can
+/// read older lines.
 void ServerLogPanel::appendLine(const QString& line) {
     if (!matchesFilter(line)) return;
     QScrollBar* bar = m_view->verticalScrollBar();

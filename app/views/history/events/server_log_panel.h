@@ -1,5 +1,4 @@
-// Panel that shows the end of a server process's log as it grows, with a filter and a button that opens the folder of
-// the log.
+// A panel that tails the log of a server process. It has a filter and a button that opens the log folder.
 #pragma once
 
 #include <QTimer>
@@ -20,15 +19,16 @@ namespace qs::app {
 class ServerLogPanel : public QWidget, public Searchable {
     Q_OBJECT
 public:
-    /// Number of lines that are kept and can be filtered.
+    /// Maximum number of lines kept in memory for filtering.
     static constexpr std::size_t MaxLines = 5000;
 
-    /// `logs`: path of each server's log file. The user chooses the server in the panel, or by selecting it in `state`.
+    /// `logs` maps each server to its log file. The panel shows the server chosen in its combo box or selected in
+    /// `state`.
     ServerLogPanel(std::map<NodeId, QString> logs, ViewState& state, QWidget* parent = nullptr);
 
     void setTheme(const Theme& theme);
     void find() override;
-    /// Reads what was added to the log; a visible panel does so by itself twice a second.
+    /// Reads any new log output. A visible panel does this automatically twice per second.
     void readNow();
 
 private:
@@ -48,8 +48,8 @@ private:
     QPlainTextEdit* m_view;
     QTimer m_timer;
     QString m_path;
-    qint64 m_offset = 0;   ///< position in the file, in bytes, up to which it has been read or skipped
-    QByteArray m_partial;  ///< beginning of a line whose end is not written yet
+    qint64 m_offset = 0;   ///< Number of bytes of the file that have been read or skipped.
+    QByteArray m_partial;  ///< An incomplete last line.
     std::deque<QString> m_lines;
 };
 

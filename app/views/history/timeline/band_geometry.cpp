@@ -18,7 +18,7 @@ const LeaderSpan* BandGeometry::leaderSpanAt(QPointF point) const {
     if (position > band.length()) return nullptr;
     for (auto span = leaderSpans.rbegin(); span != leaderSpans.rend(); ++span) {
         if (band.events()[span->startEvent].x > position) continue;
-        const bool precedesBallots = !span->ballot && leaderSpans.back().ballot;  // before the first ballot
+        const bool precedesBallots = !span->ballot && leaderSpans.back().ballot;  // The span before the first ballot.
         if (precedesBallots && position > band.events()[leaderSpans[1].startEvent].x) return nullptr;
         if (!span->ballot) return &*span;
         const QRectF bar = thinRow(span->lane);

@@ -25,7 +25,7 @@ struct BandGeometry {
     QRectF thinRow(int lane) const;
     /// Returns the right end of the bar.
     double endOf(const LeaderSpan& span) const;
-    /// Returns the reign whose bar is at the point, or null.
+    /// Returns the leader span whose bar is at the point, or null.
     const LeaderSpan* leaderSpanAt(QPointF point) const;
     /// Returns the mark nearest to `x`, or null if none is close.
     const BandEvent* markAt(double x) const;

@@ -11,28 +11,29 @@ namespace qs::app {
 
 namespace {
 
-constexpr double MinGap = 26;           ///< least distance of two stops at different moments: room for a symbol
-constexpr double LabelWidth = 92;       ///< least room for the words of a mark, and of a time without a leader
-constexpr double StepLabelWidth = 124;  ///< room for the words of a mark after which the user goes on by hand
-constexpr VirtualTime MergeWindow = VirtualTime::ofMs(25);    ///< decisions, and faults, closer than this share a stop
-constexpr VirtualTime BurstWindow = VirtualTime::ofMs(1000);  ///< decisions closer than this follow each other quickly
+constexpr double MinGap = 26;           ///< Minimum distance between events at different times. Fits one symbol.
+constexpr double LabelWidth = 92;       ///< Minimum width for the label of a mark or of a leaderless span.
+constexpr double StepLabelWidth = 124;  ///< Width for the label of a mark that is followed by a manual step.
+/// Commits or faults closer together than this are merged.
+constexpr VirtualTime MergeWindow = VirtualTime::ofMs(25);
+constexpr VirtualTime BurstWindow = VirtualTime::ofMs(1000);  ///< Commits closer together than this form a burst.
 constexpr int MaxConsecutiveCommits = 4;
 
-/// Distance of two stops between which this much time passed.
+/// Returns the distance between two events that are `passed` apart.
 double widthOf(VirtualTime passed) {
-    constexpr double Unit = 50'000;  // microseconds that double the distance at first
+    constexpr double Unit = 50'000;  // Microseconds after which the distance first doubles.
     if (passed.us <= 0) return 0;
     return std::min(BandIndex::MaxGap, MinGap + MinGap * std::log2(1 + static_cast<double>(passed.us) / Unit));
 }
 
-/// Distance of the stop from the mark before it, or from itself if it is a mark. No more than StepLabelWidth.
+/// Returns the distance from the latest mark at or before the event, capped at StepLabelWidth.
 double sinceMark(const std::vector<BandEvent>& events, std::size_t event) {
     for (std::size_t i = event + 1; i-- > 0 && events[event].x - events[i].x < StepLabelWidth;)
         if (events[i].isMark()) return events[event].x - events[i].x;
     return StepLabelWidth;
 }
 
-/// Whether the transaction changes znodes. Sessions come and go without a word.
+/// Returns true if the transaction changes znodes. Session transactions are not shown.
 bool changesZnodes(const tree::TxnBody& body) {
     const auto* multi = std::get_if<tree::MultiTxn>(&body);
     if (multi && multi->failed()) return false;
@@ -74,10 +75,10 @@ void BandIndex::apply(const trace::Record& r) {
     if (m_events.size() == before) ++event.count;
 }
 
-/// Adds a stop. If the last one is of the same kind and moment, it covers the record, too. So it does for faults that
-/// come together, like the cuts of a ring, unless several commands bring faults of several kinds. So it does for all
-/// proposals in a row that reach no quorum, and for requests in a row that end without an answer. Two ballots, two
-/// chosen values, or two faults of clients stand apart if the user has gone a step on by hand between them.
+/// Adds an event, or merges the record into the last event if the kind and time match. Also merges consecutive
+/// proposals without a quorum, consecutive failed requests, and nearly simultaneous faults (such as the cuts of a ring)
+/// unless separate commands caused different kinds of fault. Ballots, chosen values and client faults stay separate if
+/// the user stepped manually between them.
 BandEvent& BandIndex::add(BandEvent::Kind kind, const trace::Record& r, FaultKind fault) {
     m_changed = true;
     const BandEvent& last = m_events.back();
@@ -115,9 +116,9 @@ double BandIndex::distance(std::size_t last, const BandEvent& next) const {
     return std::max({widthOf(next.at - from.at), minDistance, stepDistance});
 }
 
-/// By hand no time passes, so the present is as near to the newest mark as the words of both allow.
+/// No time passes during manual steps, so the live position is as close to the last mark as the labels allow.
 double BandIndex::tail() const {
-    constexpr double BallotLabelWidth = 76;  // room for the words of a ballot
+    constexpr double BallotLabelWidth = 76;
     const BandEvent& last = m_events.back();
     if (last.kind == BandEvent::Kind::Pinned) return 0;
     return last.isStep ? std::max(BallotLabelWidth, StepLabelWidth - sinceMark(m_events, m_events.size() - 1))
@@ -135,7 +136,7 @@ void BandIndex::pin(VirtualTime now) {
     m_events.push_back(event);
 }
 
-/// Closes the gap that the held moment leaves between its neighbours.
+/// Removes the Pinned event and closes the gap between its neighbors.
 void BandIndex::unpin() {
     const std::size_t index = std::exchange(m_pinnedIndex, 0);
     if (index == 0) return;
@@ -150,7 +151,7 @@ void BandIndex::unpin() {
 
 // --- Leaders -------------------------------------------------------------------------------------------------------
 
-/// The leader of the highest epoch counts, if there are several. A frozen one leads nobody.
+/// If there are several leaders, the one with the highest epoch wins. Frozen leaders are ignored.
 void BandIndex::trackLeader(const trace::Record& r) {
     LeaderSpan now{0, {}, {}};
     for (const NodeId id : m_membership.all().nodes()) {
@@ -159,7 +160,7 @@ void BandIndex::trackLeader(const trace::Record& r) {
         if (leads && (!now.leader || node.epoch > now.epoch)) now = {0, id, node.epoch};
     }
     const LeaderSpan& last = m_leaderSpans.back();
-    if (last.ballot) return;  // nobody leads a Paxos ensemble
+    if (last.ballot) return;  // A Paxos ensemble has no leader.
     if (last.leader == now.leader && last.epoch == now.epoch) return;
     add(BandEvent::Kind::Leader, r);
     now.startEvent = m_events.size() - 1;
@@ -168,7 +169,7 @@ void BandIndex::trackLeader(const trace::Record& r) {
 
 // --- Ballots -------------------------------------------------------------------------------------------------------
 
-/// Ballots of two proposers stand below each other. With more of them, the newest takes the place of the oldest.
+/// Two concurrent ballots are drawn in separate rows. A third one replaces the oldest.
 void BandIndex::trackBallot(const trace::Record& r) {
     constexpr std::size_t Lanes = 2;
     if (const auto* begun = trace::as<trace::BallotStarted>(r)) {
@@ -220,7 +221,7 @@ void BandIndex::endHolderSpan(trace::TextRef client, const trace::Record& r) {
     }
 }
 
-// --- Decisions -----------------------------------------------------------------------------------------------------
+// --- Commits ---
 
 void BandIndex::trackCommit(const trace::Record& r) {
     const trace::TxnRef txn = std::get<trace::Committed>(r.event).txn;
@@ -268,7 +269,7 @@ void BandIndex::trackFaults(const trace::Record& r) {
     }
 }
 
-/// A broken connection has no record of its own, so its command counts.
+/// A connection reset has no dedicated record, so it is detected from its command.
 void BandIndex::trackClientFault(const trace::Record& r) {
     using enum BandEvent::ClientFault;
     const trace::Tables& tables = m_records.tables();
@@ -294,7 +295,7 @@ void BandIndex::trackClientFault(const trace::Record& r) {
     }
 }
 
-/// The groups of nodes that do not hear each other, not even one way or by way of others.
+/// Returns the sizes of the groups of nodes that cannot reach each other in either direction, even indirectly.
 std::vector<int> BandIndex::sides() const {
     std::vector<NodeId> left = m_membership.all().nodes();
     std::vector<int> out;
@@ -315,7 +316,7 @@ std::vector<int> BandIndex::sides() const {
     return out;
 }
 
-// --- Places --------------------------------------------------------------------------------------------------------
+// --- Positions ---
 
 double BandIndex::positionOf(VirtualTime time, VirtualTime end, std::uint64_t seq) const {
     const auto next = std::partition_point(m_events.begin(), m_events.end(), [time, seq](const BandEvent& event) {

@@ -1,7 +1,7 @@
-// The story of a run for the time band: the nodes that led, the changes of znodes that were committed, and the faults.
-// BandIndex reads every record once, in order, and gives each moment a place in pixels. Places are no scale of time:
-// the distance of two stops grows with the time between them, but only up to BandIndex::Fold, after about two seconds.
-// While the user looks at the past, the places of all moments up to the last present stay.
+// Indexes a run for the time band: leadership changes, committed znode changes, and faults. BandIndex reads each record
+// once, in order, and maps times to pixel positions. The scale is not linear: the distance between two events grows
+// with the time between them, up to BandIndex::MaxGap at about two seconds. While the user views history, the positions
+// of all earlier times stay fixed.
 #pragma once
 
 #include <map>
@@ -14,94 +14,95 @@
 
 namespace qs::app {
 
-/// A moment at which the story goes on, with its place.
+/// An event on the time band, and its position.
 struct BandEvent {
     enum class Kind : std::uint8_t {
-        Leader,     ///< another node leads, or none
-        Committed,  ///< `count` changes of znodes were committed, the last one being `txn`; or a quorum chose a value
-        NoQuorum,   ///< a leader proposed something, and reaches no quorum
-        Refused,    ///< `count` requests were withdrawn before any server took them
-        Unknown,    ///< `count` requests have no answer: they may or may not be done
-        Expired,    ///< a leader ends `count` sessions that were silent for too long
-        Fault,      ///< a fault of the kind `fault` begins
-        Recovered,  ///< a fault of the kind `fault` ends
-        Client,     ///< a fault of `client` begins or ends, as `clientFault` says
-        Pinned,     ///< no event: the end of the times that keep their places
+        Leader,     ///< The leader changed, or there is no longer a leader.
+        Committed,  ///< `count` znode changes were committed, the last being `txn`. In Paxos, a value was chosen.
+        NoQuorum,   ///< A leader made a proposal but cannot reach a quorum.
+        Refused,    ///< `count` requests were abandoned before any server accepted them.
+        Unknown,    ///< `count` requests got no response, so their outcome is unknown.
+        Expired,    ///< The leader expired `count` sessions.
+        Fault,      ///< A fault of type `fault` started.
+        Recovered,  ///< A fault of type `fault` ended.
+        Client,     ///< A fault of `client` started or ended. See `clientFault`.
+        Pinned,     ///< Not a real event. Marks the end of the range whose positions are fixed.
     };
     enum class ClientFault : std::uint8_t { ConnectionReset, Cut, Delayed, Frozen, Dead, Recovered };
     Kind kind = Kind::Leader;
-    std::uint64_t first = 0;  ///< first record of the stop
-    std::uint64_t seq = 0;    ///< newest record of the stop
-    VirtualTime at;           ///< time of its first record
-    VirtualTime until;        ///< time of its newest record
-    double x = 0;             ///< place of `at`, in pixels at scale 1 from the begin of the run
+    std::uint64_t first = 0;  ///< Sequence number of the first record.
+    std::uint64_t seq = 0;    ///< Sequence number of the last record.
+    VirtualTime at;           ///< Time of the first record.
+    VirtualTime until;        ///< Time of the last record.
+    double x = 0;             ///< Position of `at`, in unscaled pixels from the start of the run.
     int count = 1;
     trace::TxnRef txn = {};
     FaultKind fault{};
-    NodeSet nodes = {};           ///< the faulty nodes, or the ends of the faulty links
-    std::vector<int> sides = {};  ///< Cut: sizes of the sides that do not hear each other, the largest first
-    /// No time has passed since the stop before, but a command has come: time stands and the user goes on by hand, or
-    /// the commands bring different faults.
+    NodeSet nodes = {};           ///< The faulty nodes, or the endpoints of the faulty links.
+    std::vector<int> sides = {};  ///< For Cut faults, the sizes of the partition's sides, largest first.
+    /// True if a user command was issued since the previous event but no time passed. This happens when the user steps
+    /// manually, or issues commands for different faults.
     bool isStep = false;
     ClientFault clientFault{};
-    std::string client = {};  ///< Client: its name at that time; empty: the command has named a connection
+    /// For Client events, the client's name at that time. Empty if the command named a connection.
+    std::string client = {};
     bool isMark() const { return kind != Kind::Leader && kind != Kind::Pinned; }
 };
 
-/// The time in which one node led, or none. It lasts until the next one begins. In a Paxos ensemble the time of a
-/// ballot, which may overlap others.
+/// A period with one leader or none, which lasts until the next span starts. In Paxos, it is the lifetime of a ballot
+/// and may overlap other spans.
 struct LeaderSpan {
-    std::size_t startEvent = 0;  ///< index of the stop at which it began
-    NodeId leader;               ///< none: nobody led. Paxos: the proposer of `ballot`
+    std::size_t startEvent = 0;  ///< Index of the event that started the span.
+    NodeId leader;               ///< Unset if there was no leader. In Paxos, the proposer of `ballot`.
     Epoch epoch;
-    // Paxos.
+    // The remaining fields apply only to Paxos.
     Ballot ballot = {};
-    trace::TextRef value = {};                 ///< value that is proposed in the ballot; 0: none yet
-    int lane = 0;                              ///< line of its bar: 0 or 1
-    VirtualTime until = VirtualTime::never();  ///< time at which the proposer gave it up, or knew its end
-    std::uint64_t last = 0;                    ///< seq of the record at `until`
+    trace::TextRef value = {};                 ///< The proposed value, or 0 if there is none yet.
+    int lane = 0;                              ///< The row of the bar: 0 or 1.
+    VirtualTime until = VirtualTime::never();  ///< When the proposer abandoned the ballot or learned the outcome.
+    std::uint64_t last = 0;                    ///< Sequence number of the record at `until`.
 };
 
-/// The time in which a client of this program took a lock for its own. Two of them may overlap: that of a client that
-/// has lost the lock and does not know it.
+/// A period in which a built-in client believed that it held a lock. Spans overlap if a client has lost the lock
+/// without knowing it.
 struct HolderSpan {
     trace::TextRef client;
     Zxid token;
-    std::uint64_t first = 0;  ///< seq of the record with which it began
+    std::uint64_t first = 0;  ///< Sequence number of the record that started the span.
     VirtualTime from;
-    std::uint64_t last = 0;  ///< seq of the record with which it ended; 0: it has not ended
+    std::uint64_t last = 0;  ///< Sequence number of the record that ended the span, or 0 if it is still open.
     VirtualTime until = VirtualTime::never();
 };
 
 class BandIndex final : private Projection {
 public:
-    static constexpr double TailWidth =
-        150;  ///< room between the last stop and the present, in pixels, unless time stands
-    static constexpr double MaxGap = 168;  ///< greatest distance of two stops, in pixels
-    /// The time band interrupts its bars at a quiet time of at least this length, and writes the length there.
+    /// Pixels between the last event and the live position, except when stepping manually.
+    static constexpr double TailWidth = 150;
+    static constexpr double MaxGap = 168;  ///< Maximum distance between two events, in pixels.
+    /// An idle period at least this long is drawn as a break in the bars, labeled with its duration.
     static constexpr VirtualTime MinIdleTime = VirtualTime::ofMs(4000);
 
     BandIndex(const RecordStore& records, const IntervalIndex& intervals, const Membership& membership);
 
-    /// Reads the records appended to the store since the last call. Returns whether the story has gone on.
+    /// Reads the records appended since the last call. Returns true if the index changed.
     bool readNewRecords();
-    /// Keeps the places of all moments up to `now` until unpin(). Requires: readNewRecords() has read all records, and
-    /// `now` is the newest moment.
+    /// Fixes the positions of all times up to `now` until unpin() is called. `now` must be the latest time, and
+    /// readNewRecords() must have read all records.
     void pin(VirtualTime now);
     void unpin();
 
-    /// All stops, in order. The first one is the begin of the run.
+    /// Returns all events in order. The first one is the start of the run.
     const std::vector<BandEvent>& events() const { return m_events; }
     const std::vector<LeaderSpan>& leaderSpans() const { return m_leaderSpans; }
-    /// In the order in which they began.
+    /// Sorted by start time.
     const std::vector<HolderSpan>& holderSpans() const { return m_holderSpans; }
-    /// Place of a moment. `end`: the newest moment. `seq`: the last record before the moment; it tells apart the steps
-    /// of a run by hand, between which no time passes.
+    /// Returns the position of `time`. `end` is the latest time. `seq` is the last record before `time`, and
+    /// distinguishes manual steps that share a timestamp.
     double positionOf(VirtualTime time, VirtualTime end, std::uint64_t seq = UINT64_MAX) const;
     VirtualTime timeAt(double x, VirtualTime end) const;
-    /// Place of the present.
+    /// Returns the live position.
     double length() const { return m_events.back().x + tail(); }
-    /// The time after the stop in which nothing happened, up to the next stop. Requires: there is a next stop.
+    /// Returns the idle time between the given event and the next one, which must exist.
     VirtualTime idleTimeAfter(std::size_t event) const { return m_events[event + 1].at - m_events[event].until; }
 
 private:
@@ -115,9 +116,9 @@ private:
     void endBallot(NodeId proposer, const trace::Record& r);
     void trackCommit(const trace::Record& r);
     void trackSessionExpiry(const trace::Record& r);
-    /// `fault`: see BandEvent::fault.
+    /// For `fault`, see BandEvent::fault.
     BandEvent& add(BandEvent::Kind kind, const trace::Record& r, FaultKind fault = {});
-    /// The distance at which `next` stands behind the stop with the index `last`.
+    /// Returns the distance from the event at index `last` to `next`.
     double distance(std::size_t last, const BandEvent& next) const;
     double tail() const;
     bool reachesQuorum(NodeId leader) const;
@@ -131,10 +132,11 @@ private:
     std::vector<BandEvent> m_events;
     std::vector<LeaderSpan> m_leaderSpans;
     std::vector<HolderSpan> m_holderSpans;
-    std::size_t m_pinnedIndex = 0;            ///< index of the stop of the kind Held; 0: there is none
-    std::map<NodeId, std::size_t> m_ballots;  ///< for each proposer with an open ballot, its index in m_leaderSpans
-    std::uint64_t m_command = 0;              ///< seq of the user's last command
-    int m_consecutiveCommits = 0;             ///< number of decisions in quick succession that have a stop of their own
+    std::size_t m_pinnedIndex = 0;  ///< Index of the Pinned event, or 0 if there is none.
+    /// Maps each proposer with an open ballot to its index in m_leaderSpans.
+    std::map<NodeId, std::size_t> m_ballots;
+    std::uint64_t m_command = 0;   ///< Sequence number of the user's last command.
+    int m_consecutiveCommits = 0;  ///< Number of separate commit events in the current burst.
     bool m_changed = false;
 };
 

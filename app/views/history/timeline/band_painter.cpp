@@ -12,11 +12,11 @@ namespace qs::app {
 
 namespace {
 
-constexpr int SymbolSize = 22;    ///< diameter of the symbol of a fault
-constexpr int DiamondRadius = 7;  ///< half the width of the symbol of a decision
-constexpr int FoldWidth = 74;     ///< room of a fold with its length
+constexpr int SymbolSize = 22;    ///< Diameter of a fault symbol.
+constexpr int DiamondRadius = 7;  ///< Half the width of a commit symbol.
+constexpr int FoldWidth = 74;     ///< Width of a fold, including its duration label.
 
-/// The fill of an area whose frame has the colour `line`: the same hue, close to the surface.
+/// Returns the fill for a shape outlined in `line`: the same hue, with a lightness close to the surface color.
 QColor fillOf(const QColor& line, const Theme& theme) {
     return theme.isDark() ? QColor::fromHslF(line.hslHueF(), 0.38F, 0.16F)
                           : QColor::fromHslF(line.hslHueF(), 0.7F, 0.94F);
@@ -76,7 +76,7 @@ BandPainter::BandPainter(const TraceIndex& index, const BandGeometry& geometry, 
         const double next = m_geometry.toView(events[i + 1].x);
         if (next < 0) break;
         const VirtualTime idle = m_band.idleTimeAfter(i);
-        // A fold before the held position would flicker while the playhead moves.
+        // A fold before the pinned position would flicker while the playhead moves.
         if (idle < BandIndex::MinIdleTime || events[i + 1].kind == BandEvent::Kind::Pinned) continue;
         const double right = next - scaled(14);
         m_folds.push_back({right - scaled(FoldWidth), right, idle});

@@ -27,7 +27,7 @@ QString BandText::commitLabel(const BandEvent& event) const {
 
 QString BandText::faultLabel(const BandEvent& event, bool isBrief) const {
     const bool isPaxos = m_index.setting().protocol == Protocol::Paxos;
-    constexpr int MaxListedNodes = 2;  // A brief label counts more nodes than this instead of listing them.
+    constexpr int MaxListedNodes = 2;  // A brief label shows a count if there are more nodes than this.
     const QString numbers = isBrief && event.nodes.size() > MaxListedNodes
                                 ? tr("%n node(s)", nullptr, event.nodes.size())
                             : isBrief                 ? nodeListText(event.nodes)

@@ -21,7 +21,8 @@ QString holderLabel(const QString& holder, Zxid token) {
     return HolderBars::tr("held by %1, token %2", "the argument is a lock client").arg(holder, toQString(token));
 }
 
-/// Adds the bars of the Lab's own clients. If two think that they hold the lock, the one with the older token is wrong.
+/// Adds the bars of the simulator's built-in clients. If two believe that they hold the lock, the one with the older
+/// token is stale.
 void addBuiltInClientBars(std::vector<HolderBar>& out, const BandIndex& band, const TraceIndex& index) {
     const VirtualTime end = index.live().now();
     const std::vector<HolderSpan>& holderSpans = band.holderSpans();
@@ -56,8 +57,8 @@ void addExternalClientBars(std::vector<HolderBar>& out, const std::string& path,
     }
 }
 
-/// A new holder has the line of the last one, unless that one still takes the lock for its own. If both lines are
-/// taken, it gets the line of the older bar.
+/// A new holder reuses the previous holder's row, unless the two bars overlap. If both rows are occupied, it gets the
+/// row of the older bar.
 void assignLanes(std::vector<HolderBar>& bars) {
     std::array<const HolderBar*, 2> last{};
     const HolderBar* before = nullptr;

@@ -1,6 +1,6 @@
-// The bars of the time band for the holders of one lock. A client of this program says itself when it takes the lock
-// for its own. For any other client the bar lasts as long as its znode is the first one; if it loses the lock with its
-// session, a second bar goes on as long as it may not know that.
+// Computes the time band's bars for the holders of one lock. Built-in clients report when they believe that they hold
+// the lock. For an external client, the bar lasts as long as its znode is first in the queue. If that client loses the
+// lock through session expiry, a second bar covers the time in which it may be unaware of the loss.
 #pragma once
 
 #include <QString>
@@ -15,13 +15,14 @@ struct HolderBar {
     QString holder;
     QString label;
     Zxid token;
-    double left = 0;  ///< place of its begin, as BandIndex::placeOf() has it
+    double left = 0;  ///< Start position, as returned by BandIndex::positionOf().
     double right = 0;
-    bool isStale = false;  ///< the client takes the lock for its own, and has lost it
-    int lane = 0;          ///< line of the bar: 0 or 1
+    bool isStale = false;  ///< True if the client has lost the lock but believes that it still holds it.
+    int lane = 0;          ///< The row of the bar: 0 or 1.
 };
 
-/// The bars for the lock at `path`, in the order of their tokens. Of the bars of other programs, only the newest.
+/// Returns the bars for the lock at `path`, sorted by fencing token. Only the most recent bars of external clients are
+/// included.
 std::vector<HolderBar> holderBarsOf(const std::string& path, const BandIndex& band, const TraceIndex& index,
                                     const ClientInfo& clients);
 

@@ -1,4 +1,4 @@
-// The vertical layout of the lanes of the space-time diagram, in pixels. Positions count from the top of the diagram.
+// The vertical layout of the sequence diagram's lanes, in pixels from the top of the diagram.
 #pragma once
 
 #include <algorithm>
@@ -10,17 +10,16 @@ namespace qs::app {
 
 struct LaneLayout {
     static constexpr double RulerHeight = 22;
-    static constexpr double MinPitch = 26;        ///< least distance from one lane to the next
-    static constexpr double StripHalfHeight = 4;  ///< half the height of a replica's state strip
+    static constexpr double MinPitch = 26;        ///< Minimum distance between lanes.
+    static constexpr double StripHalfHeight = 4;  ///< Half the height of a replica's state strip.
 
-    /// The middle of each lane.
+    /// The vertical center of each lane.
     std::vector<double> y;
-    /// Distance from one lane to the next.
+    /// Distance between adjacent lanes.
     double pitch = 0;
-    double height = 0;  ///< height of the whole diagram, ruler included
+    double height = 0;  ///< Total height, including the ruler.
 
-    /// The layout for a diagram of the height `available`. The layout is higher than `available` if the lanes need more
-    /// height than that.
+    /// Computes the layout for the `available` height. The result is taller if the lanes do not fit.
     static LaneLayout compute(const std::vector<Lane>& lanes, double available) {
         constexpr double MaxPitch = 72;
         LaneLayout out;

@@ -1,5 +1,5 @@
-// A narrow strip that shows the whole run: the number of events over time, and the part that the timeline shows. A
-// click or a drag in the strip moves the timeline to that time.
+// A minimap of the whole run that shows event density and the range visible in the timeline. Clicking or dragging
+// scrolls the timeline.
 #pragma once
 
 #include <QMouseEvent>

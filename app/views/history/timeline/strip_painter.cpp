@@ -11,11 +11,11 @@ namespace qs::app {
 
 namespace {
 
-constexpr double DensePerPixel = 1.2;  ///< records per pixel above which a strip is dense
-constexpr double MinColumnWidth = 2;   ///< least width of a column of a dense strip, in pixels
-constexpr double MessageWidth = 1;     ///< width of a message's line, in pixels; Qt paints thicker lines slowly
-constexpr double MinArrowLength = 14;  ///< least length of a line with an arrowhead, in pixels
-constexpr double MinSpanWidth = 0.6;   ///< stretches narrower than this many pixels are merged
+constexpr double DensePerPixel = 1.2;  ///< A strip with more records per pixel than this is dense.
+constexpr double MinColumnWidth = 2;   ///< Minimum column width in a dense strip, in pixels.
+constexpr double MessageWidth = 1;     ///< Line width in pixels. Qt paints thicker lines slowly.
+constexpr double MinArrowLength = 14;  ///< Minimum length in pixels for a line to get an arrowhead.
+constexpr double MinSpanWidth = 0.6;   ///< State spans narrower than this many pixels are merged.
 
 QColor colorOf(FaultKind kind, const Theme& t) {
     switch (kind) {
@@ -36,7 +36,7 @@ QColor colorOf(FaultKind kind, const Theme& t) {
     return t.bad;
 }
 
-/// The style of a fault's line, so that faults of links can be told apart without colour.
+/// Returns the line style of a fault, so that link faults are distinguishable without color.
 Qt::PenStyle styleOf(FaultKind kind) {
     switch (kind) {
         case FaultKind::Hold:
@@ -61,7 +61,7 @@ QColor withAlpha(QColor color, int alpha) {
     return color;
 }
 
-/// The two lines of an arrow's head.
+/// Returns the two lines of an arrowhead.
 std::array<QLineF, 2> arrowHead(const QLineF& line) {
     const double angle = std::atan2(line.dy(), line.dx());
     const auto wing = [&](double side) {
@@ -115,7 +115,7 @@ void StripPainter::paintFault(QPainter& p, const FaultSpan& fault, double left, 
         p.fillRect(QRectF(from, y - half, std::max(1.0, to - from), 2 * half), withAlpha(color, 34));
         return;
     }
-    // A fault of a link is a line below the sender's state strip, at one of five levels, which depends on the receiver.
+    // A link fault is a line below the sender's state strip. The receiver determines which of five offsets is used.
     const double level = y + LaneLayout::StripHalfHeight + 4 + 3.0 * ((fault.to.value - 1) % 5);
     p.setPen(QPen(color, 2, styleOf(fault.kind), Qt::FlatCap));
     p.drawLine(QPointF(from, level), QPointF(std::max(to, from + 1), level));
@@ -177,7 +177,7 @@ MessageLine StripPainter::lineOf(std::uint64_t sent) const {
     QPointF to(end != 0 ? pixelOf(end) : endPixel(), yOf(message.to));
     const auto* dropped = end != 0 ? trace::as<trace::MessageDropped>(m_index.records().at(end)) : nullptr;
     out.dropped = dropped != nullptr;
-    // The line of a message that has not arrived ends short of the receiver.
+    // The line of an undelivered message stops short of the receiver.
     if (out.dropped || !out.ended) to.setY(from.y() + (to.y() - from.y()) * 0.7);
     out.line = QLineF(from, to);
     return out;
@@ -230,15 +230,15 @@ void StripPainter::paintUnfinished(QPainter& p, double left, double right) const
     }
 }
 
-/// Paints a dense strip as columns. In each lane a column is a stack of bars, one for each Mark. The height of a bar
-/// grows with the logarithm of its number of records.
+/// Paints a dense strip as columns. In each lane, a column is a stack with one bar per record category. A bar's height
+/// is logarithmic in its record count.
 void StripPainter::paintDensity(QPainter& p, double left, double right) const {
     const std::array<QColor, 4> colors{m_theme.ack, m_theme.commit, m_theme.request, m_theme.bad};
     const double half = m_layout.pitch / 2 - 3;
     p.setRenderHint(QPainter::Antialiasing, false);
     const double end = std::min(right, endPixel());
     const std::uint64_t first = m_axis.firstAt(left);
-    // Counts are known for whole blocks of records only, so a column covers at least one block on average.
+    // Counts are available only per block of records, so a column must cover at least one block on average.
     const auto records = static_cast<double>(std::max<std::uint64_t>(1, m_axis.firstAt(right) - first));
     const double width =
         std::max(MinColumnWidth, (right - left) * static_cast<double>(TimelineIndex::BlockSize) / records);

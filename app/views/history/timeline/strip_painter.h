@@ -1,5 +1,5 @@
-// Paints a vertical strip of the space-time diagram with everything that no longer changes: states, events, and the
-// messages and faults that have ended. The caller caches the strips, so that scrolling paints only new ones.
+// Paints one vertical strip of the sequence diagram with everything that can no longer change: states, events, and
+// finished messages and faults. The caller caches the strips, so scrolling paints only new ones.
 #pragma once
 
 #include <QFont>
@@ -14,10 +14,10 @@
 
 namespace qs::app {
 
-/// A message as the diagram draws it.
+/// The line that represents a message.
 struct MessageLine {
     std::uint64_t sent = 0;
-    QLineF line;  ///< x: pixels from the start of the run; y: pixels of the LaneLayout
+    QLineF line;  ///< x is in pixels from the start of the run. y is in LaneLayout coordinates.
     bool ended = false;
     bool dropped = false;
 };
@@ -28,19 +28,19 @@ public:
                  const Theme& theme)
         : m_index(index), m_state(state), m_axis(axis), m_layout(layout), m_theme(theme) {}
 
-    /// Paints the strip between two pixels of the run. Requires: x = 0 of the painter is the start of the run.
+    /// Paints the strip between two run coordinates. The painter's x origin must be the start of the run.
     void paint(QPainter& p, double left, double right) const;
-    /// True if the strip has too many records to draw them one by one.
+    /// Returns true if the strip has too many records to draw individually.
     bool isDense(double left, double right) const;
-    /// The messages of shown kinds that cross the strip. The line of a message in flight ends at the newest moment.
+    /// Returns the visible messages that cross the strip. The line of an in-flight message ends at the latest time.
     std::vector<MessageLine> messagesIn(double left, double right) const;
     MessageLine lineOf(std::uint64_t sent) const;
     void paintMessage(QPainter& p, const MessageLine& message) const;
-    /// Paints what may still change: faults that no record has ended, and messages in flight.
+    /// Paints what may still change: active faults and in-flight messages.
     void paintUnfinished(QPainter& p, double left, double right) const;
 
     double pixelOf(std::uint64_t seq) const { return m_axis.pixelOf(m_index.records().at(seq)); }
-    /// Pixel of the newest moment.
+    /// Returns the x coordinate of the latest time.
     double endPixel() const { return m_axis.length(); }
     double yOf(NodeId node) const { return m_layout.y[node ? m_index.laneOf(node) : 0]; }
 

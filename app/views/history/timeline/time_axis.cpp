@@ -14,7 +14,7 @@ double TimeAxis::length() const {
     return units() * m_scale;
 }
 
-/// The scale at which the whole run fills the view. The run counts as at least 100 ms or 50 records long.
+/// Returns the scale at which the whole run fills the view. The run is treated as at least 100 ms or 50 records long.
 double TimeAxis::minScale() const {
     const double minUnits = m_mode == AxisMode::Time ? 100'000.0 : 50.0;
     return std::max(1.0, m_width - EndMargin) / std::max(units(), minUnits);

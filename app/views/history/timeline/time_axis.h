@@ -1,5 +1,5 @@
-// The horizontal axis of the timeline: converts records and moments to pixels and back, by virtual time or by seq, with
-// zoom and scroll. Pixels count from the start of the run; the view shows a window of them.
+// The horizontal axis of the timeline. Maps records and times to pixels and back, by virtual time or by sequence
+// number, and handles zooming and scrolling. Pixel coordinates are relative to the start of the run.
 #pragma once
 
 #include <cstdint>
@@ -12,37 +12,38 @@ enum class AxisMode { Time, Events };
 
 class TimeAxis {
 public:
-    /// Pixels kept free to the right of the newest moment.
+    /// Margin to the right of the latest time, in pixels.
     static constexpr double EndMargin = 12;
 
     explicit TimeAxis(const RecordStore& records) : m_records(&records) {}
 
     AxisMode mode() const { return m_mode; }
-    /// Changes the mode. The moment in the middle of the view stays there.
+    /// Changes the mode, keeping the time at the center of the view in place.
     void setMode(AxisMode mode);
-    /// Sets the width of the view in pixels. Requires: width > 0.
+    /// Sets the view width in pixels, which must be positive.
     void setWidth(double width) { m_width = width; }
     double width() const { return m_width; }
-    /// Sets the newest moment, which may be later than the last record.
+    /// Sets the latest time, which may be after the last record.
     void setEnd(VirtualTime end) { m_end = end; }
 
     /// Pixels per microsecond (AxisMode::Time) or per record (AxisMode::Events).
     double scale() const { return m_scale; }
-    /// Pixel of the run at the left edge of the view.
+    /// Returns the run coordinate at the left edge of the view.
     double left() const { return m_left; }
     /// Width of the whole run in pixels.
     double length() const;
 
-    /// Pixel of a record with this time and seq.
+    /// Returns the x coordinate of a record with this time and sequence number.
     double pixelOf(VirtualTime at, std::uint64_t seq) const;
     double pixelOf(const trace::Record& r) const { return pixelOf(r.at, r.seq); }
-    /// Pixel of any moment. AxisMode::Events: pixel of the last record at or before the moment.
+    /// Returns the x coordinate of `time`. In AxisMode::Events, uses the last record at or before that time.
     double pixelOf(VirtualTime time) const;
     VirtualTime timeAt(double pixel) const;
-    /// Seq of the first record at or after the pixel; number of records + 1: there is none.
+    /// Returns the sequence number of the first record at or after `pixel`, or the record count plus 1 if there is
+    /// none.
     std::uint64_t firstAt(double pixel) const;
 
-    /// Multiplies the scale by `factor`, within limits. The moment at pixel `x` of the view stays there.
+    /// Multiplies the scale by `factor`, within limits, keeping the time at view coordinate `x` in place.
     void zoom(double factor, double x);
     void scrollTo(double left);
     /// Scales the whole run to the width of the view.
@@ -58,7 +59,7 @@ private:
     const RecordStore* m_records;
     AxisMode m_mode = AxisMode::Time;
     double m_width = 1;
-    double m_scale = 0.001;  ///< see scale(); at first one pixel per millisecond
+    double m_scale = 0.001;  ///< See scale(). Initially one pixel per millisecond.
     double m_left = 0;
     VirtualTime m_end;
 };

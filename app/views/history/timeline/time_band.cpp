@@ -13,7 +13,7 @@ namespace qs::app {
 
 namespace {
 
-constexpr double EndMargin = 30;  ///< room to the right of the present
+constexpr double EndMargin = 30;  ///< Margin to the right of the live position.
 
 }  // namespace
 
@@ -29,7 +29,8 @@ TimeBand::TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent)
     setAccessibleDescription(tr("Shows leaders, commits and faults. Use the arrow keys to move between marks."));
     connect(&index, &TraceIndex::updated, this, &TimeBand::readRecords);
     connect(&index, &TraceIndex::cursorChanged, this, &TimeBand::ensureCursorVisible);
-    connect(&state, &ViewState::changed, this, qOverload<>(&QWidget::update));  // the selected lock
+    // The selected lock may have changed.
+    connect(&state, &ViewState::changed, this, qOverload<>(&QWidget::update));
 }
 
 void TimeBand::setShowHolders(bool on) {
@@ -60,7 +61,8 @@ void TimeBand::paintEvent(QPaintEvent*) {
 void TimeBand::readRecords() {
     if (!isVisible()) return;
     const double before = m_band.length();
-    // The bars of other programs begin and end between stops, where places move with time: once a second will do.
+    // External clients' bars start and end between events, where positions shift over time. Repainting once per second
+    // is enough.
     const bool hasExternalHolders = m_showsHolders && !m_state.selectedLock().empty() &&
                                     !m_clients->locks.lockHolds().empty() &&
                                     !m_index.live().recipes().clientOf(m_clients->locks.lockHolds().back().session);
@@ -87,7 +89,7 @@ void TimeBand::focusOutEvent(QFocusEvent* event) {
     QWidget::focusOutEvent(event);
 }
 
-/// Scrolls to the moment shown, if it is not in view.
+/// Scrolls the band if the cursor is out of view.
 void TimeBand::ensureCursorVisible() {
     update();
     if (!isVisible()) return;
@@ -132,7 +134,7 @@ void TimeBand::seek(double x) {
     }
 }
 
-/// The first of the two clicks went to a moment, which was not wanted.
+/// Undoes the seek caused by the first click.
 void TimeBand::mouseDoubleClickEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton) return;
     m_state.setCursor(m_cursorBeforeClick);
@@ -145,8 +147,7 @@ void TimeBand::wheelEvent(QWheelEvent* event) {
     event->accept();
 }
 
-/// Goes to the next mark behind the moment shown, or with -1 to the one before it. After the last one comes the
-/// present.
+/// Seeks to the next mark, or to the previous one if `marks` is -1. Going past the last mark returns to live mode.
 void TimeBand::seekByMarks(int marks) {
     const auto& events = m_band.events();
     const std::uint64_t shown = m_index.shown().seq();

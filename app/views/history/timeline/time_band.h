@@ -1,7 +1,7 @@
-// The time band: the story of the run in two lines. Above stand the writes that were decided and the faults, below the
-// nodes that led or, where a lock is shown, the clients that held it. A click goes to that moment, the arrow keys go
-// from mark to mark. A double click, or Enter, asks for all lanes. The band is painted when the story goes on, not when
-// time does.
+// The time band summarizes a run in two rows. The upper row shows committed writes and faults. The lower row shows the
+// leaders, or the lock holders if a lock is displayed. Clicking seeks to a time, and the arrow keys move between marks.
+// Double-clicking or pressing Enter requests the sequence diagram. The band repaints when events occur, not whenever
+// time advances.
 #pragma once
 
 #include <optional>
@@ -21,18 +21,17 @@ public:
     TimeBand(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
 
     const BandIndex& band() const { return m_band; }
-    /// Lets the band call clients by their present names. Requires: `clients` outlive the band.
+    /// Enables labeling clients with their current names. `clients` must outlive the band.
     void setClients(const ClientInfo& clients) { m_clients = &clients; }
-    /// Lets the band show the clients that held the selected lock, in place of the nodes that led. Requires:
-    /// setClients().
+    /// Shows the holders of the selected lock instead of the leaders. Call setClients() first.
     void setShowHolders(bool on);
-    /// The words beside the symbol of a mark.
+    /// Returns the label of a mark.
     QString labelOf(const BandEvent& bandEvent, bool isBrief = false) const {
         return text().markLabel(bandEvent, isBrief);
     }
-    /// The bars of the holders, in the order of their tokens; empty: the band shows none.
+    /// Returns the lock holder bars, sorted by fencing token. Empty if none are shown.
     std::vector<HolderBar> holders() const;
-    /// Horizontal position of the moment in the widget; may lie outside of it.
+    /// Returns the x coordinate of `time`, which may be outside the widget.
     double pixelOf(VirtualTime time) const { return bandGeometry().toView(m_band.positionOf(time, end())); }
 
 signals:
@@ -62,12 +61,12 @@ private:
     const TraceIndex& m_index;
     ViewState& m_state;
     BandIndex m_band;
-    double m_scrollOffset = 0;  ///< distance in places between the present and the right end of what is shown
-    const ClientInfo* m_clients = nullptr;  ///< null: not known
+    double m_scrollOffset = 0;  ///< Distance from the live position to the right edge of the view, in band units.
+    const ClientInfo* m_clients = nullptr;  ///< May be null.
     bool m_showsHolders = false;
-    std::size_t m_stamp = 0;    ///< changes when names, or the bars of other programs, have to be painted again
-    bool m_showsFocus = false;  ///< the keyboard came here by a key, not by a click
-    std::optional<Cursor> m_cursorBeforeClick;  ///< the cursor before the last click
+    std::size_t m_stamp = 0;    ///< Changes whenever client names or external clients' bars need a repaint.
+    bool m_showsFocus = false;  ///< True if the band received focus from the keyboard rather than the mouse.
+    std::optional<Cursor> m_cursorBeforeClick;
 };
 
 }  // namespace qs::app

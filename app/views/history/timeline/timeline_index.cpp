@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::size_t MaxClientLanes = 16;
 
-/// Category of the record; RecordCategory::Count: it has none.
+/// Returns the record's category, or RecordCategory::Count if it has none.
 RecordCategory categoryOf(const trace::Record& r) {
     const auto ofMessage = [](MessageKind kind) {
         return trace::isHeartbeat(kind) ? RecordCategory::Count : RecordCategory::Message;
@@ -45,7 +45,7 @@ RecordCategory categoryOf(const trace::Record& r) {
                       r.event);
 }
 
-/// The client connection that the record is about; none for records of other kinds.
+/// Returns the record's client connection, or an unset ID if it has none.
 ConnectionId connectionOf(const trace::Record& r) {
     if (const auto* e = trace::as<trace::ClientCall>(r)) return e->connection;
     if (const auto* e = trace::as<trace::ClientReturn>(r)) return e->connection;
@@ -77,7 +77,7 @@ std::uint64_t TimelineIndex::readNewRecords() {
     m_end.resize(m_records.size() + 1);
     while (m_read < m_records.size())
         apply(m_records.at(m_read + 1));
-    // With server processes, a session gets its name a moment after it has opened.
+    // In a local cluster, a session is named shortly after it opens.
     for (std::size_t lane = 0; lane < m_lanes.size(); ++lane)
         if (const std::size_t earlier = laneOfProgram(m_lanes[lane].session); earlier < lane)
             mergeLanes(lane--, earlier);
@@ -131,7 +131,7 @@ std::size_t TimelineIndex::laneOfProgram(SessionId session) const {
     return static_cast<std::size_t>(std::ranges::find_if(m_lanes, isSameProgram) - m_lanes.begin());
 }
 
-/// Moves the sessions and the totals of `lane` to the lane `earlier`, and removes it.
+/// Merges the sessions and totals of `lane` into the lane `earlier`, and removes `lane`.
 void TimelineIndex::mergeLanes(std::size_t lane, std::size_t earlier) {
     const auto add = [](CategoryCounts& sum, const CategoryCounts& more) {
         std::ranges::transform(sum, more, sum.begin(), std::plus{});

@@ -1,4 +1,4 @@
-// The part of TimelineView that paints, and its tooltips and context menu.
+// Painting, tooltips and the context menu of TimelineView.
 #include <QContextMenuEvent>
 #include <QHelpEvent>
 #include <QMenu>
@@ -22,7 +22,7 @@ constexpr double TickPixels = 90;
 constexpr int MaxLabels = 200;
 constexpr int MaxCauseChainLength = 64;
 
-/// The smallest number not below `least` that is 1, 2 or 5 times a power of ten.
+/// Rounds `minStep` up to 1, 2 or 5 times a power of ten.
 double niceStep(double minStep) {
     const double power = std::pow(10.0, std::floor(std::log10(minStep)));
     for (const double factor : {1.0, 2.0, 5.0}) {
@@ -126,7 +126,7 @@ void TimelineView::paintHeader(QPainter& p) const {
     p.setClipping(false);
 }
 
-/// Writes the state of a replica over each stretch that is wide enough for the text.
+/// Labels each state span that is wide enough for its text.
 void TimelineView::paintLabels(QPainter& p) const {
     const QFont small = scaledFont(font(), 0.85);
     const QFontMetricsF metrics(small);
@@ -135,8 +135,8 @@ void TimelineView::paintLabels(QPainter& p) const {
         return s.frozen ? tr("frozen")
                         : tr("%1 · epoch %2").arg(fromLatin1(trace::toString(s.role))).arg(s.epoch.value);
     };
-    // Measuring text is slow, and most stretches are too narrow for their text. A cached lower bound of the text's
-    // width rules these stretches out.
+    // Measuring text is slow, and most spans are too narrow for a label. Skip them using a cached lower bound on the
+    // label width.
     std::map<std::pair<trace::Role, bool>, double> minWidths;
     const auto minWidth = [&](const StateSpan& s) {
         const auto [it, fresh] = minWidths.try_emplace({s.role, s.frozen});
@@ -208,7 +208,7 @@ void TimelineView::paintCursor(QPainter& p) const {
     p.drawPolygon(QPolygonF{QPointF(x - 6, 0), QPointF(x + 6, 0), QPointF(x, 9)});
 }
 
-// --- Words ---------------------------------------------------------------------------------------------------------
+// --- Tooltips ---
 
 QString TimelineView::recordToolTip(quint64 seq) const {
     const RecordStore& records = m_index.records();
@@ -226,7 +226,7 @@ QString TimelineView::recordToolTip(quint64 seq) const {
     return out;
 }
 
-/// The session of a client's lane, if `point` is on the name of the lane; otherwise empty.
+/// Returns the session ID if `point` is on the name of a client lane, or an empty string otherwise.
 QString TimelineView::laneToolTip(QPointF point) const {
     if (point.x() >= m_headerWidth) return {};
     const double y = point.y() + verticalScrollBar()->value();

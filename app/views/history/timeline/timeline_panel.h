@@ -1,5 +1,5 @@
-// The timeline: the space-time diagram, and below it a line about the selected event and the overview strip. The
-// buttons that belong to it stand wherever its owner puts them.
+// The timeline panel: the sequence diagram above a description of the selected event and the overview strip. The owner
+// positions the panel's toolbar.
 #pragma once
 
 #include <QWidget>
@@ -25,10 +25,10 @@ public:
     TimelinePanel(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
 
     void setTheme(const Theme& theme);
-    /// Sets the clients of the run, so that each has its name here. Requires: `clients` outlives the panel.
+    /// Enables labeling clients by name. `clients` must outlive the panel.
     void setClients(const ClientInfo& clients);
     void toggleAxis();
-    /// The buttons for axis, zoom, messages and causes. The caller places them.
+    /// Returns the toolbar for the axis, zoom, message filter and causality. The caller adds it to a layout.
     QWidget* tools() const { return m_tools; }
     TimelineView& view() { return *m_view; }
 

@@ -16,7 +16,7 @@ namespace {
 
 constexpr double ZoomStep = 1.25;
 constexpr int MaxStrips = 24;
-constexpr int MaxHeaderWidth = 160;  ///< greatest width of the names of the lanes
+constexpr int MaxHeaderWidth = 160;  ///< Maximum width of a lane name.
 
 }  // namespace
 
@@ -34,12 +34,13 @@ TimelineView::TimelineView(const TraceIndex& index, ViewState& state, QWidget* p
     viewport()->setMouseTracking(true);
     connect(&index, &TraceIndex::updated, this, &TimelineView::onUpdated);
     connect(&state, &ViewState::cursorChanged, this, [this] {
-        if (!m_state.cursor()) setFollow(true);  // a return to the present also scrolls to the newest moment
+        if (!m_state.cursor()) setFollow(true);  // Going live also scrolls to the latest time.
     });
     connect(&index, &TraceIndex::cursorChanged, viewport(), qOverload<>(&QWidget::update));
     connect(&state, &ViewState::changed, this, [this] {
         const quint64 selected = m_state.selectedRecord();
-        const bool another = std::exchange(m_revealed, selected) != selected;  // false: a node or a znode was selected
+        // False if a node or znode was selected instead.
+        const bool another = std::exchange(m_revealed, selected) != selected;
         if (another && selected != 0 && m_index.records().contains(selected)) reveal(selected);
         viewport()->update();
     });
@@ -60,7 +61,7 @@ int TimelineView::heightFor(int maxReplicas) const {
 
 // --- Following the run ---------------------------------------------------------------------------------------------
 
-/// A hidden view reads no records; showEvent() reads them later.
+/// A hidden view skips new records and catches up in showEvent().
 void TimelineView::onUpdated() {
     if (!isVisible()) return;
     loadNewRecords();
@@ -84,8 +85,7 @@ void TimelineView::invalidateStrips() {
     viewport()->update();
 }
 
-/// Drops the cached strips that show anything from `pixel` on. Symbols reach up to 10 pixels to the left of their
-/// moment.
+/// Invalidates the cached strips from `pixel` onward. Symbols extend up to 10 pixels to the left of their position.
 void TimelineView::invalidateStripsFrom(double pixel) {
     const int first = static_cast<int>(std::floor((pixel - 10) / StripWidth));
     m_strips.removeIf([&](const auto& each) { return each.key() >= first; });
@@ -246,7 +246,7 @@ quint64 TimelineView::recordAt(QPointF point) const {
         const std::size_t lane = m_timeline.laneOf(r);
         double distance = std::hypot(m_axis.pixelOf(r) - at.x(), y - at.y());
         if (lane != 0) distance = std::min(distance, std::abs(m_layout.y[lane] - at.y()) + 2);
-        // At the same place, any other event wins over a message.
+        // Prefer other events over messages at the same position.
         consider(seq,
                  trace::as<trace::MessageSent>(r) || trace::as<trace::MessageReceived>(r) ? distance + 2 : distance);
     }
@@ -335,7 +335,7 @@ void TimelineView::wheelEvent(QWheelEvent* event) {
     event->accept();
 }
 
-/// Claims the keys for cause and effect, which elsewhere belong to the window.
+/// Overrides the window's shortcuts for the cause and effect keys.
 bool TimelineView::event(QEvent* event) {
     if (event->type() == QEvent::ShortcutOverride) {
         const auto* key = static_cast<QKeyEvent*>(event);

@@ -1,6 +1,6 @@
-// The space-time diagram as a widget: time runs from left to right, each replica and client has a lane, and messages
-// are lines between lanes. The parts that no longer change are painted once, into cached strips (strip_painter.h);
-// messages in flight, cursor and selection are drawn over them.
+// The sequence diagram widget. Time runs from left to right, each replica and client has a lane, and messages are lines
+// between lanes. Content that can no longer change is painted once into cached strips (see strip_painter.h). In-flight
+// messages, the cursor and the selection are drawn on top.
 #pragma once
 
 #include <QAbstractScrollArea>
@@ -23,35 +23,35 @@ public:
     TimelineView(const TraceIndex& index, ViewState& state, QWidget* parent = nullptr);
 
     void setTheme(const Theme& theme);
-    /// Sets the clients of the run, so that each has its name here. Requires: `clients` outlives the view.
+    /// Enables labeling clients by name. `clients` must outlive the view.
     void setClients(const ClientInfo& clients);
     const TimeAxis& axis() const { return m_axis; }
     const TimelineIndex& timeline() const { return m_timeline; }
-    /// True if the view scrolls with the newest moment.
+    /// Returns true if the view scrolls automatically to the latest time.
     bool isFollowing() const { return m_follow; }
     void setFollow(bool follow);
     void setAxisMode(AxisMode mode);
     void zoomBy(double factor);
     void fit();
     void scrollToPixel(double left);
-    /// Scrolls to the record if it is not in view. If the record lies close to the newest moment, scrolls to that
-    /// moment instead, and follows the run from then on.
+    /// Scrolls the record into view. If the record is near the latest time, scrolls to the end instead and starts
+    /// following the run.
     void reveal(quint64 seq);
     /// Selects the record that caused the selected one.
     void selectCause();
-    /// Selects the first record that the selected one caused, except timers and messages of hidden kinds.
+    /// Selects the first record caused by the selected one, skipping timers and hidden message types.
     void selectEffect();
-    /// Selects the next (`by` 1) or previous (-1) record of the selected record's node, with the same exceptions.
-    /// Without a selected record: selects the last record before the left edge of the view.
+    /// Selects the next (`step` = 1) or previous (-1) record on the same node, skipping timers and hidden message
+    /// types. If nothing is selected, selects the last record before the left edge of the view.
     void selectNeighbor(int step);
 
-    /// The record at this point of the viewport, except timers and messages of hidden kinds; 0: none, or too many to
-    /// tell them apart. On the line of a message: its MessageSent record.
+    /// Returns the record at a viewport position, ignoring timers and hidden message types. For a message line, returns
+    /// its MessageSent record. Returns 0 if there is no record or the area is too dense.
     quint64 recordAt(QPointF point) const;
     /// Position of the record in the viewport.
     QPointF pointOf(quint64 seq) const;
 
-    /// Room for the lanes of up to five replicas; the least size has room for three.
+    /// The preferred size fits up to five replica lanes, and the minimum size fits three.
     QSize sizeHint() const override { return {700, heightFor(5)}; }
     QSize minimumSizeHint() const override { return {300, heightFor(3)}; }
 
@@ -77,7 +77,7 @@ protected:
 private:
     static constexpr int StripWidth = 256;
 
-    /// Height of the ruler, the lane of commands and the lanes of all replicas, but of `most` at most.
+    /// Returns the height of the ruler, the command lane and up to `maxReplicas` replica lanes.
     int heightFor(int maxReplicas) const;
     void onUpdated();
     void loadNewRecords();
@@ -103,17 +103,17 @@ private:
 
     const TraceIndex& m_index;
     ViewState& m_state;
-    const ClientInfo* m_clients = nullptr;  ///< null: clients have numbers
+    const ClientInfo* m_clients = nullptr;  ///< If null, clients are labeled with numbers.
     TimelineIndex m_timeline;
     TimeAxis m_axis;
     LaneLayout m_layout;
-    double m_headerWidth = 0;  ///< width of the column with the names of the lanes
+    double m_headerWidth = 0;  ///< Width of the column of lane names.
     Theme m_theme = lightTheme();
     QHash<int, QPixmap> m_strips;
     bool m_follow = true;
-    quint64 m_revealed = 0;  ///< the record that was selected last
+    quint64 m_revealed = 0;  ///< The most recently selected record.
     bool m_scrubbing = false;
-    double m_panFrom = -1;  ///< pixel of the run that panning keeps under the mouse; < 0: no panning
+    double m_panFrom = -1;  ///< The run coordinate kept under the mouse while panning. Negative when not panning.
 };
 
 }  // namespace qs::app

@@ -48,7 +48,7 @@ void BallotGrid::showEvent(QShowEvent* event) {
     refresh();
 }
 
-/// The newest ballot comes into view when it begins.
+/// Scrolls to each new ballot as it starts.
 void BallotGrid::refresh() {
     const int before = m_table.columnCount();
     m_table.refresh();

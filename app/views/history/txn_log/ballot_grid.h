@@ -1,5 +1,5 @@
-// The log grid of a Paxos ensemble: the acceptors and their votes, with a column for each ballot (ballot_table.h).
-// Enter or a double click shows the moment of a vote.
+// The Paxos counterpart of the log grid. Shows the acceptors' votes, with one column per ballot (see ballot_table.h).
+// Pressing Enter or double-clicking seeks to a vote.
 #pragma once
 
 #include <QWidget>

@@ -71,7 +71,7 @@ ValueItem BallotTable::valueOf(const Column& column) const {
 
 QVariant BallotTable::valueIcon(const Column& column) const {
     const int side = scaled(14);
-    QPixmap out(2 * side, 2 * side);  // sharp at a scale of 200 %
+    QPixmap out(2 * side, 2 * side);  // Stays sharp at 200% scaling.
     out.setDevicePixelRatio(2);
     out.fill(Qt::transparent);
     QPainter p(&out);

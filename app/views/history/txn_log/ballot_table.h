@@ -1,5 +1,5 @@
-// Item model of the votes of a Paxos ensemble at the moment shown: a row for each acceptor, a column for each ballot. A
-// cell holds the value that the acceptor has accepted in the ballot, or says that it has promised it.
+// A table model of the Paxos votes at the cursor, with one row per acceptor and one column per ballot. A cell shows the
+// value that the acceptor accepted in that ballot, or that it made a promise.
 #pragma once
 
 #include <QAbstractTableModel>
@@ -17,10 +17,10 @@ public:
     explicit BallotTable(const TraceIndex& index, QObject* parent = nullptr);
 
     void setTheme(const Theme& theme);
-    /// Takes over the moment that the index shows.
+    /// Reloads the model from the state at the cursor.
     void refresh();
-    /// Seq of the record by which the acceptor accepted in the ballot of the cell or, if it has not, promised it; 0: it
-    /// has done neither.
+    /// Returns the sequence number of the record in which the acceptor accepted the cell's ballot or, failing that,
+    /// promised it. Returns 0 if it did neither.
     std::uint64_t recordOf(const QModelIndex& cell) const;
 
     int rowCount(const QModelIndex& parent = {}) const override;
@@ -45,7 +45,7 @@ private:
 
     const TraceIndex& m_index;
     const std::vector<NodeId> m_acceptors;
-    std::vector<Column> m_columns;  ///< lowest ballot first
+    std::vector<Column> m_columns;  ///< Sorted by ballot, ascending.
     Theme m_theme = lightTheme();
 };
 

@@ -98,10 +98,10 @@ const QPixmap& CellGlyphs::glyph(EntryMark mark) {
     return *it;
 }
 
-/// Paints the shape of a step. Written: a hollow square. Durable: a half-filled square. Acked: a filled square.
-/// Committed: a diamond. Applied: a filled disc with a tick, or a hollow one if the transaction is not durable.
-/// Removed: a cross. The edge is dashed if the transaction is not durable. No square has a tick: it would look like a
-/// check box.
+/// Paints the shape of a step: a hollow square for Logged, a half-filled square for Durable, a filled square for Acked,
+/// a diamond for Committed, a circle with a checkmark for Applied, and a cross for Removed. If the transaction is not
+/// durable, the shape is hollow with a dashed outline. Squares never have a checkmark, which would make them look like
+/// check boxes.
 void CellGlyphs::paintShape(QPainter& p, EntryMark mark, QRectF box, const Theme& theme) {
     const QColor color = colorOf(mark.step, theme);
     QPen rim(color, 1.5);

@@ -1,5 +1,5 @@
-// The pictures of the log grid's cells, drawn once and cached. Each step has its own shape, and its word beside it if
-// the cell is wide enough. In a narrow cell a bar replaces the shape; its height and filling show the step.
+// Cached glyphs for the cells of the log grid. Each step has a distinct shape, with a label if the cell is wide enough.
+// Narrow cells show a bar instead, whose height and fill indicate the step.
 #pragma once
 
 #include <QHash>
@@ -14,13 +14,13 @@ QColor colorOf(EntryStep step, const Theme& theme);
 
 class CellGlyphs {
 public:
-    /// Least width of a cell with a shape, in pixels; a narrower cell has a bar.
+    /// Minimum cell width for a shape, in pixels. Narrower cells show a bar.
     static constexpr int MinShapeWidth = 18;
 
     void reset(const Theme& theme, const QFont& font, qreal devicePixelRatio, QSize cell);
-    /// The picture of a cell with this mark, in the size of a cell.
+    /// Returns the cell-sized glyph for `mark`.
     const QPixmap& glyph(EntryMark mark);
-    /// Width of a cell that has room for a shape and the longest word, in pixels.
+    /// Returns the cell width in pixels that fits a shape and the longest label.
     static int labeledCellWidth(const QFont& font);
     static void paintShape(QPainter& p, EntryMark mark, QRectF box, const Theme& theme);
 

@@ -1,5 +1,5 @@
-// The geometry of the log grid: converts cells to rectangles of the viewport and back, for a given size, zoom and
-// scroll position. All lengths are device-independent pixels.
+// The geometry of the log grid. Maps cells to viewport rectangles and back for a given size, zoom level and scroll
+// position. All lengths are in device-independent pixels.
 #pragma once
 
 #include <QPoint>
@@ -17,9 +17,9 @@ struct GridCell {
 
 /// Lengths that depend on the font, the zoom and the width of the view.
 struct GridMetrics {
-    int gutterWidth = 110;  ///< width of the ids and roles of the replicas, at the left
-    int headerHeight = 40;  ///< height of the epochs and zxids, at the top
-    int footerHeight = 24;  ///< height of the legend, at the bottom
+    int gutterWidth = 110;  ///< Width of the row headers, which show replica IDs and roles.
+    int headerHeight = 40;  ///< Height of the column headers, which show epochs and zxids.
+    int footerHeight = 24;  ///< Height of the legend.
     int rowHeight = 26;
     int cellWidth = 84;
 };
@@ -38,20 +38,21 @@ struct GridGeometry {
     int contentHeight() const { return static_cast<int>(rows) * metrics.rowHeight; }
     int maxScrollX() const;
     int maxScrollY() const;
-    /// Rectangle of the cell in the viewport; it may lie outside of body().
+    /// Returns the cell's rectangle in viewport coordinates. It may be outside body().
     QRect cellRect(GridCell cell) const;
-    /// The cell at a point of the viewport; none outside of body(), or beyond the last row or column.
+    /// Returns the cell at a viewport position, or nullopt if the position is outside body() or past the last row or
+    /// column.
     std::optional<GridCell> cellAt(QPoint point) const;
-    /// Half open range of the columns that touch the body.
+    /// Returns the half-open range of columns that are at least partly visible.
     std::pair<std::size_t, std::size_t> visibleColumns() const;
-    /// The visible part of the columns from `first` up to `last`, without it, in the head. Requires: first < last.
+    /// Returns the visible part of the header above the columns [first, last). The range must not be empty.
     QRect headerRect(std::size_t first, std::size_t last) const;
-    /// The scroll position nearest to the present one at which the whole cell is visible.
+    /// Returns the nearest scroll position at which the whole cell is visible.
     QPoint scrolledTo(GridCell cell) const;
 };
 
-/// The horizontal scroll position that keeps the content at pixel `x` of the viewport in place when the cells become
-/// `cellWidth` wide.
+/// Returns the horizontal scroll position that keeps the content at viewport coordinate `x` in place when the cell
+/// width changes to `cellWidth`.
 int scrollAfterZoom(const GridGeometry& before, int cellWidth, int x);
 
 }  // namespace qs::app

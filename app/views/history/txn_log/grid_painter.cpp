@@ -11,9 +11,10 @@ namespace qs::app {
 
 namespace {
 
-constexpr int BandHeight = 3;  ///< height of the band below the zxids that shows which transactions are committed
-constexpr int EpochGap = 4;    ///< room at both sides of the heading of an epoch
-constexpr qreal DimmedOpacity = 0.3;  ///< opacity of the openings of sessions, which nobody asked for by themselves
+constexpr int BandHeight = 3;  ///< Height of the band below the zxids that marks committed transactions.
+constexpr int EpochGap = 4;    ///< Padding on both sides of an epoch heading.
+/// Opacity of session creation transactions, which the user did not explicitly request.
+constexpr qreal DimmedOpacity = 0.3;
 
 }  // namespace
 
@@ -26,7 +27,7 @@ void GridPainter::paintColumns(QPainter& p, CellGlyphs& glyphs) const {
     paintCells(p, glyphs);
 }
 
-/// Shades every second epoch, and draws the lines between the rows.
+/// Shades alternate epochs and draws the row separators.
 void GridPainter::paintRows(QPainter& p) const {
     const QRect body = m_grid.body();
     const auto [first, last] = m_grid.visibleColumns();
@@ -64,7 +65,7 @@ std::vector<EpochHeader> GridPainter::epochHeaders() const {
     return out;
 }
 
-/// Each epoch begins with a line, so that its heading is not taken for that of its neighbour.
+/// Draws a separator at the start of each epoch, so that it is clear which columns a heading belongs to.
 void GridPainter::paintEpochs(QPainter& p) const {
     const QFontMetrics metrics(m_font);
     for (const EpochHeader& head : epochHeaders()) {
@@ -76,8 +77,8 @@ void GridPainter::paintEpochs(QPainter& p) const {
     }
 }
 
-/// Paints the head in two lines and a band: the epochs, as many zxid counters as fit, and whether each transaction is
-/// committed.
+/// Paints the header: a row of epochs, a row with as many zxid counters as fit, and a band that marks committed
+/// transactions.
 void GridPainter::paintColumnHeaders(QPainter& p) const {
     paintEpochs(p);
     const QFontMetrics metrics(m_font);
@@ -160,7 +161,7 @@ void GridPainter::paintGutter(QPainter& p, NodeId selected) const {
     p.drawLine(body.x() - 1, 0, body.x() - 1, body.y() + body.height());
 }
 
-/// Names the two lines of the head. The upper one needs it only where a heading is a mere number.
+/// Labels the two header rows. The epoch row needs a label only if a heading has been shortened to a number.
 void GridPainter::paintCorner(QPainter& p) const {
     const QFontMetrics metrics = p.fontMetrics();
     const auto draw = [&](const QString& label, int baseline) {

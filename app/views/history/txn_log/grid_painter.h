@@ -34,7 +34,7 @@ public:
     void paintCurrent(QPainter& p, GridCell current, bool hasFocus) const;
     /// Paints the row headers.
     void paintGutter(QPainter& p, NodeId selected) const;
-    /// `items` holds the rectangle of each step from Written on, relative to the footer.
+    /// `items` holds the rectangle of each step, starting with Logged, relative to the footer.
     void paintLegend(QPainter& p, const std::vector<QRect>& items) const;
 
 private:

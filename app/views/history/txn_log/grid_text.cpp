@@ -33,8 +33,8 @@ QString GridText::title(trace::TxnRef txn) const {
     return tr("%1: %2").arg(toQString(content.zxid), TxnText::describe(content.body));
 }
 
-/// The time of the record `seq` since the proposal of `txn`; if the trace has no earlier proposal, since the start of
-/// the run.
+/// Formats the time from the proposal of `txn` to record `seq`. Uses the time since the start of the run if the trace
+/// has no earlier proposal.
 QString GridText::timeSinceProposal(std::uint64_t seq, trace::TxnRef txn) const {
     const VirtualTime at = m_records.at(seq).at;
     const std::uint64_t proposed = m_records.proposedAt(txn);

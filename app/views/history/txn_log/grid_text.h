@@ -1,4 +1,4 @@
-// The texts of the log grid: a word for each step, and the story of one transaction on one replica.
+// Text for the log grid: the name of each step, and the history of one transaction on one replica.
 #pragma once
 
 #include <QCoreApplication>
@@ -12,21 +12,21 @@ namespace qs::app {
 class GridText {
     Q_DECLARE_TR_FUNCTIONS(GridText)
 public:
-    /// The word for a step: "written", "acked"; empty for Absent.
+    /// Returns the name of a step, such as "logged" or "acked". Empty for Absent.
     static QString step(EntryStep step);
 
-    /// One event of a story, and the seq of its record.
+    /// One event in a transaction's history, and the sequence number of its record.
     struct Line {
         QString text;
         std::uint64_t seq = 0;
     };
     GridText(const TxnLogIndex& logIndex, const RecordStore& records) : m_logIndex(logIndex), m_records(records) {}
-    /// The transaction in words: "2:7: create /x (1 byte)".
+    /// Returns a description such as "2:7: create /x (1 byte)".
     QString title(trace::TxnRef txn) const;
-    /// The events up to the record `seq` that brought the transaction to its present state on the replica of `row`, in
-    /// order, each with the time since the proposal: "durable on its disk +12 ms". May be empty.
+    /// Returns the events up to record `seq` that led to the transaction's state on the replica in `row`, in order.
+    /// Each includes the time since the proposal, as in "synced to disk +12 ms". May be empty.
     QList<Line> history(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const;
-    /// Text of the tooltip of a cell: title(), whether the replica of `row` has the transaction, and history().
+    /// Returns a cell's tooltip: the title, whether the replica in `row` has the transaction, and its history.
     QString toolTip(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const;
 
 private:

@@ -1,5 +1,5 @@
-// Answers whether a history contains a transaction, without a walk through the history. All histories of a run form one
-// tree with few branches; each transaction is stored as its branch and its depth.
+// Checks whether a history contains a transaction without walking the history. All histories of a run form a tree with
+// few branches, so each transaction is identified by its branch and depth.
 #pragma once
 
 #include <vector>
@@ -10,10 +10,10 @@ namespace qs::app {
 
 class HistoryBranches {
 public:
-    /// Reads the transactions that are new in the tables.
+    /// Indexes the transactions added to the tables since the last call.
     void extend(const trace::Tables& tables);
-    /// True if the history that ends with `of` contains `txn`; TxnRef 0 is in every history. Takes one step for each
-    /// branch between `of` and `txn`. Requires: extend() has read both.
+    /// Returns true if the history ending at `head` contains `txn`. TxnRef 0 is in every history. The cost is linear in
+    /// the number of branches between the two. Both must have been indexed by extend().
     bool contains(trace::TxnRef head, trace::TxnRef txn) const;
 
 private:
@@ -21,9 +21,10 @@ private:
         std::uint32_t branch = 0;
         std::uint32_t depth = 0;
     };
-    std::vector<Position> m_positions{Position{}};  ///< place of each transaction, by TxnRef::index
-    std::vector<bool> m_hasSuccessor{false};  ///< by TxnRef::index: the transaction is not the last one of its branch
-    /// By branch: the transaction after which the branch begins.
+    std::vector<Position> m_positions{Position{}};  ///< Indexed by TxnRef::index.
+    /// Indexed by TxnRef::index. False for the last transaction of a branch.
+    std::vector<bool> m_hasSuccessor{false};
+    /// For each branch, the transaction from which it forks.
     std::vector<trace::TxnRef> m_forkedAt{trace::TxnRef{}};
 };
 

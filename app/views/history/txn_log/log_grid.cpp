@@ -20,7 +20,8 @@ namespace qs::app {
 
 namespace {
 
-constexpr std::array<int, 4> CellWidths{4, 10, 26, 0};  ///< pixels at each zoom step; 0: wide enough for the words
+/// Pixels per zoom level. 0 means wide enough for the labels.
+constexpr std::array<int, 4> CellWidths{4, 10, 26, 0};
 
 constexpr int LegendMargin = 10;
 constexpr int LegendGap = 16;
@@ -50,7 +51,7 @@ LogGrid::LogGrid(const TraceIndex& index, ViewState& state, QWidget* parent)
     connect(&index, &TraceIndex::cursorChanged, this, &LogGrid::onCursorMoved);
     connect(&state, &ViewState::changed, this, &LogGrid::syncSelection);
     connect(&state, &ViewState::cursorChanged, this, [this] {
-        if (!m_state.cursor()) m_txn = {};  // the chosen cell belonged to the past that was looked at
+        if (!m_state.cursor()) m_txn = {};  // Going live clears the cell selected in history.
     });
     updateMetrics();
     onUpdated();
@@ -102,7 +103,7 @@ void LogGrid::updateMetrics() {
     viewport()->update();
 }
 
-/// The least size has room for the roles of three replicas, and for some cells.
+/// The minimum size fits three replica rows and a few cells.
 QSize LogGrid::minimumSizeHint() const {
     const int rows = 3 * m_metrics.rowHeight;
     const int height =
@@ -110,7 +111,7 @@ QSize LogGrid::minimumSizeHint() const {
     return {m_metrics.gutterWidth + rows, height};
 }
 
-/// Stands the steps in columns of one width, in as few lines as the view has room for.
+/// Arranges the legend in equal-width columns, using as few rows as the view width allows.
 void LogGrid::updateLegendLayout() {
     constexpr int Steps = static_cast<int>(EntryStep::Removed) - static_cast<int>(EntryStep::Logged) + 1;
     const QFontMetrics metrics(font());
@@ -179,7 +180,7 @@ void LogGrid::changeEvent(QEvent* event) {
     QAbstractScrollArea::changeEvent(event);
 }
 
-// --- Shown moment --------------------------------------------------------------------------------------------------
+// --- Cursor ---
 
 void LogGrid::onUpdated() {
     if (!m_logIndex.readNewRecords()) m_catchUpTimer.start();
@@ -192,7 +193,7 @@ void LogGrid::onCursorMoved() {
     viewport()->update();
 }
 
-/// Makes the cell of the selected record the current one, if the record is about a transaction in a log.
+/// If the selected record concerns a logged transaction, makes the corresponding cell current.
 void LogGrid::syncSelection() {
     const quint64 seq = m_state.selectedRecord();
     viewport()->update();
@@ -275,7 +276,7 @@ void LogGrid::mouseDoubleClickEvent(QMouseEvent* event) {
     if (cell) goTo(recordOf(*cell));
 }
 
-/// A vertical wheel scrolls horizontally, unless there are more rows than fit into the view.
+/// The vertical wheel scrolls horizontally if all rows fit in the view.
 void LogGrid::wheelEvent(QWheelEvent* event) {
     const QPoint delta = event->angleDelta();
     if (event->modifiers().testFlag(Qt::ControlModifier)) {

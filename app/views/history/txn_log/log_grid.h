@@ -1,5 +1,5 @@
-// The log grid: the logs of all replicas at the shown moment, with a row for each replica and a column for each
-// transaction. It paints only the visible cells, from cached pictures, so painting does not slow down as the logs grow.
+// Shows the transaction logs of all replicas at the cursor, with one row per replica and one column per transaction.
+// Only visible cells are painted, using cached glyphs, so painting does not slow down as the logs grow.
 #pragma once
 
 #include <QAbstractScrollArea>
@@ -24,13 +24,13 @@ public:
     void setTheme(const Theme& theme);
     const TxnLogIndex& logIndex() const { return m_logIndex; }
     GridGeometry gridGeometry() const;
-    /// True if the grid scrolls with the newest transaction of the shown moment.
+    /// Returns true if the grid scrolls automatically to the latest transaction at the cursor.
     bool isFollowing() const { return m_follow; }
-    /// Makes the cells wider (+1) or narrower (-1). The content at pixel `x` of the viewport keeps its place, unless
-    /// isFollowing() is true: then the newest transaction stays in view.
+    /// Makes the cells wider (+1) or narrower (-1). Keeps the content at viewport coordinate `x` in place or, while
+    /// following, keeps the latest transaction in view.
     void zoomBy(int steps, int x);
     std::vector<EpochHeader> epochHeaders() const { return gridPainter().epochHeaders(); }
-    /// The cell that the keyboard acts on; none until a cell is chosen.
+    /// Returns the cell with keyboard focus, or nullopt if none has been selected.
     std::optional<GridCell> currentCell() const;
 
     QSize sizeHint() const override { return {700, 200}; }
@@ -63,8 +63,8 @@ private:
     void selectCurrent();
     void goTo(std::uint64_t seq);
     void fillMenu(QMenu& menu, GridCell cell);
-    /// Seq of the last record, up to the shown moment, that changed the cell's transaction on its replica; 0: none. The
-    /// commit concerns all replicas and does not count.
+    /// Returns the sequence number of the last record up to the cursor that changed the cell's transaction on its
+    /// replica, or 0 if there is none. The commit is excluded because it is not specific to one replica.
     std::uint64_t recordOf(GridCell cell) const;
     trace::TxnRef txnAt(std::size_t column) const { return m_logIndex.columns()[column]; }
     std::uint64_t shownSeq() const { return m_index.shown().seq(); }
@@ -73,15 +73,16 @@ private:
     const TraceIndex& m_index;
     ViewState& m_state;
     TxnLogIndex m_logIndex;
-    QTimer m_catchUpTimer;  ///< calls onUpdated() again while m_logIndex has records left to read
+    QTimer m_catchUpTimer;  ///< Calls onUpdated() again while there are records left to index.
     Theme m_theme = lightTheme();
     CellGlyphs m_glyphs;
     GridMetrics m_metrics;
-    std::vector<QRect> m_legend;  ///< place of each step in the legend, from Written on, relative to the foot
+    /// The legend rectangle of each step, starting with Logged, relative to the footer.
+    std::vector<QRect> m_legend;
     int m_zoom = 2;
     bool m_follow = true;
     std::size_t m_row = 0;
-    trace::TxnRef m_txn;  ///< transaction of the current cell; m_row is the cell's row
+    trace::TxnRef m_txn;  ///< The current cell's transaction. m_row is its row.
 };
 
 }  // namespace qs::app

@@ -61,8 +61,8 @@ void TxnLogIndex::addColumn(TxnRef txn, std::uint32_t seq) {
     m_columns.insert(last ? m_columns.end() : std::upper_bound(m_columns.begin(), m_columns.end(), txn, before), txn);
 }
 
-/// Adds columns for the transactions after `after` up to `upTo`, in one merge: each single insertion would move all
-/// later columns.
+/// Adds columns for the transactions in (after, upTo]. Uses a single merge, because each individual insertion would
+/// shift all later columns.
 void TxnLogIndex::addHistory(TxnRef after, TxnRef upTo, std::uint32_t seq) {
     std::vector<TxnRef> fresh;
     for (TxnRef at = upTo; at != after; at = m_records.tables().previous(at)) {
@@ -107,7 +107,8 @@ TxnRef TxnLogIndex::transactionOf(const trace::Record& r) const {
             [](const trace::Proposed& e) { return e.txn; },
             [](const trace::Committed& e) { return e.txn; },
             [](const trace::Applied& e) { return e.txn; },
-            [](const trace::SnapshotStarted&) { return TxnRef{}; },  // about a whole history, as are the next three
+            // This and the next three refer to a whole history.
+            [](const trace::SnapshotStarted&) { return TxnRef{}; },
             [](const trace::TreeReset&) { return TxnRef{}; },
             [](const trace::ServingStarted&) { return TxnRef{}; },
             [](const trace::ServingStopped&) { return TxnRef{}; },
@@ -115,7 +116,7 @@ TxnRef TxnLogIndex::transactionOf(const trace::Record& r) const {
             [](const trace::InFamily<trace::ZabEvents> auto&) { return TxnRef{}; },
             [](const trace::InFamily<trace::PaxosEvents> auto&) { return TxnRef{}; },
             [](const trace::InFamily<trace::RecipeEvents> auto&) { return TxnRef{}; },
-            [](const trace::InFamily<trace::StoreEvents> auto&) { return TxnRef{}; },  // its versions stand in no log
+            [](const trace::InFamily<trace::StoreEvents> auto&) { return TxnRef{}; },  // Store versions are not logged.
             [](const trace::ClientLinkChanged&) { return TxnRef{}; },
             [](const trace::MessageSent& e) { return e.txn(); },
             [](const trace::InFamily<trace::DriverEvents> auto&) { return TxnRef{}; },
@@ -124,7 +125,7 @@ TxnRef TxnLogIndex::transactionOf(const trace::Record& r) const {
         r.event);
 }
 
-// --- The fold ------------------------------------------------------------------------------------------------------
+// --- Applying records ---
 
 void TxnLogIndex::apply(const trace::Record& r) {
     const auto seq = static_cast<std::uint32_t>(r.seq);
@@ -157,7 +158,7 @@ void TxnLogIndex::applyToDisk(Replica& row, const trace::Record& r) {
     } else if (trace::as<trace::DiskRead>(r)) {
         row.isRecovering = true;
     } else if (trace::as<trace::TreeReset>(r) && row.isRecovering) {
-        // All transactions found on disk are reported by now. A written transaction that is not among them is lost.
+        // All transactions on disk have now been reported. Any other logged transaction was lost.
         row.isRecovering = false;
         loseUnsynced(row, seq);
     }
@@ -174,7 +175,7 @@ void TxnLogIndex::applyToTree(Replica& row, const trace::Record& r) {
     }
 }
 
-/// The newest life of the transaction in the log of the replica. If that life has ended, a new one begins.
+/// Returns the transaction's current lifetime in the replica's log, starting a new one if the last has ended.
 TxnLogIndex::Lifetime& TxnLogIndex::currentLifetime(Replica& row, TxnRef txn, std::uint32_t seq) {
     addColumn(txn, seq);
     Lifetime& lifetime = row.lifetimes.at(txn.index);
@@ -243,7 +244,7 @@ void TxnLogIndex::acknowledge(const trace::Record& r, const trace::ProposalAcked
     if (lifetime.begin() != 0 && lifetime.acked == 0) lifetime.acked = static_cast<std::uint32_t>(r.seq);
 }
 
-/// Marks a history as committed, because the establishment of an epoch commits the whole history of its leader.
+/// Marks a history as committed. Establishing an epoch commits the leader's entire history.
 void TxnLogIndex::commitHistory(TxnRef txn, std::uint32_t seq) {
     TxnRef at = txn;
     for (; at && m_committed.at(at.index) == 0; at = m_records.tables().previous(at))
@@ -251,7 +252,7 @@ void TxnLogIndex::commitHistory(TxnRef txn, std::uint32_t seq) {
     addHistory(at, txn, seq);
 }
 
-// --- Answers -------------------------------------------------------------------------------------------------------
+// --- Queries ---
 
 std::uint64_t TxnLogIndex::committedAt(TxnRef txn, std::uint64_t seq) const {
     return ifReached(m_committed.at(txn.index), seq);
@@ -280,7 +281,7 @@ TxnLogIndex::Lifetime TxnLogIndex::lifetimeAt(const Replica& row, TxnRef txn, st
             ifReached(lifetime.removed, seq)};
 }
 
-/// Whether the replica itself has committed the transaction, as a leader, and its process still runs.
+/// Returns true if the replica committed the transaction as leader and has not crashed since.
 bool TxnLogIndex::hasCommitted(std::size_t row, TxnRef txn, std::uint64_t seq) const {
     const std::uint64_t committed = committedAt(txn, seq);
     if (committed == 0 || m_records.at(committed).node != m_replicas[row]) return false;
@@ -299,8 +300,8 @@ EntryMark TxnLogIndex::mark(const CursorState& state, std::size_t row, TxnRef tx
     return {lifetime.acked != 0 ? EntryStep::Acked : EntryStep::Durable, true};
 }
 
-/// Seq of the record that brought the transaction into the tree that the replica has at `seq`: the last replacement of
-/// the tree, or a later Applied record. 0: the tree lacks the transaction.
+/// Returns the sequence number of the record that added the transaction to the replica's tree as of `seq`: either the
+/// last tree reset or a later Applied record. Returns 0 if the tree does not contain the transaction.
 std::uint64_t TxnLogIndex::appliedSince(const Replica& row, TxnRef txn, std::uint64_t seq) const {
     const auto after =
         std::partition_point(row.tree.begin(), row.tree.end(), [&](const Position& p) { return p.seq <= seq; });

@@ -1,6 +1,7 @@
-// The state of every transaction on every replica, at any moment of the run. The ledger keeps the seq of each change,
-// so a past moment needs no replay. A truncation or a snapshot removes only durable transactions: a disk works in
-// order, so transactions logged after the order to truncate are not durable yet when the truncation is done.
+// Tracks the state of every transaction on every replica throughout a run. The index stores the sequence number of each
+// change, so past states need no replay. Truncations and snapshots remove only durable transactions. Because a disk
+// executes operations in order, transactions logged after a truncation was issued are not yet durable when it
+// completes.
 #pragma once
 
 #include <map>
@@ -17,12 +18,13 @@ namespace qs::app {
 /// State of a transaction on a replica.
 enum class EntryStep : std::uint8_t {
     Absent,
-    Logged,     ///< in the log, not durable yet
-    Durable,    ///< synced to disk, or part of a snapshot
-    Acked,      ///< durable, and the leader has counted the ack
-    Committed,  ///< durable on the leader that has committed it. A learner knows no sooner than it applies it
-    Applied,    ///< applied to the tree in memory
-    Removed,    ///< removed from the log by a truncation, a snapshot, a crash or a loss on the disk
+    Logged,   ///< Appended to the log but not yet durable.
+    Durable,  ///< Synced to disk, or included in a snapshot.
+    Acked,    ///< Durable, and the leader has counted the ACK.
+    /// Durable on the leader that committed it. A learner only learns of the commit when it applies it.
+    Committed,
+    Applied,  ///< Applied to the in-memory data tree.
+    Removed,  ///< Removed by a truncation, a snapshot, a crash or a disk failure.
 };
 
 struct EntryMark {
@@ -31,12 +33,13 @@ struct EntryMark {
     bool operator==(const EntryMark&) const = default;
 };
 
-/// The changes of a transaction on a replica, each as the seq of its record; 0: none up to the requested moment.
+/// The sequence number of each state change of a transaction on a replica. 0 means that the change has not happened
+/// yet.
 struct EntryHistory {
     std::uint64_t logged = 0;
     std::uint64_t durable = 0;
     std::uint64_t acked = 0;
-    std::uint64_t committed = 0;  ///< seq of the record by which any leader committed the transaction
+    std::uint64_t committed = 0;  ///< The commit by any leader.
     std::uint64_t applied = 0;
     std::uint64_t removed = 0;
 };
@@ -45,38 +48,38 @@ class TxnLogIndex final : private Projection {
 public:
     TxnLogIndex(const RecordStore& records, const IntervalIndex& intervals, const trace::EnsembleSettings& setting);
 
-    /// Reads new records, for a few milliseconds at most. Returns true if it has read the last one.
+    /// Reads new records for at most a few milliseconds. Returns true if it has caught up.
     bool readNewRecords();
 
     /// The rows: voters, then observers.
     const std::vector<NodeId>& replicas() const { return m_replicas; }
-    /// The columns: every transaction that was ever in a log, by zxid. Transactions with the same zxid stand in the
-    /// order in which the trace first names them.
+    /// The columns: every transaction that has been in any log, sorted by zxid. Ties are ordered by first appearance in
+    /// the trace.
     const std::vector<trace::TxnRef>& columns() const { return m_columns; }
-    /// Column of the transaction; none if it was in no log so far.
+    /// Returns the transaction's column, or nullopt if it has not been in any log.
     std::optional<std::size_t> columnOf(trace::TxnRef txn) const;
-    /// Number of columns, from the left, that existed at `seq`. Approximate if a column was inserted between others
-    /// later.
+    /// Returns how many leading columns existed at `seq`. The result is approximate if a column was later inserted
+    /// between others.
     std::size_t columnsKnownAt(std::uint64_t seq) const;
     bool knownAt(trace::TxnRef txn, std::uint64_t seq) const { return m_seen.at(txn.index) <= seq; }
-    /// The transaction that the record is about; 0: none.
+    /// Returns the transaction that the record refers to, or 0 if there is none.
     trace::TxnRef transactionOf(const trace::Record& record) const;
 
-    /// The moment after the record `seq`, prepared for many calls of mark().
+    /// The state after record `seq`, precomputed for repeated calls to mark().
     struct CursorState {
         std::uint64_t seq = 0;
-        std::vector<trace::TxnRef> applied;  ///< by row: last transaction applied to the tree
+        std::vector<trace::TxnRef> applied;  ///< The last applied transaction of each row.
     };
     CursorState stateAt(std::uint64_t seq) const;
     EntryMark mark(const CursorState& state, std::size_t row, trace::TxnRef txn) const;
     EntryHistory seqs(std::uint64_t seq, std::size_t row, trace::TxnRef txn) const;
-    /// Seq of the record that committed the transaction; 0: not committed at `seq`.
+    /// Returns the sequence number of the record that committed the transaction, or 0 if it was not committed at `seq`.
     std::uint64_t committedAt(trace::TxnRef txn, std::uint64_t seq) const;
 
 private:
-    /// One life of a transaction in the log of a replica, from writing to removal. A removed transaction that is
-    /// written again begins a new life. The fields are seqs of records; 0: not yet. `written` stays 0 for a transaction
-    /// that came with a snapshot, or that a starting process first found on its disk.
+    /// One lifetime of a transaction in a replica's log, from append to removal. Logging a removed transaction again
+    /// starts a new lifetime. The fields are record sequence numbers, or 0 if the event has not happened. `logged`
+    /// remains 0 if the transaction arrived in a snapshot or was first seen on disk at startup.
     struct Lifetime {
         std::uint32_t logged = 0;
         std::uint32_t durable = 0;
@@ -90,12 +93,13 @@ private:
         trace::TxnRef txn;
     };
     struct Replica {
-        std::vector<Lifetime> lifetimes;                         ///< newest life of each transaction, by TxnRef::index
-        std::map<trace::TxnRef, std::vector<Lifetime>> earlier;  ///< lives before the newest one, oldest first
-        std::vector<trace::TxnRef> unsynced;                     ///< transactions that are written and not durable
-        std::vector<Position> tree;                              ///< last applied transaction, from each `seq` on
-        std::vector<std::size_t> jumps;  ///< indices in `tree` whose transaction does not follow the previous one
-        bool isRecovering = false;       ///< the starting process reports the transactions found on its disk
+        std::vector<Lifetime> lifetimes;  ///< The latest lifetime of each transaction, indexed by TxnRef::index.
+        std::map<trace::TxnRef, std::vector<Lifetime>> earlier;  ///< Previous lifetimes, oldest first.
+        std::vector<trace::TxnRef> unsynced;                     ///< Transactions that are logged but not durable.
+        std::vector<Position> tree;                              ///< The last applied transaction as of each `seq`.
+        /// Indices into `tree` where the transaction does not follow the previous one.
+        std::vector<std::size_t> jumps;
+        bool isRecovering = false;  ///< True while a starting server reports the transactions on its disk.
     };
 
     void apply(const trace::Record& r) override;
@@ -126,8 +130,8 @@ private:
     std::vector<NodeId> m_replicas;
     std::vector<Replica> m_rows;
     std::vector<trace::TxnRef> m_columns;
-    std::vector<std::uint32_t> m_seen;  ///< by TxnRef::index: seq of the record that added the column; 0: no column
-    std::vector<std::uint32_t> m_committed;  ///< by TxnRef::index: seq of the committing record; 0: none
+    std::vector<std::uint32_t> m_seen;       ///< By TxnRef::index, the record that added the column, or 0.
+    std::vector<std::uint32_t> m_committed;  ///< By TxnRef::index, the record that committed the transaction, or 0.
     std::uint64_t m_read = 0;
 };
 

@@ -31,7 +31,7 @@ constexpr int FirstPerm = 2;
 constexpr std::array Perms{tree::Perm::Create, tree::Perm::Delete, tree::Perm::Read, tree::Perm::Write,
                            tree::Perm::Admin};
 
-/// Whether the identity of the scheme digest holds a hash in base64, as "user:HASH", and not a password.
+/// Returns true if a digest identity has the form "user:HASH" with a Base64 hash, rather than a plain password.
 bool isHashed(const std::string& id) {
     const std::size_t colon = id.find(':');
     if (colon == std::string::npos) return false;
@@ -41,7 +41,7 @@ bool isHashed(const std::string& id) {
     return bytes && std::ranges::find(Lengths, bytes.decoded.size()) != Lengths.end();
 }
 
-/// Whether the server can take the entry.
+/// Returns true if the server would accept the entry's identity.
 bool hasValidIdentity(const tree::Acl& entry) {
     return entry.scheme == "digest" ? isHashed(entry.id) : entry.scheme == "auth" || !entry.id.empty();
 }
@@ -201,8 +201,8 @@ void AclDialog::showUsers() {
     m_signOut->setEnabled(!m_identities.isEmpty());
 }
 
-/// The servers replace the scheme auth by every identity of the session, also by one with a mistyped password. If a
-/// user has signed in with several passwords, the entries therefore name the last one of each user.
+/// The servers expand the auth scheme to every identity of the session, including any with a mistyped password. If a
+/// user has signed in with several passwords, list only each user's latest identity instead.
 std::vector<tree::Acl> AclDialog::creatorOnlyAcl() const {
     const QStringList users = usersOf(m_identities);
     if (users.size() == m_identities.size()) return {{tree::AllPerms, "auth", ""}};
@@ -215,7 +215,7 @@ std::vector<tree::Acl> AclDialog::creatorOnlyAcl() const {
     return out;
 }
 
-/// Lets Enter in these fields sign in. It would press Save otherwise.
+/// Makes Enter in the user and password fields sign in instead of saving.
 bool AclDialog::eventFilter(QObject* watched, QEvent* event) {
     const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
     if (key != Qt::Key_Return && key != Qt::Key_Enter) return QDialog::eventFilter(watched, event);
@@ -223,7 +223,8 @@ bool AclDialog::eventFilter(QObject* watched, QEvent* event) {
     return true;
 }
 
-/// Whether a user and a password are typed. Each use empties the password, so that a double click counts once.
+/// Returns true if a user name and a password have been entered. Using them clears the password, so a double-click acts
+/// only once.
 bool AclDialog::hasCredentials() const {
     return !m_user->text().isEmpty() && !m_user->text().contains(u':') && !m_password->text().isEmpty();
 }
@@ -232,7 +233,8 @@ std::string AclDialog::typedCredentials() const {
     return (m_user->text() + u':' + m_password->text()).toStdString();
 }
 
-/// A server accepts every password, and compares its hash with the ACL later. So the answer comes from the ACL.
+/// A server accepts any password and only checks its hash against ACLs later, so the feedback here is derived from the
+/// ACL.
 void AclDialog::signIn() {
     const std::string user = m_user->text().toStdString();
     const std::string typed = typedCredentials();
@@ -257,7 +259,7 @@ void AclDialog::signIn() {
     }
 }
 
-/// A user whom the ACL names gets the new password there, and keeps his permissions.
+/// If the user already has an entry, updates the password and keeps the permissions.
 void AclDialog::addUser() {
     const std::string id = tree::digestIdentity(typedCredentials());
     const std::string begin = m_user->text().toStdString() + ":";
@@ -272,8 +274,8 @@ void AclDialog::addUser() {
     m_password->clear();
 }
 
-/// Replaces a password that was typed into the table by its hash: the server would take it for a hash, and lock its
-/// owner out.
+/// Replaces a password typed into the table with its hash. Otherwise, the server would treat the password as a hash and
+/// lock the user out.
 void AclDialog::hashPassword(int row) {
     const std::string id = m_table->item(row, IdColumn)->text().trimmed().toStdString();
     if (m_table->item(row, SchemeColumn)->text().trimmed() != u"digest"_s || isHashed(id) ||
@@ -322,8 +324,8 @@ std::vector<tree::Acl> AclDialog::entries() const {
     return out;
 }
 
-/// Whether no entry is known to let this window read the znode or change its ACL. The address under which the servers
-/// see the window is not known.
+/// Returns true if no entry is known to grant the GUI's client Read or Admin permission. IP entries are ignored,
+/// because the client's address as seen by the servers is unknown.
 bool AclDialog::locksOut() const {
     return std::ranges::none_of(entries(), [this](const tree::Acl& entry) {
         const bool isMine = entry.scheme == "world" || entry.scheme == "auth" ||
@@ -332,7 +334,7 @@ bool AclDialog::locksOut() const {
     });
 }
 
-/// A warning about who gets in with the edited ACL, or else its text.
+/// Returns a warning about the access that the edited ACL grants, or the ACL text if there is no warning.
 QString AclDialog::hintText() const {
     const std::vector<tree::Acl> all = entries();
     const bool hasAuth = std::ranges::find(all, "auth", &tree::Acl::scheme) != all.end();

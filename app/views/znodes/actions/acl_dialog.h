@@ -1,6 +1,6 @@
-// Dialog that edits the ACL of one znode as a table of identities and permissions. The new ACL is saved only if the
-// znode still has the ACL version that was read. A password is typed hidden, and becomes a hash in the ACL. The dialog
-// can also authenticate the window's client with it.
+// A dialog for editing a znode's ACL as a table of identities and permissions. The ACL is saved only if its version has
+// not changed since it was read. Passwords are masked on entry and stored as hashes. The dialog can also authenticate
+// the GUI's client.
 #pragma once
 
 #include <QStringList>
@@ -16,37 +16,37 @@ class QTableWidget;
 
 namespace qs::app {
 
-/// The users of identities in the form "user:HASH", each once.
+/// Returns the distinct user names of identities in the form "user:HASH".
 QStringList usersOf(const QStringList& identities);
-/// Puts the identity of "user:password" at the end of the list, where it then stands once.
+/// Appends the digest identity for "user:password" to the list, removing any earlier occurrence.
 void addIdentity(QStringList& identities, const std::string& userAndPassword);
 
 class AclDialog : public RequestDialog {
     Q_OBJECT
 public:
-    /// `identities`: those that the session of the window has, as addIdentity() lists them.
+    /// `identities` are the identities of the GUI client's session, as maintained by addIdentity().
     AclDialog(const std::string& path, const tree::Znode& znode, QStringList identities, QWidget* parent = nullptr);
 
-    /// Canonical text of the edited ACL (tree/acl_text.h).
+    /// Returns the edited ACL in canonical text form (see tree/acl_text.h).
     std::string acl() const;
     command::ClientRequest request() const override;
-    /// The next request is made against the present ACL, which the dialog names.
+    /// Also shows the znode's current ACL, and bases the next request on it.
     void showFailure(const QString& reason, bool isKnown, const tree::Znode* current) override;
-    /// The reason to refuse the request, if `present` is not the znode whose ACL was read; else empty. The servers
-    /// compare the version of the ACL alone, and a new znode can have the same.
+    /// Returns an error if `current` is not the znode whose ACL was read, or an empty string otherwise. The servers
+    /// compare only the ACL version, which a recreated znode may share.
     QString checkSameZnode(const tree::Znode* current) const;
-    /// Lets the user ask for the same ACL for the `count` znodes below this one.
+    /// Shows an option to apply the same ACL to the znode's `count` descendants.
     void enableRecursiveOption(int count);
     bool isRecursive() const;
 
 signals:
-    /// The user asks to authenticate the window's client with these credentials, in the form "user:password".
+    /// Requests that the GUI's client authenticate with these credentials, in the form "user:password".
     void signInRequested(const std::string& userAndPassword);
-    /// The window's client is to be nobody any more.
+    /// Requests that the GUI's client drop all of its identities.
     void signOutRequested();
 
 public slots:
-    /// Asks first if the ACL locks this window out, or is for all znodes below.
+    /// Asks for confirmation if the ACL would lock the user out or applies recursively.
     void accept() override;
     void reject() override;
 

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int MessageTimeoutMs = 10'000;  ///< time to read a sentence
+constexpr int MessageTimeoutMs = 10'000;
 
 }  // namespace
 
@@ -48,7 +48,8 @@ void BatchProgressBar::showResult(const QString& message) {
 
 void BatchProgressBar::refresh() {
     setVisible(m_batch.isRunning() || m_messageTimer.isActive());
-    m_label->setWordWrap(!m_batch.isRunning());  // a label that wraps can push the bar and Stop out of a low panel
+    // A wrapped label could push the bar and the Stop button out of a short panel.
+    m_label->setWordWrap(!m_batch.isRunning());
     m_bar->setVisible(m_batch.isRunning());
     m_stop->setVisible(m_batch.isRunning());
     if (!m_batch.isRunning()) return;

@@ -1,5 +1,5 @@
-// Strip that shows the progress of a series of writes, with a button that stops the series, and what became of the last
-// action. It is hidden while there is neither.
+// Shows the progress of a write batch with a Stop button, or the result of the last action. Hidden when there is
+// nothing to show.
 #pragma once
 
 #include <QTimer>
@@ -18,7 +18,7 @@ class BatchProgressBar : public QWidget {
 public:
     explicit BatchProgressBar(WriteBatch& batch, QWidget* parent = nullptr);
 
-    /// Shows a sentence for a few seconds, in place of the progress.
+    /// Shows a message for a few seconds in place of the progress bar.
     void showResult(const QString& message);
 
 private:
@@ -28,7 +28,7 @@ private:
     QLabel* m_label;
     QProgressBar* m_bar;
     QPushButton* m_stop;
-    QTimer m_messageTimer;  ///< runs while a sentence is shown
+    QTimer m_messageTimer;  ///< Active while a message is shown.
 };
 
 }  // namespace qs::app

@@ -110,7 +110,7 @@ command::ClientRequest CreateZnodeDialog::request() const {
 }
 
 QString CreateZnodeDialog::validationError() const {
-    // A sequential name may be empty: the number alone becomes the name.
+    // A sequential znode may have an empty name, in which case the sequence number is the name.
     const std::string checkedPath = sequential() ? path() + "0000000000" : path();
     if (m_name->text().isEmpty() && !sequential()) return tr("Enter a name.");
     if (const char* bad = tree::validatePath(checkedPath)) return tr("Invalid path: %1.").arg(QString::fromUtf8(bad));

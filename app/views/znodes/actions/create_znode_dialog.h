@@ -1,5 +1,5 @@
-// Dialog that asks for the name, data, mode and ACL of a new znode. It rejects names that ZooKeeper would refuse,
-// before anything is sent.
+// A dialog for the name, data, mode and ACL of a new znode. Names that ZooKeeper would reject are caught before a
+// request is sent.
 #pragma once
 
 #include <optional>
@@ -24,7 +24,7 @@ class CreateZnodeDialog : public RequestDialog {
 public:
     explicit CreateZnodeDialog(const std::string& parentPath, QWidget* parent = nullptr);
 
-    /// Full path as typed; a sequential znode gets its number appended by the leader.
+    /// Returns the full path as entered. For a sequential znode, the leader appends the sequence number.
     std::string path() const;
     bool sequential() const;
     command::ClientRequest request() const override;
@@ -37,7 +37,7 @@ private:
     QString validationError() const;
     CreateMode mode() const;
     std::optional<std::string> data() const;
-    /// Canonical text of the ACL; empty: the open ACL; nullopt: the input is not an ACL.
+    /// Returns the ACL in canonical text form, an empty string for the open ACL, or nullopt if the input is invalid.
     std::optional<std::string> acl() const;
 
     std::string m_parentPath;
@@ -49,7 +49,7 @@ private:
     QLineEdit* m_acl;
     QLabel* m_hint;
     QPushButton* m_create = nullptr;
-    QPushButton* m_later;  ///< closes a dialog that has come back, and keeps it
+    QPushButton* m_later;  ///< Hides a reopened dialog without discarding its input.
 };
 
 }  // namespace qs::app

@@ -57,7 +57,7 @@ DeleteDialog::DeleteDialog(const QStringList& paths, const WritePlan& plan, QWid
     m_delete = named(buttons->addButton(tr("&Delete"), QDialogButtonBox::AcceptRole), u"deleteConfirm"_s);
     m_delete->setToolTip(GuiClient::text(plan.requests.front()));
     m_delete->setAutoDefault(false);
-    // Enter below a typed number is meant for it, and does nothing as long as that is wrong.
+    // When a count must be typed, Enter triggers Delete, and does nothing until the count is correct.
     buttons->button(QDialogButtonBox::Cancel)->setAutoDefault(!m_typed);
     (m_typed ? m_delete : buttons->button(QDialogButtonBox::Cancel))->setDefault(true);
     column->addStretch(1);

@@ -1,5 +1,5 @@
-// Dialog that asks the user to confirm the deletion of znodes and everything below them. It tells the number of znodes,
-// and whether one transaction deletes them all.
+// Asks the user to confirm the recursive deletion of znodes. Shows how many znodes are affected and whether the
+// deletion is atomic.
 #pragma once
 
 #include <QDialog>
@@ -14,7 +14,7 @@ namespace qs::app {
 class DeleteDialog : public QDialog {
     Q_OBJECT
 public:
-    /// From this number of znodes on, the user must type the number to confirm.
+    /// To delete this many znodes or more, the user must confirm by typing the count.
     static constexpr int LargeCount = 20;
 
     DeleteDialog(const QStringList& paths, const WritePlan& plan, QWidget* parent = nullptr);

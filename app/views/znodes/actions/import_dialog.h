@@ -1,5 +1,5 @@
-// Dialog before an import of znodes. It asks for the target path and for what to do with existing znodes and
-// ephemerals, and shows how many znodes the import would write.
+// A dialog for importing znodes. It asks for the target path and how to handle existing and ephemeral znodes, and
+// previews how many znodes would be written.
 #pragma once
 
 #include <QDialog>
@@ -17,13 +17,13 @@ namespace qs::app {
 class ImportDialog : public QDialog {
     Q_OBJECT
 public:
-    /// `target`: the proposed path. `tree`: the present tree, to see which znodes exist. The dialog works on a copy, as
-    /// the replica goes on changing.
+    /// `target` is the suggested path. `tree` is the current tree, used to check which znodes exist. The dialog copies
+    /// it, because the replica keeps changing.
     ImportDialog(SubtreeFile file, const std::string& target, const tree::Tree& tree, QWidget* parent = nullptr);
     ~ImportDialog() override;
 
     std::string target() const;
-    /// Requires: the dialog was accepted.
+    /// Call only after the dialog has been accepted.
     WritePlan takePlan() { return m_plan.take(); }
 
 private:

@@ -1,5 +1,5 @@
-// Tells whether the user has gone on to something else while an answer was awaited. A late answer must then move
-// neither the selection nor the keyboard.
+// Detects whether the user moved on to something else while a response was pending. If so, the late response must not
+// change the selection or the focus.
 #pragma once
 
 #include <QWidget>
@@ -11,8 +11,8 @@ public:
     explicit InputMonitor(const QWidget& panel, QObject* parent = nullptr) : QObject(parent), m_panel(panel) {}
 
     void begin();
-    /// Whether since begin() no key was typed anywhere, and nothing was clicked in the panel. Shortcuts do not count,
-    /// so that the user can let time go on. False before the first begin().
+    /// Returns true if, since begin(), the user has not typed anywhere or clicked in the panel. Shortcuts are ignored,
+    /// so that the user can resume the run. Returns false before the first begin().
     bool isIdle() const { return m_isIdle; }
 
 protected:

@@ -25,7 +25,8 @@ void PendingDialogs::track(RequestDialog* dialog) {
     connect(dialog, &QDialog::rejected, this, [this, dialog] {
         dialog->deleteLater();
         forget(dialog);
-        m_panel.activateWindow();  // after the dialog's question, a window manager may choose another one
+        // After the confirmation box closes, the window manager may activate a different window.
+        m_panel.activateWindow();
     });
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         ignoreSecondClick();
@@ -56,7 +57,7 @@ void PendingDialogs::handleResponse(const command::ClientRequest& request, const
     RequestDialog* dialog = entry->dialog;
     entry->hasResponse = true;
     if (reason.isEmpty()) {
-        if (dialog->request() != entry->sent) return;  // it was opened again, and holds newer text
+        if (dialog->request() != entry->sent) return;  // The dialog was reopened and now has newer input.
         dialog->hide();
         dialog->deleteLater();
         forget(dialog);
@@ -64,7 +65,7 @@ void PendingDialogs::handleResponse(const command::ClientRequest& request, const
     }
     dialog->showFailure(reason, isKnown, current);
     if (dialog != m_entries.back().dialog) return;
-    // The answer can come before the dialog has closed.
+    // The response may arrive before the dialog has closed.
     QTimer::singleShot(0, this, [this, dialog = QPointer(dialog)] {
         if (dialog && !dialog->isVisible() && m_input.isIdle() && !QApplication::activeModalWidget())
             dialog->reopenUnfocused();

@@ -1,5 +1,5 @@
-// Dialogs that make a request, kept with all that was typed until the servers have carried it out. A dialog whose
-// request is refused comes back: at once if the user is waiting for it, else when the user asks for it.
+// Keeps dialogs that send a request alive, with all their input, until the request succeeds. If the request fails, the
+// dialog reopens: immediately if the user is still waiting, otherwise on demand.
 #pragma once
 
 #include <QDialog>
@@ -17,13 +17,12 @@ class RequestDialog : public QDialog {
 public:
     using QDialog::QDialog;
 
-    /// Requires: the dialog was accepted.
+    /// Call only after the dialog has been accepted.
     virtual command::ClientRequest request() const = 0;
-    /// `why`: reason of the refusal, or if not `isKnown`, that the outcome is unknown. `present`: the znode with its
-    /// present ACL; null: not known.
+    /// Shows why the request failed or, if `isKnown` is false, why its outcome is unknown. `current` is the znode with
+    /// its current ACL, or null if unavailable.
     virtual void showFailure(const QString& reason, bool isKnown, const tree::Znode* current) = 0;
-    /// Opens the dialog with the keyboard in none of its fields. Keys that were meant for something else, like a second
-    /// Enter, then do nothing.
+    /// Opens the dialog without focusing any field, so that stray key presses, such as a second Enter, have no effect.
     void reopenUnfocused();
 
 protected:
@@ -33,28 +32,29 @@ protected:
 class PendingDialogs : public QObject {
     Q_OBJECT
 public:
-    /// The dialogs open over `panel`.
+    /// The dialogs are shown on top of `panel`.
     explicit PendingDialogs(QWidget& panel);
 
-    /// Takes a new dialog, and deletes it when it is rejected or its request is carried out.
+    /// Tracks a new dialog, and deletes it when it is rejected or its request succeeds.
     void track(RequestDialog* dialog);
     /// Takes over the dialogs of a panel that is about to be deleted.
     void takeFrom(PendingDialogs& other);
-    /// Takes the answer to a request; the arguments are those of showFailure(). `why` is empty if it was carried out.
-    /// Does nothing unless a dialog waits for that request.
+    /// Handles the response to a request. The arguments match showFailure(), and an empty `reason` means success. Does
+    /// nothing unless a dialog is waiting for this request.
     void handleResponse(const command::ClientRequest& request, const QString& reason, bool isKnown = true,
                         const tree::Znode* current = nullptr);
 
-    /// The znodes of the dialogs that wait for an answer or for the user.
+    /// Returns the znode paths of the dialogs that are waiting for a response or for the user.
     std::vector<std::string> paths() const;
-    /// Opens the dialog of that znode, also if it still waits: the answer may never come. False: there is none.
+    /// Reopens the dialog for `path` even if its response is pending, because the response may never arrive. Returns
+    /// false if there is no such dialog.
     bool reopen(const std::string& path);
 
 signals:
-    /// A dialog was accepted: its request is to be sent.
+    /// Emitted when a dialog is accepted and its request should be sent.
     void submitted(const qs::app::RequestDialog& dialog);
     void succeeded(const qs::app::RequestDialog& dialog);
-    /// paths() has changed.
+    /// Emitted when paths() changes.
     void changed();
 
 private:
@@ -67,8 +67,8 @@ private:
     void forget(const RequestDialog* dialog);
 
     QWidget& m_panel;
-    std::vector<Entry> m_entries;  ///< the dialogs that were accepted, in that order
-    InputMonitor m_input;          ///< since the last of them was accepted
+    std::vector<Entry> m_entries;  ///< In order of acceptance.
+    InputMonitor m_input;          ///< Monitors input since the last dialog was accepted.
 };
 
 }  // namespace qs::app

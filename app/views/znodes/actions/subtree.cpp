@@ -144,7 +144,7 @@ WritePlan createPlan(const std::vector<SubtreeZnode>& znodes, const std::string&
 }
 
 WritePlan deletePlan(const tree::Tree& tree, const std::vector<std::string>& paths) {
-    std::vector<SubtreeZnode> all;  // parents first, with whole paths
+    std::vector<SubtreeZnode> all;  // Parents first, with absolute paths.
     const std::set<std::string, std::less<>> selected(paths.begin(), paths.end());
     for (const std::string& path : selected) {
         if (hasAncestorIn(selected, path)) continue;

@@ -37,7 +37,7 @@ QJsonObject znodeValue(const SubtreeZnode& znode) {
     return out;
 }
 
-/// Reads one znode. problem() is the first error found; empty: none.
+/// Parses one znode. problem() returns the first error, or an empty string on success.
 class ZnodeReader {
 public:
     explicit ZnodeReader(const QJsonValue& value) : m_value(value.toObject()) {
@@ -109,8 +109,8 @@ Error znodeError(qsizetype index, const std::string& text) {
     return {"znodes[" + std::to_string(index) + "]", text};
 }
 
-/// Reads the field "znodes". Errors: a znode is malformed, the first one is not the root, a parent does not stand
-/// before its children, or a path stands there twice.
+/// Parses the "znodes" field. Fails if a znode is malformed, the first znode is not the root, a child precedes its
+/// parent, or a path is duplicated.
 Result<std::vector<SubtreeZnode>> readZnodes(const QJsonArray& array) {
     std::vector<SubtreeZnode> out;
     std::set<std::string> seen;

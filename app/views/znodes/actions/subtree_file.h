@@ -1,5 +1,4 @@
-// File that a subtree is exported to and imported from: JSON that can hold binary data. The format is described in
-// subtree_file.md.
+// The file format for exporting and importing subtrees: JSON with support for binary data. See subtree_file.md.
 #pragma once
 
 #include <QByteArray>
@@ -11,14 +10,14 @@
 namespace qs::app {
 
 struct SubtreeFile {
-    std::string root;                  ///< path that the subtree was exported from
-    Zxid zxid;                         ///< last transaction that the exporting replica had applied
-    std::vector<SubtreeZnode> znodes;  ///< znodes of the subtree, parents before their children; not empty
+    std::string root;                  ///< The path from which the subtree was exported.
+    Zxid zxid;                         ///< The last transaction applied by the source replica.
+    std::vector<SubtreeZnode> znodes;  ///< Parents before children. Never empty.
 };
 
 QByteArray writeSubtree(const SubtreeFile& file);
-/// Errors: the place is "line N" if the JSON is broken, "line 1" if it is another format or version, else the wrong
-/// field, like "root" or "znodes[3]".
+/// On failure, the error location is "line N" for malformed JSON, "line 1" for an unsupported format or version, and
+/// otherwise the invalid field, such as "root" or "znodes[3]".
 Result<SubtreeFile> readSubtree(const QByteArray& bytes);
 
 }  // namespace qs::app

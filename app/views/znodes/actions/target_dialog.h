@@ -1,5 +1,4 @@
-// Dialog that asks for the path that a znode is duplicated or moved to. It rejects impossible targets before anything
-// is sent.
+// Asks for the destination of a duplicate or move. Invalid destinations are caught before a request is sent.
 #pragma once
 
 #include <QDialog>
@@ -21,7 +20,7 @@ public:
     TargetDialog(Purpose purpose, const std::string& path, const tree::Tree& tree, QWidget* parent = nullptr);
 
     std::string target() const;
-    /// Requires: the dialog was accepted.
+    /// Call only after the dialog has been accepted.
     WritePlan takePlan() { return m_plan.take(); }
 
 private:

@@ -9,7 +9,7 @@
 namespace qs::app {
 
 QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode error) {
-    // The window names the version that it has read.
+    // The GUI always sends the version that it last read.
     if (error == tree::ErrorCode::BadVersion) return WriteBatch::tr("another client has modified the znode");
     if (request.verb != command::ClientVerb::Create || error != tree::ErrorCode::NoNode) return errorReasonText(error);
     const std::string parent(tree::parentPath(request.path));

@@ -1,5 +1,5 @@
-// A series of writes by the window's client. Each write is sent after the answer to the previous one. The series can be
-// stopped between two requests, and stops by itself at the first write that is refused or whose answer is lost.
+// A batch of writes from the GUI's client. Each write is sent after the response to the previous one. The batch can be
+// canceled between requests, and stops at the first write that fails or whose response is lost.
 #pragma once
 
 #include <QObject>
@@ -12,36 +12,37 @@
 
 namespace qs::app {
 
-/// The reason for which the servers refused the request, as the end of a sentence.
+/// Returns why the servers rejected the request, as a sentence fragment.
 QString rejectionReason(const command::ClientRequest& request, tree::ErrorCode error);
 
 class WriteBatch : public QObject {
     Q_OBJECT
 public:
-    /// Sends one request; its answer comes by handleResponse().
+    /// Sends one request. The response must be passed to handleResponse().
     using SendFunction = std::function<void(const command::ClientRequest&)>;
 
     explicit WriteBatch(SendFunction send, QObject* parent = nullptr);
     explicit WriteBatch(GuiClient& client, QObject* parent = nullptr);
 
-    /// `title`: like "Deleting /a". Does nothing if a series runs already or `requests` is empty.
+    /// `title` is a description such as "Deleting /a". Does nothing if a batch is already running or `requests` is
+    /// empty.
     void start(const QString& title, std::vector<command::ClientRequest> requests);
-    /// Sends no further request. The request under way may still take effect.
+    /// Stops sending requests. The request in flight may still be applied.
     void cancel();
     void handleResponse(const RequestOutcome& response);
-    /// The ensemble did not take the request. `why`: the reason, as the end of a sentence.
+    /// Handles a request that the ensemble did not accept. `cause` is a sentence fragment.
     void handleRejection(const command::ClientRequest& request, const QString& cause);
 
     bool isRunning() const { return m_next > 0; }
     const QString& title() const { return m_title; }
-    /// `unsaved`, a list in words of what an end of the window would lose, with the rest of a series that is running.
+    /// Appends the remainder of a running batch to `unsaved`, a description of what closing the window would lose.
     QString appendRemainingWork(const QString& unsaved) const;
     int completed() const { return static_cast<int>(m_next) - 1; }
     int total() const { return static_cast<int>(m_requests.size()); }
 
 signals:
     void changed();
-    /// `sentence` says that the run is done, or why it stopped and how far it came.
+    /// `message` reports completion, or why the batch stopped and how far it got.
     void finished(bool ok, const QString& message);
 
 private:
@@ -52,7 +53,7 @@ private:
     const SendFunction m_send;
     QString m_title;
     std::vector<command::ClientRequest> m_requests;
-    std::size_t m_next = 0;  ///< number of requests sent; 0: not running
+    std::size_t m_next = 0;  ///< Number of requests sent, or 0 if the batch is not running.
 };
 
 }  // namespace qs::app

@@ -27,13 +27,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Largest file that importFrom() takes, as it reads the file as a whole.
+/// Maximum file size for importFrom(), which reads the whole file into memory.
 constexpr std::size_t MaxFileBytes = std::size_t{256} * 1024 * 1024;
 const QString SubtreeMime = u"application/x-quorumscope-znodes"_s;
-constexpr qsizetype LargeFileBytes =
-    qsizetype{256} * 1024;  ///< size above which reading a file takes longer than a key may take
+constexpr qsizetype LargeFileBytes = qsizetype{256} * 1024;  ///< Reading a larger file would block the UI.
 
-/// The content of an exported file, and its number of znodes.
+/// Returns the contents of an export file and the number of znodes in it.
 std::pair<QByteArray, int> exportOf(const tree::Tree& tree, const std::string& path) {
     const SubtreeFile subtree{path, tree.lastZxid(), subtreeOf(tree, path)};
     return {writeSubtree(subtree), static_cast<int>(subtree.znodes.size())};
@@ -74,7 +73,7 @@ void ZnodeActions::addSeparator() {
 
 void ZnodeActions::makeActions() {
     m_create = add(tr("&New child…"), u"znodeCreate"_s, QKeySequence::New, [this] { createChild(); });
-    m_create->setIconText(tr("New"));  // text on a tool button
+    m_create->setIconText(tr("New"));  // The tool button label.
     m_save = add(tr("&Save data"), u"znodeSaveAction"_s, QKeySequence::Save, [this] { emit saveRequested(); });
     m_duplicate = add(tr("D&uplicate…"), u"znodeDuplicate"_s, {}, [this] { duplicate(); });
     m_move = add(tr("&Move or rename…"), u"znodeMove"_s, Qt::Key_F2, [this] { move(); });
@@ -274,7 +273,7 @@ void ZnodeActions::connectAuthSignals(const AclDialog& dialog) {
     });
 }
 
-/// Follows an ACL that the servers have just taken: the znodes below get it, too, if the user has asked for that.
+/// Called after an ACL has been saved. Applies it to the descendants if the user requested that.
 void ZnodeActions::finishAcl(const RequestDialog& dialog) {
     const auto* access = qobject_cast<const AclDialog*>(&dialog);
     if (!access) return;
@@ -326,13 +325,13 @@ void ZnodeActions::readDataFile() {
     const QString file = FileDialog(m_window, tr("Load data from file"), tr("All files (*)")).getFileName();
     if (file.isEmpty()) return;
     constexpr std::size_t MaxDataFileBytes =
-        std::size_t{16} * 1024 * 1024;  // more than a znode can hold; the editor names the limit
+        std::size_t{16} * 1024 * 1024;  // More than a znode can hold. The editor reports the actual limit.
     const auto data = io::readFile(file.toStdString(), MaxDataFileBytes);
     if (data) return emit dataImported(*data);
     QMessageBox::warning(m_window, tr("Could not read file"), QString::fromStdString(data.error().message()));
 }
 
-/// Puts the content of an exported file on the clipboard, from which the window of another ensemble can take it.
+/// Copies the subtree to the clipboard in export format, so that it can be pasted into another ensemble.
 void ZnodeActions::copySubtree() {
     const auto copy = runWithProgress(m_window, isLargeSubtree(m_tree(), m_path),
                                       [tree = m_tree(), path = m_path] { return exportOf(tree, path); });

@@ -1,5 +1,5 @@
-// Actions on the chosen znode for menus, context menu and shortcuts, with their dialogs. All writes go through the
-// window's client, one series at a time.
+// The actions on the selected znode for menus, the context menu and shortcuts, along with their dialogs. All writes go
+// through the GUI's client, one batch at a time.
 #pragma once
 
 #include <QAction>
@@ -24,28 +24,28 @@ class AclDialog;
 class ZnodeActions : public QObject {
     Q_OBJECT
 public:
-    /// `tree` returns the tree that is shown at the time of the call. Dialogs open over `window`.
+    /// `tree` returns the currently displayed tree. Dialogs are shown on top of `window`.
     ZnodeActions(GuiClient& client, const RequestTracker& requests, WriteBatch& batch,
                  std::function<const tree::Tree&()> tree, QWidget* window);
 
-    /// `path`: the chosen znode; empty: none is chosen. `all`: those that are highlighted, which can be deleted
+    /// `path` is the current znode, or empty if there is none. `all` lists the selected znodes, which can be deleted
     /// together.
     void setPaths(const std::string& path, std::vector<std::string> all);
     void setSavable(bool savable);
-    /// The dialogs for a new znode or an ACL that wait for an answer, or for the user.
+    /// Returns the create and ACL dialogs that are waiting for a response or for the user.
     PendingDialogs& dialogs() { return m_dialogs; }
-    /// Takes over the dialogs, and the users who have signed in, of actions that are about to be deleted.
+    /// Takes over the dialogs and signed-in identities of an instance that is about to be deleted.
     void takeOver(ZnodeActions& other);
-    /// `why`: reason that nothing can be written, as a sentence; empty: writing is possible.
+    /// Disables writes and uses `reason` as the explanation. An empty string enables writes.
     void setReadOnly(const QString& reason);
 
     QAction* create() const { return m_create; }
     /// All actions and separators, in the order of the menus.
     const QList<QAction*>& all() const { return m_all; }
 
-    /// Writes the chosen znode and everything below it to `file`.
+    /// Exports the selected subtree to `file`.
     void exportTo(const QString& file);
-    /// Reads the exported znodes in `file`, and after a confirmation by the user writes them to the ensemble.
+    /// Reads exported znodes from `file` and, once the user confirms, writes them to the ensemble.
     void importFrom(const QString& file);
 
 signals:
@@ -56,13 +56,13 @@ signals:
     void goToPathRequested();
     void searchRequested();
     void comparisonRequested();
-    /// A request that creates `path` is about to be sent; the znode should be selected as soon as it appears.
+    /// Emitted before a request that creates `path` is sent, so that the znode can be selected when it appears.
     void aboutToCreate(const std::string& path);
-    /// The znode `from`, with all below it, now stands at `to`.
+    /// Emitted after the subtree at `from` has been moved to `to`.
     void moved(const std::string& from, const std::string& to);
-    /// The user has chosen a file with data for the chosen znode.
+    /// Emitted with the contents of a file that the user chose as the selected znode's data.
     void dataImported(const std::string& bytes);
-    /// One sentence for the status line.
+    /// A message for the status line.
     void statusMessage(const QString& message);
 
 private:
@@ -103,11 +103,11 @@ private:
     std::function<const tree::Tree&()> m_tree;
     QWidget* m_window;
     PendingDialogs m_dialogs;
-    /// A path, and the requests that give its ACL to the znodes below it.
+    /// A path and the requests that apply its ACL to its descendants.
     LatestAsyncResult<std::pair<std::string, std::vector<command::ClientRequest>>> m_recursiveAcl{
         [this] { applyRecursiveAcl(); }};
-    QStringList m_identities;  ///< those of the client m_signedIn, as addIdentity() lists them
-    std::string m_signedIn;    ///< a client of the window; its users go with its session
+    QStringList m_identities;  ///< The identities of the client m_signedIn, as maintained by addIdentity().
+    std::string m_signedIn;    ///< The name of the GUI's client. Its identities last only as long as its session.
     std::string m_path;
     std::vector<std::string> m_paths;
     bool m_savable = false;

@@ -11,8 +11,8 @@ namespace qs::app {
 
 namespace {
 
-/// Number of transactions that extendsHistory() looks back for m_head. If m_head is farther back, the model walks the
-/// whole history again.
+/// How many transactions extendsHistory() searches for m_head. If m_head is older than that, the whole history is
+/// rescanned.
 constexpr int MaxIncrementalTxns = 10'000;
 
 class ChangeCollector {
@@ -108,7 +108,7 @@ void HistoryModel::restart() {
     m_timer.start();
 }
 
-/// Whether `head` continues the listed history: m_head is at most MaxIncrementalTxns transactions before it.
+/// Returns true if `head` extends the listed history by at most MaxIncrementalTxns transactions.
 bool HistoryModel::extendsHistory(trace::TxnRef head) const {
     trace::TxnRef at = head;
     for (int i = 0; i < MaxIncrementalTxns && at; ++i) {

@@ -1,6 +1,5 @@
-// History of one znode as a table, newest change first, with the zxid of each change. The model walks the transactions
-// that the replica has applied, from the last one backwards, a few milliseconds at a time. When the replica has applied
-// more, the model walks only the new ones.
+// A table of the changes to one znode and their zxids, newest first. The model scans the replica's applied transactions
+// backward, a few milliseconds at a time. When the replica applies more, only the new ones are scanned.
 #pragma once
 
 #include <QTimer>
@@ -17,12 +16,12 @@ namespace qs::app {
 struct ZnodeChange {
     enum class Kind { Created, DataSet, AclSet, Deleted, ChildCreated, ChildDeleted };
     Kind kind = Kind::Created;
-    tree::Data data;            ///< Created, DataSet: the data that was written
-    std::string child;          ///< ChildCreated, ChildDeleted: name of the child
-    std::int32_t version = 0;   ///< DataSet, AclSet: the new version
-    bool sessionEnded = false;  ///< Deleted, ChildDeleted: an ephemeral was deleted because its session ended
+    tree::Data data;            ///< The data written, for Created and DataSet.
+    std::string child;          ///< The child's name, for ChildCreated and ChildDeleted.
+    std::int32_t version = 0;   ///< The new version, for DataSet and AclSet.
+    bool sessionEnded = false;  ///< True if an ephemeral znode was deleted because its session ended.
 };
-/// Effects of the transaction on the znode at `path`, in order; empty: it does not touch the znode.
+/// Returns the transaction's effects on the znode at `path`, in order. Empty if the znode is not affected.
 std::vector<ZnodeChange> changesOf(const tree::Txn& txn, const std::string& path);
 
 class HistoryModel : public TableModel {
@@ -32,17 +31,17 @@ public:
 
     explicit HistoryModel(const trace::Tables& tables, QObject* parent = nullptr);
 
-    /// `head`: last transaction that the replica has applied. An empty `path` gives no rows.
+    /// `head` is the last transaction that the replica has applied. An empty `path` clears the model.
     void setSource(const std::string& path, trace::TxnRef head);
-    /// `with`: creations and deletions of children are listed, too.
+    /// Sets whether the creation and deletion of children is listed.
     void setIncludeChildren(bool include);
-    /// `names` gives the text of the column By for a session. It is called as long as the model lives.
+    /// `names` provides the Author column's text for a session. It must remain callable for the lifetime of the model.
     void setNameLookup(std::function<QString(SessionId)> names) { m_names = std::move(names); }
     bool isScanning() const { return m_timer.isActive(); }
 
     trace::TxnRef txnAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).txn; }
     const ZnodeChange& changeAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).change; }
-    /// Row of the transaction with that zxid; -1: none.
+    /// Returns the row of the transaction with this zxid, or -1.
     int rowOf(Zxid zxid) const;
 
     std::size_t size() const override { return m_rows.size(); }
@@ -66,10 +65,10 @@ private:
     const trace::Tables& m_tables;
     std::function<QString(SessionId)> m_names;
     std::string m_path;
-    trace::TxnRef m_head;  ///< last transaction of the history that the rows show when the walk is over
-    trace::TxnRef m_end;   ///< transaction at which the walk ends, as the rows cover the history up to it; 0: none
-    trace::TxnRef m_at;    ///< next transaction to look at
-    int m_insertAt = 0;    ///< row at which the next change found is inserted
+    trace::TxnRef m_head;  ///< The latest transaction covered once the scan completes.
+    trace::TxnRef m_end;   ///< The scan stops here, because existing rows cover the rest. 0 for a full scan.
+    trace::TxnRef m_at;    ///< The next transaction to scan.
+    int m_insertAt = 0;    ///< The row at which the next change is inserted.
     bool m_includeChildren = false;
     std::vector<Row> m_rows;
     QTimer m_timer;

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A list that asks for little height, so that the buttons below it stay in sight in a page that scrolls.
+/// A list with a small size hint, so that the buttons below it stay visible in a scrolling page.
 class CompactTreeView : public QTreeView {
 public:
     using QTreeView::QTreeView;
@@ -44,7 +44,7 @@ HistoryView::HistoryView(const TraceIndex& index, const ClientInfo& clients, Vie
     m_view->setRootIsDecorated(false);
     m_view->setUniformRowHeights(true);
     m_view->header()->resizeSection(HistoryModel::ZxidColumn, 56);
-    // The time goes last, as a narrow panel shows only the first columns.
+    // Put the time last, because a narrow panel shows only the first columns.
     m_view->header()->moveSection(m_view->header()->visualIndex(HistoryModel::Time), HistoryModel::Author);
     m_compare->setToolTip(tr("Compare this version's data with the current data"));
     m_editButton->setToolTip(tr("Load this version's data into the editor to view or restore it"));

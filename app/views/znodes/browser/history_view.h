@@ -1,5 +1,5 @@
-// View of the chosen znode's history, newest change first. Activating a change selects the proposal that made it. The
-// data that a change wrote can be compared with the present ones, or taken into the editor.
+// Shows the history of the selected znode, newest change first. Activating a change selects its proposal. The data
+// written by a change can be compared with the current data or loaded into the editor.
 #pragma once
 
 #include <QWidget>
@@ -22,19 +22,19 @@ public:
     HistoryView(const TraceIndex& index, const ClientInfo& clients, ViewState& state, QWidget* parent = nullptr);
 
     void refresh(const std::string& path, trace::TxnRef head);
-    /// Selects the change that the transaction `zxid` made, and its proposal, as soon as the change is listed.
-    /// `isChildChange`: it is a change of a child, so changes of children are listed from now on.
+    /// Selects the change made by transaction `zxid`, and its proposal, as soon as the change is listed. If
+    /// `isChildChange` is true, also turns on the listing of child changes.
     void select(Zxid zxid, bool isChildChange);
 
 signals:
-    /// The user wants to look at data that was written before, and perhaps to write them again.
+    /// Requests that earlier data be loaded into the editor, where it can be saved again.
     void editRequested(const std::string& bytes);
-    /// The user wants to see data that was written before beside the present data. `title`: which data those are.
+    /// Requests a comparison of earlier data with the current data. `title` describes the earlier data.
     void comparisonRequested(const QString& title, const std::string& bytes);
 
 private:
     void updateControls();
-    /// The data that the chosen change wrote; null: it wrote none.
+    /// Returns the data written by the selected change, or null if it wrote none.
     const tree::Data* selectedData() const;
     void goToProposal();
 
@@ -49,7 +49,7 @@ private:
     QPushButton* m_editButton;
     QPushButton* m_goToButton;
     std::string m_path;
-    Zxid m_pendingZxid;  ///< transaction whose change is selected as soon as it is listed; 0: none
+    Zxid m_pendingZxid;  ///< The transaction to select once it is listed, or 0.
 };
 
 }  // namespace qs::app

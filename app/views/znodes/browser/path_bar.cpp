@@ -46,7 +46,7 @@ void PathBar::showError(const QString& message) {
     selectAll();
 }
 
-/// Offers completions of `typed`: children of the znode before the last slash whose names begin with the text after it.
+/// Completes `typed` with the children of the znode before the last slash whose names start with the text after it.
 void PathBar::complete(const QString& typed) {
     const auto slash = typed.lastIndexOf(u'/');
     const std::string folder = slash <= 0 ? "/" : typed.left(slash).toStdString();

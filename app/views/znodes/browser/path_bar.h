@@ -1,5 +1,4 @@
-// Input line that shows the path of the chosen znode. The user can enter the path of another znode, with completion of
-// names.
+// A line edit that shows the path of the selected znode. The user can type another path, with name completion.
 #pragma once
 
 #include <QLineEdit>
@@ -13,12 +12,12 @@ namespace qs::app {
 class PathBar : public QLineEdit {
     Q_OBJECT
 public:
-    /// `tree` returns the tree that is shown at the time of the call.
+    /// `tree` returns the currently displayed tree.
     explicit PathBar(std::function<const tree::Tree&()> tree, QWidget* parent = nullptr);
 
-    /// Shows the path of the chosen znode, unless the user is typing a path.
+    /// Shows the path of the selected znode, unless the user is typing.
     void showPath(const QString& path);
-    /// Tells in a tooltip why the entered path cannot be chosen.
+    /// Shows a tooltip that explains why the entered path was rejected.
     void showError(const QString& message);
 
 signals:

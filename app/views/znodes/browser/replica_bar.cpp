@@ -27,7 +27,7 @@ ReplicaBar::ReplicaBar(const TraceIndex& index, QWidget* parent)
     m_other->setToolTip(tr("Node to compare with the one above"));
     for (QComboBox* box : {m_replica, m_other})
         box->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_other->setMinimumWidth(fontMetrics().averageCharWidth() * 8);  // a long count must not widen the panel
+    m_other->setMinimumWidth(fontMetrics().averageCharWidth() * 8);  // A long count must not widen the panel.
     m_previous->setAccessibleName(tr("Previous difference"));
     m_next->setAccessibleName(tr("Next difference"));
     m_topRow->setSpacing(8);

@@ -1,5 +1,5 @@
-// Bar to choose the replica whose tree is shown, and another replica to compare it with. The bar also shows the number
-// of differences between the two trees. Its buttons go from one difference to the next.
+// Selects the replica whose tree is shown and, optionally, a second replica to compare it with. Also shows the number
+// of differences and buttons to step through them.
 #pragma once
 
 #include <QHBoxLayout>
@@ -19,18 +19,19 @@ class ReplicaBar : public QWidget {
 public:
     explicit ReplicaBar(const TraceIndex& index, QWidget* parent = nullptr);
 
-    /// Updates the names of the choices to the present roles of the replicas.
+    /// Updates the item labels with the replicas' current roles.
     void refresh();
-    /// The replica whose tree is shown; with the choice "Leader", the present leader. None: there is no leader.
+    /// Returns the selected replica. For the "Leader" item, returns the current leader, or an unset ID if there is
+    /// none.
     NodeId replica() const;
-    /// The replica to compare with; none: nothing is compared.
+    /// Returns the replica to compare with, or an unset ID if comparison is off.
     NodeId other() const;
-    /// `found`: number of differences; none: not known yet. `current`: number of the selected difference, from 1; 0:
-    /// none is selected.
+    /// `found` is the number of differences, or nullopt if it is not known yet. `current` is the 1-based index of the
+    /// selected difference, or 0 if none is selected.
     void setDifferences(std::optional<int> found, int current);
-    /// Offers the replicas to compare with. The choice is hidden while nothing is compared.
+    /// Opens the list of replicas to compare with. That combo box is hidden while comparison is off.
     void openComparison();
-    /// Places the widget in the room beside the choice of the replica.
+    /// Adds a widget next to the replica selector.
     void addTrailingWidget(QWidget* widget) { m_topRow->addWidget(widget, 1); }
 
 signals:
@@ -47,7 +48,7 @@ private:
     QLabel* m_count;
     QToolButton* m_previous;
     QToolButton* m_next;
-    QHBoxLayout* m_topRow;  ///< the upper line
+    QHBoxLayout* m_topRow;
 };
 
 }  // namespace qs::app

@@ -12,8 +12,8 @@ class RowAnchor : public QObject {
 public:
     explicit RowAnchor(QTreeView& view) : QObject(&view), m_view(view) {}
 
-    /// Notes the chosen row if it is in sight, else the first one that is, once for all changes of this turn of the
-    /// event loop.
+    /// Anchors to the current row if it is visible, or else to the first visible row. Runs once per event loop
+    /// iteration.
     void capture() {
         if (m_scrolled > 0) return;
         m_scrolled = m_view.verticalScrollBar()->value();
@@ -21,14 +21,15 @@ public:
         const QModelIndex current = m_view.currentIndex();
         m_row = m_view.visualRect(current).intersects(m_view.viewport()->rect()) ? current : m_view.indexAt({0, 0});
         m_top = m_view.visualRect(m_row).top();
-        QMetaObject::invokeMethod(this, &RowAnchor::restore, Qt::QueuedConnection);  // comes before the paint
+        QMetaObject::invokeMethod(this, &RowAnchor::restore, Qt::QueuedConnection);  // Runs before the next paint.
     }
 
 private:
     void restore() {
         QScrollBar& bar = *m_view.verticalScrollBar();
         const QModelIndex row = std::exchange(m_row, {});
-        if (std::exchange(m_scrolled, 0) != bar.value()) return;  // something has scrolled since, on purpose
+        // The view has been scrolled deliberately in the meantime.
+        if (std::exchange(m_scrolled, 0) != bar.value()) return;
         const QRect now = m_view.visualRect(row);
         if (now.height() <= 0) return;
         const int step = m_view.verticalScrollMode() == QAbstractItemView::ScrollPerItem ? now.height() : 1;
@@ -37,8 +38,8 @@ private:
 
     QTreeView& m_view;
     QPersistentModelIndex m_row;
-    int m_top = 0;       ///< of m_row, in pixels of the viewport
-    int m_scrolled = 0;  ///< value of the scroll bar when m_row was noted; 0: nothing is noted
+    int m_top = 0;       ///< The top of m_row in viewport coordinates.
+    int m_scrolled = 0;  ///< The scroll position when m_row was captured, or 0 if there is no anchor.
 };
 
 }  // namespace
@@ -47,7 +48,8 @@ void setModelWithRowAnchor(QTreeView& view, QAbstractItemModel& model) {
     auto* anchor = new RowAnchor(view);
     QObject::connect(&model, &QAbstractItemModel::rowsAboutToBeInserted, anchor, &RowAnchor::capture);
     QObject::connect(&model, &QAbstractItemModel::rowsAboutToBeRemoved, anchor, &RowAnchor::capture);
-    view.setModel(&model);  // last: the view forgets the places of its rows when it hears of a change
+    // Must come last, because the view discards its row positions when it is notified of a change.
+    view.setModel(&model);
 }
 
 }  // namespace qs::app

@@ -1,4 +1,5 @@
-// Keeps the rows of a tree view where they are on the screen while rows above them come and go, as in a queue.
+// Keeps a tree view's rows at the same screen position while rows above them are inserted or removed, as happens in a
+// queue.
 #pragma once
 
 class QAbstractItemModel;
@@ -6,7 +7,8 @@ class QTreeView;
 
 namespace qs::app {
 
-/// Gives the view its model. A view that is scrolled to its top stays there. Requires: all rows have one height.
+/// Sets the view's model and enables scroll anchoring. A view that is scrolled to the top stays there. All rows must
+/// have the same height.
 void setModelWithRowAnchor(QTreeView& view, QAbstractItemModel& model);
 
 }  // namespace qs::app

@@ -1,4 +1,4 @@
-// The stat of a znode in words, with its zxids and the owner of an ephemeral as links.
+// Shows a znode's stat, with links for its zxids and its ephemeral owner.
 #pragma once
 
 #include <QList>
@@ -20,12 +20,12 @@ class StatView : public StableScrollArea {
     Q_OBJECT
 public:
     explicit StatView(QWidget* parent = nullptr);
-    /// `znode`: the chosen znode, which is `path`; null: no znode is chosen, or the chosen one is gone. `owner`: as
-    /// for statLines().
+    /// `znode` is the znode at `path`, or null if nothing is selected or it has been deleted. `owner` is passed to
+    /// statLines().
     void setZnode(const std::string& path, const tree::Znode* znode, const QString& owner = {});
 
 signals:
-    /// `isChildChange`: the transaction changed the children of the znode, and not the znode itself.
+    /// `isChildChange` is true if the transaction changed the znode's children rather than the znode itself.
     void zxidClicked(Zxid zxid, bool isChildChange);
     void sessionClicked(SessionId session);
 
@@ -39,7 +39,7 @@ private:
     QLabel* m_empty;
     QFormLayout* m_form;
     QCheckBox* m_epoch;
-    QList<std::pair<QLabel*, WrappedLabel*>> m_rows;  ///< label and text of each line; rows are kept for reuse
+    QList<std::pair<QLabel*, WrappedLabel*>> m_rows;  ///< The label and value of each row. Rows are reused.
 };
 
 }  // namespace qs::app

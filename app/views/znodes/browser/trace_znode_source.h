@@ -1,4 +1,4 @@
-// Supplies the znode browser with a replica's tree from the trace. When two replicas are compared, the source contains
+// Provides the znode browser with a replica's tree from the trace. When two replicas are compared, the source contains
 // the znodes of both trees and marks the differences.
 #pragma once
 

@@ -1,5 +1,5 @@
-// The differences between two trees that go on changing. Large trees are compared on a thread of the pool, one pair at
-// a time; the differences of the pair before stand meanwhile.
+// Tracks the differences between two changing trees. Large trees are compared in the thread pool, one pair at a time,
+// and the previous result remains available in the meantime.
 #pragma once
 
 #include <QObject>
@@ -14,16 +14,16 @@ namespace qs::app {
 class TreeComparison : public QObject {
     Q_OBJECT
 public:
-    /// Number of znodes in both trees together up to which compare() has its result at once.
+    /// compare() is synchronous if the two trees have at most this many znodes in total.
     static constexpr std::size_t MaxSynchronousZnodes = 10'000;
 
-    /// Does nothing if the trees look the same as at the last call.
+    /// Does nothing if the trees are unchanged since the last call.
     void compare(const tree::Tree& left, const tree::Tree& right);
-    /// Forgets the differences, also those that are being looked for.
+    /// Discards the result and any comparison in progress.
     void clear();
-    /// Whether any pair has been compared since clear().
+    /// Returns true if a comparison has completed since clear().
     bool hasResult() const { return m_diff.result().has_value(); }
-    /// Empty unless hasResult(). A path in it may be gone from the latest trees.
+    /// Empty unless hasResult() is true. May contain paths that no longer exist in the latest trees.
     const TreeDiff& diff() const;
 
 signals:

@@ -1,5 +1,5 @@
-// Differences between the trees of two replicas, znode by znode. A znode differs by its own data, ACL or stat; a
-// difference in a child counts for the child alone.
+// The differences between the trees of two replicas. A znode differs if its own data, ACL or stat differs. A difference
+// in a child is reported only for the child.
 #pragma once
 
 #include <string>
@@ -12,11 +12,11 @@ namespace qs::app {
 
 enum class DifferenceKind {
     None,
-    OnlyLeft,   ///< only the left tree has the znode
-    OnlyRight,  ///< only the right tree has the znode
+    OnlyLeft,
+    OnlyRight,
     Data,
     Acl,
-    Stat,  ///< the data and the ACL are the same, but from other transactions
+    Stat,  ///< The data and ACL are equal but were written by different transactions.
 };
 
 struct Difference {
@@ -34,23 +34,23 @@ public:
     DifferenceKind kindOf(std::string_view path) const;
     /// Number of differences below `path`, at any depth.
     int countBelow(std::string_view path) const;
-    /// Index into all() of the first difference after `path` in row order. After the last difference comes the first
-    /// one again. -1: there is none.
+    /// Returns the index in all() of the first difference after `path` in row order, wrapping around at the end.
+    /// Returns -1 if there are no differences.
     int next(std::string_view path) const { return step(path, true); }
     int previous(std::string_view path) const { return step(path, false); }
 
 private:
-    /// The first difference that is not before `path`.
+    /// Returns the first difference at or after `path`.
     std::vector<Difference>::const_iterator lowerBound(std::string_view path) const;
     int step(std::string_view path, bool forward) const;
 
     std::vector<Difference> m_all;
 };
 
-/// Whether the trees have the same last transaction, digest and size. Takes no walk.
+/// Returns true if the trees have the same last zxid, digest and size. Does not traverse them.
 bool haveSameFingerprint(const tree::Tree& a, const tree::Tree& b);
 
-/// Order of paths as rows of a tree: a parent before its children, children by name.
+/// Orders paths like the rows of a tree view: parents before children, and siblings by name.
 bool rowLess(std::string_view a, std::string_view b);
 
 }  // namespace qs::app

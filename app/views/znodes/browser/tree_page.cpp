@@ -20,16 +20,16 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int NameWidth = 175;        ///< in pixels, if the data stand beside the names
-constexpr int MarkWidth = 96;         ///< in pixels
-constexpr int MinWidthForData = 320;  ///< least width of the page, to be scaled, in which names leave room for data
-constexpr int MinWidth = 220;         ///< in pixels: room for names at the fourth level
-constexpr int MinRows = 3;            ///< the header among them
+constexpr int NameWidth = 175;        ///< Pixels, when the data column is visible.
+constexpr int MarkWidth = 96;         ///< Pixels.
+constexpr int MinWidthForData = 320;  ///< Minimum unscaled page width for showing the data column.
+constexpr int MinWidth = 220;         ///< Pixels. Fits names four levels deep.
+constexpr int MinRows = 3;            ///< Including the header.
 
-/// Most rows that one deed highlights. Qt goes through all highlighted cells at each change of the layout.
+/// Maximum number of rows selected by one action. Qt iterates over all selected cells on every layout change.
 constexpr int MaxSelectedRows = 1000;
 
-/// Requires: all rows have one height.
+/// All rows must have the same height.
 class LimitedSelectionView : public QTreeView {
 public:
     explicit LimitedSelectionView(std::function<void()> onLimitExceeded)
@@ -110,7 +110,7 @@ void TreePage::resizeEvent(QResizeEvent* event) {
     if (wasVisible) m_view->scrollTo(m_view->currentIndex());
 }
 
-/// Names come first where room is short: the data of the chosen znode stand below the tree in any case.
+/// Names take priority when space is tight, because the selected znode's data is also shown below the tree.
 void TreePage::fitColumns() {
     const bool comparing = source().comparing();
     const bool hasData = width() >= scaled(MinWidthForData) * (comparing ? 2 : 1);
@@ -194,7 +194,7 @@ void TreePage::focusTree() {
     m_view->setFocus(Qt::ShortcutFocusReason);
 }
 
-/// Path of the znode whose children the filter is for: the chosen znode if it is expanded, else its parent.
+/// Returns the znode whose children the filter applies to: the current znode if it is expanded, or else its parent.
 std::string TreePage::folder() const {
     const QModelIndex current = m_view->currentIndex().siblingAtColumn(0);
     if (!current.isValid()) return "/";

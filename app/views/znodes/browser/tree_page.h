@@ -19,32 +19,31 @@ public:
 
     TraceZnodeSource& source() const { return static_cast<TraceZnodeSource&>(m_model->source()); }
     void setTrees(const tree::Tree& tree, const std::optional<tree::Tree>& other);
-    /// Removes all rows and shows the sentence `why` in their place.
+    /// Removes all rows and shows `message` instead.
     void clear(const QString& message);
     /// Adds the actions to the view's context menu, with their shortcuts.
     void addActions(const QList<QAction*>& actions);
 
-    /// Path of the znode that is chosen in the tree or, if it is open, in the list of those that were found; empty:
-    /// none.
+    /// Returns the path of the current znode in the search results if they are shown, or else in the tree. Empty if
+    /// there is none.
     std::string path() const;
-    /// Paths of all highlighted znodes, in the order of the rows.
+    /// Returns the paths of all selected znodes in row order.
     std::vector<std::string> selectedPaths() const;
-    /// Selects the row of `path` and expands the rows above it. Closes a filter or search that hides the row. False:
-    /// there is no such znode.
+    /// Selects the row of `path` and expands its ancestors, closing any filter or search that hides it. Returns false
+    /// if the znode does not exist.
     bool goTo(const std::string& path);
-    /// Selects the row of `path`, unless the filter hides it. Filter and search stay open.
+    /// Selects the row of `path` unless the filter hides it. Does not close the filter or the search.
     void selectIfVisible(const std::string& path);
     void openFilter();
     void goToDifference(bool forward);
     void focusTree();
-    /// Chooses no znode.
     void clearSelection();
 
 signals:
     void pathChanged();
-    /// The user has pressed Enter in the tree, or double-clicked a row.
+    /// Emitted when the user presses Enter in the tree or double-clicks a row.
     void activated();
-    /// One sentence for the status line.
+    /// A message for the status line.
     void statusMessage(const QString& message);
 
 protected:
@@ -61,8 +60,8 @@ private:
     std::string folder() const;
 
     QLabel* m_empty;
-    std::string m_folder;               ///< path of the znode whose children are filtered
-    bool m_keepCurrentVisible = false;  ///< the view follows the chosen row while the model lists rows above it
+    std::string m_folder;               ///< The znode whose children are filtered.
+    bool m_keepCurrentVisible = false;  ///< Keep the current row in view while the model loads rows above it.
 };
 
 }  // namespace qs::app

@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString MoreLink = u"more"_s;  ///< no path, as those begin with a slash
+const QString MoreLink = u"more"_s;  ///< Cannot be mistaken for a path, which starts with a slash.
 
 }  // namespace
 
@@ -65,7 +65,7 @@ void UnsavedPathsLabel::resizeEvent(QResizeEvent* event) {
     if (event->size().width() != event->oldSize().width()) showPaths();
 }
 
-/// Shortens long paths in their middle, so that each has a share of the width.
+/// Elides long paths in the middle so that they share the width equally.
 void UnsavedPathsLabel::showPaths() {
     constexpr std::size_t MaxListed = 3;
     const std::size_t count = std::min(m_paths.size(), MaxListed);

@@ -1,4 +1,4 @@
-// Names the znodes whose text is not saved, each as a link to it.
+// Lists the znodes with unsaved changes as links.
 #pragma once
 
 #include <QLabel>
@@ -7,18 +7,18 @@
 
 namespace qs::app {
 
-/// The paths of `first`, then those of `more` that are not among them.
+/// Returns the paths in `first`, followed by those in `more` that are not already included.
 std::vector<std::string> unionOfPaths(std::vector<std::string> first, const std::vector<std::string>& more);
-/// "/a, /b": the first five of the paths, and the number of the others.
+/// Formats up to five paths as "/a, /b", followed by the number of remaining paths.
 QString formatPathList(const std::vector<std::string>& paths);
 
-/// One line at any width, since a label that wraps would make the panel around it as high as all its parts want to be.
+/// Always a single line, because a wrapping label would force the panel to its full preferred height.
 class UnsavedPathsLabel : public QLabel {
     Q_OBJECT
 public:
     explicit UnsavedPathsLabel(QWidget* parent = nullptr);
 
-    /// Empty: the line is hidden.
+    /// An empty list hides the label.
     void setPaths(const std::vector<std::string>& paths);
 
 signals:

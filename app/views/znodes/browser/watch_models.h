@@ -1,4 +1,4 @@
-// Two tables over ClientIndex: the watches that clients hold on a znode, and the watches that have fired.
+// Two table models over ClientIndex: the watches that clients have set on a znode, and the watches that have fired.
 #pragma once
 
 #include <string>
@@ -15,7 +15,7 @@ public:
     enum Column { Client, Server, Kind };
 
     ActiveWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent = nullptr);
-    /// Shows the watches on `path` and the recursive watches on its ancestors, at the moment that the index shows.
+    /// Shows the watches on `path` and the recursive watches on its ancestors, as of the cursor.
     void refresh(const std::string& path);
     /// Sequence number of the WatchSet record behind the row.
     std::uint64_t recordAt(int row) const { return m_rows.at(static_cast<std::size_t>(row)).set; }
@@ -28,8 +28,8 @@ private:
         SessionId session;
         NodeId node;
         tree::WatchKind kind{};
-        tree::WatcherType tables{};  ///< the server's tables that have the watch
-        std::string ancestor;        ///< for a recursive watch on an ancestor: path of the ancestor
+        tree::WatcherType tables{};  ///< The server's watch tables that contain the watch.
+        std::string ancestor;        ///< The ancestor's path, if this is a recursive watch on an ancestor.
         std::uint64_t set = 0;
         bool operator==(const Row&) const = default;
     };
@@ -45,8 +45,7 @@ public:
     enum Column { Time, Event, Path, Client };
 
     FiredWatchModel(const TraceIndex& index, const ClientInfo& clients, QObject* parent = nullptr);
-    /// Shows the watches that have fired up to the moment that the index shows. `onlyPath`: only those on this path;
-    /// empty: all.
+    /// Shows the watches that have fired up to the cursor. If `onlyPath` is not empty, shows only those on that path.
     void refresh(const std::string& onlyPath);
     const WatchEvent& eventAt(int row) const;
 
@@ -60,8 +59,8 @@ private:
     const ClientInfo& m_clients;
     std::string m_onlyPath;
     VirtualTime m_upTo;
-    std::size_t m_seen = 0;             ///< number of the ledger's events that refresh() has looked at
-    std::vector<std::uint32_t> m_rows;  ///< indices of the ledger's events, oldest first
+    std::size_t m_seen = 0;             ///< Number of fired watch events that refresh() has processed.
+    std::vector<std::uint32_t> m_rows;  ///< Indices into the fired watch events, oldest first.
 };
 
 }  // namespace qs::app

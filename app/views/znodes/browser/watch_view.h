@@ -1,5 +1,5 @@
-// View of the watches on the chosen znode and of the watches that have fired. The user can let the window's own client
-// set or remove a watch here.
+// Shows the watches on the selected znode and the watches that have fired. The user can also set or remove a watch with
+// the GUI's client.
 #pragma once
 
 #include <QWidget>
@@ -23,10 +23,10 @@ public:
     WatchView(const TraceIndex& index, const ClientInfo& clients, ViewState& state, GuiClient& client,
               QWidget* parent = nullptr);
 
-    /// Shows the watches on `path`; empty: no znode is chosen.
+    /// Shows the watches on `path`, which is empty if no znode is selected.
     void refresh(const std::string& path);
     void setReadOnly(const QString& reason);
-    /// Lets the window's client set a watch on the chosen znode.
+    /// Sets a watch on the selected znode using the GUI's client.
     void addWatch(tree::WatchKind kind);
     void removeWatches();
 

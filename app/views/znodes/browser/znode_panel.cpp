@@ -35,19 +35,19 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int ScrollBarWidth = 10;  ///< room for the scroll bar of the details, in the right margin of the panel
+constexpr int ScrollBarWidth = 10;  ///< The part of the panel's right margin used by the details' scroll bar.
 constexpr int DataTab = 0;
 constexpr int HistoryTab = 2;
-constexpr int MinDetailsLines = 4;  ///< least height of the details in lines of text
+constexpr int MinDetailsLines = 4;  ///< Minimum height of the details, in lines of text.
 constexpr int RefreshMs = 120;
-constexpr int HiddenRefreshMs = 1000;  ///< a hidden panel still has actions in the menu, which need a tree
-/// After an update the panel waits this many times as long as the update took, so that a znode with very many children
-/// does not stall the window.
+constexpr int HiddenRefreshMs = 1000;  ///< A hidden panel's menu actions still need a current tree.
+/// After a refresh, the panel waits this many times as long as the refresh took, so that a znode with many children
+/// does not block the UI.
 constexpr int BackoffFactor = 8;
 /// Above this width, in average characters, the details are beside the tree instead of below it.
 constexpr int WideInCharacters = 90;
 
-/// The ACL, and those parts of the stat in which two replicas can differ, by ZooKeeper's names, one a line.
+/// Formats the ACL and the stat fields in which replicas can differ, one per line, using ZooKeeper's names.
 std::string metadataText(const tree::Znode& znode) {
     std::string acl = tree::formatAcl(*znode.acl);
     std::ranges::replace(acl, ',', '\n');
@@ -109,7 +109,7 @@ ZnodePanel::ZnodePanel(const TraceIndex& index, ViewState& state, const ClientIn
     column->setSpacing(8);
     auto* strip = new BatchProgressBar(m_batch, this);
     column->addWidget(strip);
-    // The main window shows what is said. A panel with a window of its own, which has a parent, may cover it.
+    // The main window shows status messages, but a floating panel (whose window has a parent) may cover them.
     connect(this, &ZnodePanel::statusMessage, strip, [this, strip](const QString& message) {
         if (window()->parentWidget()) strip->showResult(message);
     });
@@ -152,7 +152,7 @@ QTabWidget* ZnodePanel::makeDetails() {
     return m_details;
 }
 
-/// Adds a page that scrolls where the panel is low, so that the tree keeps its room.
+/// Adds a page that scrolls if the panel is short, so that the tree keeps its space.
 void ZnodePanel::addDetailsPage(QWidget* page, const QString& title) {
     auto* area = new StableScrollArea;
     area->setMinimumHeight(MinDetailsLines * fontMetrics().height());
@@ -171,7 +171,7 @@ void ZnodePanel::showHistory() {
     m_details->setCurrentIndex(HistoryTab);
 }
 
-/// The line with the path of the chosen znode, and what can be done there.
+/// Creates the toolbar with the selected znode's path and its actions.
 QHBoxLayout* ZnodePanel::makeTools() {
     m_tree->addActions(m_actions->all());
     addActions({m_actions->create()});
@@ -267,7 +267,7 @@ void ZnodePanel::connectDetails() {
     });
 }
 
-/// The entries of the menu that lead into the panel, wherever the keyboard is.
+/// Connects the menu actions that navigate to the panel regardless of where the focus is.
 void ZnodePanel::connectNavigationActions() {
     for (const auto signal : {&ZnodeActions::historyRequested, &ZnodeActions::goToPathRequested,
                               &ZnodeActions::searchRequested, &ZnodeActions::comparisonRequested}) {
@@ -329,7 +329,7 @@ void ZnodePanel::focusPathBar() {
     m_path->setFocus(Qt::ShortcutFocusReason);
 }
 
-/// Claims the panel's own keys, which would otherwise trigger shortcuts of the window.
+/// Overrides the window's shortcuts for keys that the panel handles.
 bool ZnodePanel::event(QEvent* event) {
     if (event->type() == QEvent::ShortcutOverride && isPanelKey(*static_cast<QKeyEvent*>(event))) {
         event->accept();
@@ -379,8 +379,8 @@ void ZnodePanel::refreshNow() {
     if (rest > RefreshMs) m_timer.start(rest);
 }
 
-/// Shows the present tree of the chosen replica. If that replica is down, or the choice is "Leader" and there is none,
-/// the last tree stays on the screen. If there is no last tree, a sentence says why.
+/// Shows the current tree of the selected replica. If that replica is down, or "Leader" is selected and there is no
+/// leader, the last tree remains. If there is no last tree, a message explains why.
 void ZnodePanel::refreshTrees() {
     const NodeId wanted = m_replicas->replica();
     if (!wanted || !m_index.node(wanted).alive) {
@@ -396,7 +396,7 @@ void ZnodePanel::refreshTrees() {
     for (const std::string& path : m_editor->unsavedPaths())
         if (const tree::Znode* znode = here.find(path)) m_editor->recordAcl(path, znode->acl);
     const std::string edited = m_editor->isInUse() ? m_editor->path() : std::string();
-    // The tree would choose the parent of a deleted znode, and so take the text from under the user's hands.
+    // Otherwise, the tree would select the deleted znode's parent and replace the text that the user is editing.
     if (!edited.empty() && !here.find(edited) && !(there && there->find(edited))) m_tree->clearSelection();
     m_tree->source().setReplicas(toQString(wanted), toQString(other));
     const bool isFirst = m_tree->model().rowCount() == 0;
@@ -417,7 +417,7 @@ void ZnodePanel::showPosition() {
         position = at == Zxid{} ? tr("No writes yet.") : tr("As of zxid %1.").arg(toText(at));
     }
     if (!m_readOnly.isEmpty()) position = tr("%1 %2").arg(position, m_readOnly);
-    m_position->setText(m_shown ? position : m_readOnly);  // without a tree, a sentence in its place says why
+    m_position->setText(m_shown ? position : m_readOnly);  // Without a tree, the placeholder explains why.
     showDifferences();
 }
 
@@ -440,7 +440,7 @@ void ZnodePanel::expandTo(const std::string& path) {
     m_tree->goTo(path);
 }
 
-/// Shows the text that the user typed into a znode that has been deleted since.
+/// Shows the user's unsaved edits to a znode that has since been deleted.
 void ZnodePanel::showDraftOfDeletedZnode(const std::string& path) {
     m_tree->clearSelection();
     m_state.selectZnode(QString::fromStdString(path));
@@ -448,15 +448,15 @@ void ZnodePanel::showDraftOfDeletedZnode(const std::string& path) {
     showSelectedZnode();
 }
 
-/// Leads to text that was typed elsewhere and is not saved.
+/// Updates the links to other znodes with unsaved edits.
 void ZnodePanel::showUnsaved() {
     std::vector<std::string> elsewhere = m_editor->unsavedPaths();
     std::erase(elsewhere, m_editor->path());
     m_unsaved->setPaths(unionOfPaths(std::move(elsewhere), m_actions->dialogs().paths()));
 }
 
-/// Shows the chosen znode of both replicas side by side, if it differs: its data if those do, else its ACL and
-/// versions.
+/// If the selected znode differs between the two replicas, shows both side by side: the data if it differs, or else the
+/// ACL and versions.
 void ZnodePanel::compareData() {
     const std::string path = m_tree->path();
     const NodeId other = m_replicas->other();
@@ -499,7 +499,7 @@ void ZnodePanel::showSelectedZnode() {
     showDetails();
 }
 
-/// Updates the visible tab of the details only.
+/// Updates only the visible details tab.
 void ZnodePanel::showDetails() {
     const std::string path = m_tree->path();
     const QWidget* shown = currentDetailsPage();
@@ -511,14 +511,14 @@ void ZnodePanel::showDetails() {
     if (shown == m_history) m_history->refresh(path, m_shown ? m_index.node(m_shown).history : trace::TxnRef{});
 }
 
-// --- Answers and events --------------------------------------------------------------------------------------------
+// --- Responses and events ---
 
 void ZnodePanel::setPaused(bool paused) {
     m_editor->setDelayReason(paused ? tr("The run is paused. Your changes will be saved when it resumes.") : QString());
 }
 
 void ZnodePanel::handleCommandResult(const QString& command, bool ok, const QString& text) {
-    if (ok) return;  // the trace tells what becomes of it
+    if (ok) return;  // The outcome will appear in the trace.
     const auto parsed = command::parse(command.toStdString());
     const auto* request = parsed ? std::get_if<command::ClientRequest>(&*parsed) : nullptr;
     if (!request || !isGuiClient(request->client)) return;
@@ -544,8 +544,8 @@ void ZnodePanel::onResponse(const RequestOutcome& response) {
                                         leader ? m_index.node(leader).tree.find(path) : nullptr);
     if (reason.isEmpty()) return;
     if (path == m_pendingPath) m_pendingPath.clear();
-    if (inBatch) return;                     // the run reports its own end
-    if (!m_client.hasSentRequest()) return;  // servers that were kept running tell the answers to earlier windows, too
+    if (inBatch) return;                     // The batch reports its own result.
+    if (!m_client.hasSentRequest()) return;  // Background servers also replay the responses to earlier GUI instances.
     if (isSave) {
         const QString format = refused ? tr("%1 was not saved: %2.") : tr("%1 may not have been saved: %2.");
         return emit statusMessage(format.arg(QString::fromStdString(path), reason));
@@ -555,8 +555,8 @@ void ZnodePanel::onResponse(const RequestOutcome& response) {
                                : tr("The outcome of %1 is unknown: %2").arg(what, reason));
 }
 
-/// Reports the watches of the window's own client that have fired: those in ClientIndex::fired() from index `before`
-/// on. Those of an earlier window are no news.
+/// Reports the GUI client's fired watches, starting at index `firstNew` of ClientIndex::fired(). Watches set by an
+/// earlier GUI instance are ignored.
 void ZnodePanel::reportFiredWatches(std::size_t firstNew) {
     if (!m_client.hasSentRequest()) return;
     const std::vector<WatchEvent>& fired = m_clients.sessions.fired();

@@ -1,5 +1,5 @@
-// Panel that shows the znode tree of one replica or compares two, with data, stat, history and watches. It reads from
-// the trace; its writes are ordinary requests of the window's own client.
+// The Znodes panel shows one replica's znode tree or compares two, with data, stat, history and watches. It reads from
+// the trace, and writes by sending ordinary requests from the GUI's client.
 #pragma once
 
 #include <QTimer>
@@ -37,31 +37,30 @@ public:
     ZnodePanel(const TraceIndex& index, ViewState& state, const ClientInfo& clients, CommandSink& sink,
                QWidget* parent = nullptr);
 
-    /// Actions on the chosen znode, for menus and shortcuts.
+    /// Returns the actions on the selected znode, for menus and shortcuts.
     QList<QAction*> znodeActions() const;
-    /// Shows the present state at once; by itself the panel updates a few times a second.
+    /// Refreshes immediately. Otherwise, the panel refreshes a few times per second.
     void refreshNow();
     void expandTo(const std::string& path);
     void setTheme(const Theme& theme);
-    /// Takes over the unsaved texts of a panel that is about to be deleted.
+    /// Takes over the unsaved edits of a panel that is about to be deleted.
     void takeUnsavedEditsFrom(ZnodePanel& other);
-    /// The znodes for which text was typed that is not known to be saved, and a series of writes that is under way, in
-    /// words; empty: none.
+    /// Describes the edits that are not known to be saved and any write batch in progress. Empty if there are none.
     QString unsavedChangesText() const;
-    /// `why`: reason that nothing can be written, as a sentence; empty: writing is possible.
+    /// Disables writes and uses `reason` as the explanation. An empty string enables writes.
     void setReadOnly(const QString& reason);
-    /// Whether virtual time stands still.
+    /// Sets whether virtual time is paused.
     void setPaused(bool paused);
-    /// Takes the answer of the ensemble to a command, which it has not executed unless `ok`. `text`: the reason then.
+    /// Handles the ensemble's response to a command. If `ok` is false, the command was not executed and `text` is the
+    /// reason.
     void handleCommandResult(const QString& command, bool ok, const QString& text);
 
 signals:
-    /// The user wants to see the session that owns a znode.
+    /// Requests that the session that owns a znode be shown.
     void sessionRequested(SessionId session);
-    /// An entry of the menu needs the panel on the screen, and it is not.
+    /// Emitted when a menu action needs the panel but the panel is hidden.
     void showRequested();
-    /// One sentence for the status line: the outcome of an action in this panel, or a watch of the window's client that
-    /// fired.
+    /// A message for the status line: the result of an action in this panel, or a fired watch of the GUI's client.
     void statusMessage(const QString& message);
 
 protected:
@@ -84,7 +83,7 @@ private:
     void focusPathBar();
     void compareData();
 
-    /// Handles the panel's own keys; false: the key is none of them.
+    /// Handles the panel's shortcuts. Returns false for any other key.
     bool handleKey(const QKeyEvent& event);
 
     void scheduleRefresh();
@@ -111,7 +110,7 @@ private:
     PathBar* m_path;
     QSplitter* m_splitter = nullptr;
     QTabWidget* m_details = nullptr;
-    UnsavedPathsLabel* m_unsaved;  ///< names the znodes out of sight that have unsaved text
+    UnsavedPathsLabel* m_unsaved;  ///< Lists the other znodes with unsaved edits.
     ZnodeEditor* m_editor;
     StatView* m_stat;
     HistoryView* m_history;
@@ -119,9 +118,9 @@ private:
     ZnodeActions* m_actions;
     QTimer m_timer;
     QString m_readOnly;
-    NodeId m_shown;               ///< replica whose tree is on the screen
-    std::string m_pendingPath;    ///< path of a znode to select as soon as it appears
-    InputMonitor m_input{*this};  ///< since m_pendingPath was set
+    NodeId m_shown;               ///< The replica whose tree is displayed.
+    std::string m_pendingPath;    ///< A znode to select as soon as it appears.
+    InputMonitor m_input{*this};  ///< Monitors input since m_pendingPath was set.
 };
 
 }  // namespace qs::app

@@ -75,9 +75,9 @@ bool ZnodeSearch::matches(const QString& path, std::string_view bytes) const {
     const qsizetype nameSize = path.size() - path.lastIndexOf(u'/') - 1;
     const std::optional<std::string> decompressed = m_inData ? decompress(bytes) : std::nullopt;
     const std::string_view data = decompressed ? std::string_view(*decompressed) : bytes;
-    bool matchesThisZnode = false;  // not just a znode above this one
+    bool matchesThisZnode = false;  // True if a term matches this znode and not just an ancestor.
     for (const Word& word : m_words) {
-        // A word that is found in this end of the path reaches into the name, or ends with the slash before it.
+        // A match in this suffix of the path overlaps the name or ends at the slash before it.
         const QStringView end = QStringView(path).right(nameSize + word.text.size());
         const bool matches =
             end.contains(word.text, Qt::CaseInsensitive) || (m_inData && containsIgnoringCase(data, word.bytes));

@@ -15,7 +15,7 @@ class ZnodeSearch : public TableModel {
     Q_OBJECT
 public:
     enum Column { Path, Content };
-    /// The search ends at this number of matches.
+    /// The search stops after this many matches.
     static constexpr int MaxMatches = 10'000;
 
     explicit ZnodeSearch(ZnodeSource& source, QObject* parent = nullptr);
@@ -24,13 +24,13 @@ public:
     /// must match the znode's own name. If `inData` is true, a word may instead match the data, which is decompressed
     /// if it is gzip. Only ASCII case is ignored in data. `text` must contain a word.
     void start(const std::string& root, const QString& text, bool inData);
-    /// Stops the search; the matches found so far stay.
+    /// Stops the search and keeps the matches found so far.
     void cancel() { finish(State::Stopped); }
     void clear();
     bool isRunning() const { return m_state == State::Running; }
     /// Returns the progress or outcome for display, or an empty string if no search has started since clear().
     QString statusText() const;
-    /// The words of the search if it looks into the data; else none.
+    /// Returns the search terms if the search includes data, or an empty list otherwise.
     QStringList dataSearchTerms() const;
     std::string pathOf(const QModelIndex& row) const {
         return row.siblingAtColumn(Path).data().toString().toStdString();
@@ -40,14 +40,14 @@ public:
     QVariant data(const QModelIndex& index, int role) const override;
 
 signals:
-    /// More znodes were searched, or the search ended.
+    /// Emitted when more znodes have been searched or the search has ended.
     void progressed();
 
 private:
     enum class State { None, Running, Stopped, Done };
     struct Word {
         QString text;
-        std::string bytes;  ///< as UTF-8, with ASCII letters in lower case
+        std::string bytes;  ///< UTF-8, with ASCII letters in lowercase.
     };
     struct Hit {
         QString path;
@@ -67,7 +67,7 @@ private:
     bool m_inData = false;
     State m_state = State::None;
     std::vector<Hit> m_found;
-    int m_rows = 0;  ///< number of hits that have a row. Invariant: those are the first ones
+    int m_rows = 0;  ///< Number of leading entries of m_found that are exposed as rows.
     int m_visited = 0;
     int m_skipped = 0;  ///< ZnodeWalk::skipped() of the finished walk.
     QString m_problem;  ///< The error that ended the walk, if any.

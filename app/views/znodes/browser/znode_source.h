@@ -43,7 +43,7 @@ public:
     /// The child count of a znode whose children are fetched asynchronously.
     static constexpr std::int32_t UnknownCount = -1;
 
-    /// What the tree model stores about a znode. A row is repainted when its entry changes.
+    /// The data that the tree model stores for a znode. A row is repainted when its entry changes.
     struct Entry {
         std::string name;  ///< The last component of the path, or "/" for the root.
         Zxid mzxid = {};

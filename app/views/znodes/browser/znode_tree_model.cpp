@@ -40,7 +40,7 @@ struct ZnodeTreeModel::Item {
     }
 };
 
-/// Adjacent rows that are removed and inserted together, which is how a queue changes.
+/// Adjacent rows that are removed and inserted together, as is typical for a queue.
 struct ZnodeTreeModel::Splice {
     Item* folder = nullptr;  ///< Null if the splice is empty.
     std::size_t at = 0;

@@ -1,4 +1,4 @@
-// Work on a thread of the pool, for results that take longer than a key may take.
+// Runs work that would block the UI in the thread pool.
 #pragma once
 
 #include <QFuture>
@@ -22,7 +22,7 @@ void startTask(Task task) {
     QThreadPool::globalInstance()->start(std::move(run));
 }
 
-/// Requires: `work` owns all that it reads.
+/// `work` must own all data that it reads.
 template <class Work>
 auto runAsync(Work work) {
     const auto promise = std::make_shared<QPromise<decltype(work())>>();
@@ -34,7 +34,7 @@ auto runAsync(Work work) {
     return promise->future();
 }
 
-/// Destroys a value that has very many parts.
+/// Destroys a large value in the thread pool.
 template <class Value>
 void destroyAsync(Value value) {
     startTask([owned = std::make_shared<Value>(std::move(value))] {});

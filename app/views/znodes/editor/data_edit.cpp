@@ -12,7 +12,7 @@ namespace {
 constexpr int DebounceMs = 400;
 
 std::optional<SyntaxError> syntaxErrorIn(const QString& text, DataView view) {
-    constexpr qsizetype MaxValidatedLength = 4 << 20;  // no znode holds more, even as hex
+    constexpr qsizetype MaxValidatedLength = 4 << 20;  // No znode is larger, even as hex.
     return text.size() > MaxValidatedLength ? std::nullopt : findSyntaxError(text, view.format);
 }
 
@@ -35,7 +35,7 @@ DataEdit::Origin DataEdit::originOf(const std::string& bytes, DataView view) {
     return {view, bytes, view.formatted || (view.format == DataFormat::Json && canBeFormatted(bytes))};
 }
 
-/// Replaces the text and everything that undo could bring back. A text that stays the same keeps its cursor.
+/// Replaces the text and clears the undo history. If the text is unchanged, the cursor is preserved.
 void DataEdit::resetText(const QString& text, Origin origin) {
     if (text != (m_isConverted ? m_conversion.text : this->text())) {
         const QSignalBlocker quiet(this);
@@ -46,7 +46,7 @@ void DataEdit::resetText(const QString& text, Origin origin) {
     m_origins.insert_or_assign(m_tag, std::move(origin));
 }
 
-/// Notes that the editor holds `text`, which stands for `bytes`.
+/// Records that the editor contains `text`, which represents `bytes`.
 void DataEdit::setConverted(const QString& text, const std::optional<std::string>& bytes) {
     invalidate();
     m_conversion = {text, bytes};
@@ -89,7 +89,7 @@ void DataEdit::markSaved(const std::string& bytes) {
 
 void DataEdit::onTextChanged() {
     const int now = tag();
-    if (now != m_tag && m_origins.contains(now)) m_tag = now;  // by undo or redo
+    if (now != m_tag && m_origins.contains(now)) m_tag = now;  // Changed by undo or redo.
     invalidate();
     scheduleConversion(DebounceMs);
     emit changed();

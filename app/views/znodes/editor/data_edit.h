@@ -1,6 +1,6 @@
-// A text editor for bytes. It knows the way in which the bytes are shown, and gives the bytes that the text stands for.
-// Undo brings an earlier text back together with its view. Long text is converted and checked in a pause of the typing,
-// on another thread, since that takes longer than a key may take.
+// A text editor for binary data. It tracks the display format and converts the text back to bytes. Undo restores an
+// earlier text together with its format. Long text is converted and validated on another thread once typing pauses, to
+// avoid blocking the UI.
 #pragma once
 
 #include <QFutureWatcher>
@@ -19,34 +19,35 @@ class DataEdit : public LongLineEdit {
 public:
     explicit DataEdit(QWidget* parent = nullptr);
 
-    /// Shows the bytes. Requires: shownText() takes them in this view.
+    /// Shows the bytes, which must be valid input for shownText() in this view.
     void showBytes(const std::string& bytes, DataView view);
-    /// The same as an edit that the user can undo. Emits changed().
+    /// Like showBytes(), but undoable. Emits changed().
     void editBytes(const std::string& bytes, DataView view);
     void showDraft(const DataDraft& draft);
     DataDraft draft() const;
-    /// Notes that the text as it stands now was saved as these bytes. Requires: bytes() == bytes.
+    /// Records that the current text has been saved. `bytes` must equal bytes().
     void markSaved(const std::string& bytes);
 
     DataView view() const { return origin().view; }
-    /// Whether JSON can be shown with one value a line, or is.
+    /// Returns true if the text is JSON that is, or can be, pretty-printed.
     bool canFormat() const { return origin().canFormat; }
-    /// False: long text has changed, and was not converted yet. bytes() takes its time then.
+    /// Returns false if long text has changed and has not been converted yet, in which case bytes() is slow.
     bool isConverted() const { return m_isConverted; }
     void convertNow() const;
-    /// The bytes that the text stands for; nullopt: the text is not hex, as it should be.
+    /// Returns the bytes that the text represents, or nullopt for invalid hex.
     const std::optional<std::string>& bytes() const;
-    /// False: long text is new or has changed, and was not checked yet. syntaxError() takes its time then.
+    /// Returns false if long text is new or changed and has not been validated yet, in which case syntaxError() is
+    /// slow.
     bool isValidated() const { return m_validation.has_value(); }
-    /// The first mistake in the text.
+    /// Returns the first syntax error in the text.
     std::optional<SyntaxError> syntaxError() const;
-    /// The text as formattedXml() gives it; empty: it is no XML, or not isValidated().
+    /// Returns the result of formattedXml(), or an empty string if the text is not XML or has not been validated.
     QString formatted() const { return m_validation ? m_validation->formatted : QString(); }
 
 signals:
-    /// The user has changed the text.
+    /// Emitted when the user changes the text.
     void changed();
-    /// Long text isConverted() and isValidated() by now.
+    /// Emitted when long text has been converted and validated.
     void validated();
 
 private:
@@ -64,7 +65,7 @@ private:
         QString formatted;
     };
     static Validation validateText(const QString& text, DataView view);
-    /// Converts and checks short text at once, and long text after `delayMs`.
+    /// Converts and validates short text immediately, and long text after `delayMs`.
     void scheduleConversion(int delayMs);
     void convertAsync();
     void invalidate();
@@ -74,15 +75,15 @@ private:
     void setConverted(const QString& text, const std::optional<std::string>& bytes);
     void onTextChanged();
 
-    std::map<int, Origin> m_origins{{0, {}}};  ///< by LongLineEdit::mark() of the text
+    std::map<int, Origin> m_origins{{0, {}}};  ///< Keyed by the text's LongLineEdit::tag().
     int m_tag = 0;
     int m_lastTag = 0;
     QTimer m_debounceTimer;
     mutable bool m_isConverted = true;
-    mutable Conversion m_conversion{{}, std::string()};     ///< the text and what it stands for, if m_isConverted
-    std::optional<Validation> m_validation{std::in_place};  ///< Invariant: none unless m_isConverted
+    mutable Conversion m_conversion{{}, std::string()};     ///< The text and its bytes. Valid if m_isConverted is true.
+    std::optional<Validation> m_validation{std::in_place};  ///< Always nullopt if m_isConverted is false.
     QFutureWatcher<std::pair<Conversion, Validation>> m_asyncConversion;
-    bool m_isAsyncConversionCurrent = false;  ///< m_asyncConversion converts the text as it stands now
+    bool m_isAsyncConversionCurrent = false;  ///< True if m_asyncConversion is working on the current text.
 };
 
 }  // namespace qs::app

@@ -28,8 +28,8 @@ std::string withoutCarriageReturns(const std::string& bytes) {
     return out;
 }
 
-/// The text with the line ends of `before`: a line that was there, or was edited in its place, keeps its own. A new one
-/// gets that of the line above.
+/// Restores the line endings of `before`. Unchanged and edited lines keep their original ending, and a new line gets
+/// the ending of the line above.
 QString withLineEndingsOf(const QString& text, const std::string& before) {
     const QString oldText = QString::fromStdString(before);
     const TextLines old = linesOf(oldText);
@@ -44,7 +44,7 @@ QString withLineEndingsOf(const QString& text, const std::string& before) {
     QString out;
     out.reserve(text.size() + lines.size());
     bool isDos = old.first().endsWith(u'\r');
-    qsizetype next = 0;  // the old line in whose place the next line stands
+    qsizetype next = 0;  // The old line that corresponds to the next new line.
     for (qsizetype i = 0; i < lines.size(); ++i) {
         const int origin = origins[static_cast<std::size_t>(i)];
         if (origin >= 0) next = origin;
@@ -87,7 +87,7 @@ std::optional<SyntaxError> xmlSyntaxError(const QString& text) {
                        reader.errorString()};
 }
 
-/// Looks only at the beginning of long data, as the reader is slow.
+/// Checks only the start of long data, because the XML reader is slow.
 bool isXml(const std::string& bytes) {
     constexpr std::size_t SampleBytes = std::size_t{32} * 1024;
     const QString head = QString::fromStdString(std::string(utf8Prefix(bytes, SampleBytes)));

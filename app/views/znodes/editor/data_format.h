@@ -1,5 +1,5 @@
-// Formats in which the data of a znode is shown and edited. Showing never changes bytes: a format is offered only for
-// bytes that survive the conversion to text and back.
+// The formats for viewing and editing znode data. Viewing never changes the data, because a format is offered only if
+// the bytes survive a round trip through text.
 #pragma once
 
 #include <QString>
@@ -12,11 +12,10 @@ namespace qs::app {
 
 enum class DataFormat { Text, Json, Xml, Hex };
 
-/// A way to show data as text.
+/// Describes how data is displayed as text.
 struct DataView {
     DataFormat format = DataFormat::Text;
-    /// JSON that is written on one line is shown with one value a line. White space that the user types there does not
-    /// count.
+    /// If true, single-line JSON is pretty-printed with one value per line. Whitespace typed by the user is ignored.
     bool formatted = false;
 };
 
@@ -28,33 +27,34 @@ struct DataDraft {
     std::optional<std::string> bytes;  ///< The bytes that the text represents, or nullopt for invalid hex.
 };
 
-/// Whether the bytes can be edited as text: isPlainText() (znode_text.h) is true of them, or would be if they had no
-/// carriage return at the ends of lines.
+/// Returns true if the bytes can be edited as text, meaning that they satisfy isPlainText() (see znode_text.h) apart
+/// from CRLF line endings.
 bool isEditableText(const std::string& bytes);
-/// contentPreview() (znode_text.h) of the beginning alone, which is fast for large data. Lines may end with CR LF.
+/// Returns contentPreview() (see znode_text.h) of only the start of the data, which is fast for large values. Accepts
+/// CRLF line endings.
 QString previewOf(const tree::Data& data);
-/// White space at the ends does not count.
+/// Ignores leading and trailing whitespace.
 bool isOneLine(const std::string& bytes);
-/// Whether the bytes are JSON on one line, which can be shown formatted.
+/// Returns true if the bytes are single-line JSON, which can be pretty-printed.
 bool canBeFormatted(const std::string& bytes);
-/// The format that fits the bytes best.
+/// Returns the most suitable format for the bytes.
 DataFormat detectFormat(const std::string& bytes);
 
-/// Requires: the format is Hex or isEditableText(bytes), and canBeFormatted(bytes) if `view` is formatted.
+/// The bytes must satisfy isEditableText() unless the format is Hex, and canBeFormatted() if `view` is formatted.
 QString toDisplayText(const std::string& bytes, DataView view);
-/// The inverse of toDisplayText(). What the user has not touched keeps the bytes of `before`, from which the text
-/// began: the ends of lines, and the white space of formatted JSON. nullopt: the format is Hex, and `text` is not hex.
+/// The inverse of toDisplayText(). Unedited parts keep the line endings and JSON whitespace of `before`, the bytes from
+/// which the text was created. Returns nullopt if the format is Hex and `text` is not valid hex.
 std::optional<std::string> fromDisplayText(const QString& text, DataView view, const std::string& before);
 
 struct SyntaxError {
-    int line = 1;    ///< line of the error, from 1
-    int column = 1;  ///< column of the error in characters, from 1
+    int line = 1;    ///< 1-based.
+    int column = 1;  ///< 1-based, in characters.
     QString message;
 };
-/// The first error that keeps `text` from being well formed in `format`; nullopt: there is none, as always for Text.
+/// Returns the first syntax error, or nullopt if `text` is well-formed in `format`. Plain text is always well-formed.
 std::optional<SyntaxError> findSyntaxError(const QString& text, DataFormat format);
-/// XML with one element a line, for reading only. Returns `text` unchanged if it is malformed or if formatting
-/// would make it many times larger.
+/// Pretty-prints XML with one element per line, for display only. Returns `text` unchanged if it is malformed or if
+/// formatting would make it many times larger.
 QString formattedXml(const QString& text);
 
 }  // namespace qs::app

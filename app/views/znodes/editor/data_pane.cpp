@@ -222,7 +222,7 @@ void DataPane::showPretty() {
     m_stack->setCurrentWidget(pretty || m_readOnlyFormat || m_previewed ? m_prettyText : m_text);
 }
 
-/// Shows a syntax error, or the reason that the text is read-only.
+/// Shows a syntax error or explains why the text is read-only.
 void DataPane::showProblem() {
     if (!m_text->isConverted()) return;  // DataEdit::validated() triggers another refresh.
     const auto problem = !m_readOnlyFormat && m_text->isValidated() ? m_text->syntaxError() : std::nullopt;

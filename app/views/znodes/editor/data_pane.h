@@ -1,5 +1,5 @@
-// Shows the data of a znode as editable text, JSON, XML or hex, or in a read-only form such as decompressed. Provides
-// the format selector, syntax messages and the find bar. It knows nothing about versions or saving.
+// Shows a znode's data as editable text, JSON, XML or hex, or in a read-only format such as decompressed. Provides the
+// format selector, syntax messages and the find bar. Versions and saving are handled by the owner.
 #pragma once
 
 #include <QWidget>
@@ -48,7 +48,7 @@ public:
     void refresh(bool canChangeFormat);
 
     void setSearchTerms(const QStringList& terms) { m_searchTerms = terms; }
-    /// Selects the first match of the search terms, as soon as the data is available, and forgets the terms.
+    /// Selects the first match of the search terms as soon as the data is available, and then clears the terms.
     void selectSearchTerms();
     void takeFormatsFrom(DataPane& other) { m_formats = std::move(other.m_formats); }
 
@@ -56,7 +56,7 @@ signals:
     /// The format changed, so the owner must call refresh().
     void formatChanged();
     void formatRejected(const QString& reason);
-    /// The user needs more than the preview.
+    /// Requests the full data in place of the preview.
     void fullDataRequested();
     /// The user pressed a printable key, even if the text is read-only.
     void characterTyped();
@@ -66,12 +66,12 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    /// The index of the first Reading in the format selector. The editable formats precede it.
+    /// The index of the first ReadOnlyFormat in the format selector. The editable formats precede it.
     static constexpr int FirstReadOnlyFormat = 4;
 
     DataView viewFor(const std::string& bytes, std::optional<DataFormat> wanted = {}) const;
-    /// Shows `bytes` read-only if `choice`, an index in the format selector, is a valid Reading of them. Otherwise
-    /// returns false and changes nothing.
+    /// Shows `bytes` read-only if `choice`, an index in the format selector, is a ReadOnlyFormat that applies to them.
+    /// Otherwise, returns false and changes nothing.
     bool showReadOnlyFormat(const std::string& bytes, int choice);
     void showDecompressed();
     void changeFormat();
@@ -87,9 +87,10 @@ private:
 
     std::string m_path;
     std::optional<tree::Znode> m_previewed;
-    std::optional<ReadOnlyFormat> m_readOnlyFormat;  ///< The read-only form that is shown instead of the editable text.
+    std::optional<ReadOnlyFormat>
+        m_readOnlyFormat;  ///< The read-only format that is shown instead of the editable text.
     QFutureWatcher<std::optional<QString>> m_decompression;
-    bool m_isDecompressing = false;        ///< m_decompression is working for the latest showReadOnlyFormat().
+    bool m_isDecompressing = false;        ///< True if m_decompression is running for the latest showReadOnlyFormat().
     std::map<std::string, int> m_formats;  ///< The user's choice in the format selector for each path.
     bool m_prettyJson = true;
     bool m_prettyXml = false;

@@ -21,7 +21,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A coloured bar and bold type, so that the marks do not depend on colour alone.
+/// Uses both a background color and bold text, so that marks do not rely on color alone.
 QTextCharFormat markFormat(const QPalette& palette, bool isStrong) {
     QTextCharFormat format;
     QColor tint = palette.color(QPalette::Highlight);
@@ -32,7 +32,7 @@ QTextCharFormat markFormat(const QPalette& palette, bool isStrong) {
     return format;
 }
 
-/// Puts the cursor at the place, and that into the middle of the pane. `line`, `column`: from 0.
+/// Moves the cursor to the 0-based `line` and `column` and centers it in the pane.
 void centerOn(LongLineEdit& edit, int line, int column) {
     QScrollBar* across = edit.horizontalScrollBar();
     edit.goTo(line + 1, column + 1);
@@ -88,7 +88,7 @@ LongLineEdit* DiffView::addPane(const QString& title, const QString& name) {
     edit->setReadOnly(true);
     edit->setTabChangesFocus(true);
     edit->setFont(QFontDatabase::systemFont(QFontDatabase::FixedFont));
-    // Without wrapping, each row of a long line would be a whole piece to lay out and paint.
+    // Long text is wrapped. Otherwise, each row would be a whole chunk to lay out and paint.
     if (!m_isLong) edit->setLineWrapMode(LongLineEdit::NoWrap);
     label->setBuddy(edit);
     vbox(box, NoMargins, {label, {edit, 1}});
@@ -155,7 +155,7 @@ void DiffView::addMarkingSteps() {
         enqueue([this, i] { findMarks(i); });
 }
 
-/// Requires: the base was read before any other pane.
+/// The base must be read before any other pane.
 void DiffView::read(std::size_t pane) {
     Pane& own = m_panes[pane];
     own.text = own.edit->text();
@@ -163,7 +163,7 @@ void DiffView::read(std::size_t pane) {
     m_origins[pane] = originsOf(own.lines, m_panes[m_base].lines);
 }
 
-/// The present difference stays at its place in the base.
+/// Keeps the current difference at the same position in the base.
 void DiffView::findDifferences() {
     const int line = m_differences.empty() ? 0 : m_differences[m_current][m_base].begin;
     m_differences = differencesOf(m_origins);
@@ -173,7 +173,7 @@ void DiffView::findDifferences() {
     showCount();
 }
 
-/// Marks the lines that the base lacks, or in the base all lines of the differences.
+/// Marks the lines that are not in the base. In the base itself, marks all lines of each difference.
 void DiffView::findMarks(std::size_t pane) {
     Pane& own = m_panes[pane];
     const std::vector<int> starts = own.edit->lineStarts();
@@ -197,7 +197,7 @@ DiffView::Span DiffView::visibleSpanOf(const LongLineEdit& edit) {
     return {edit.cursorForPosition({}).block().position(), last.position() + last.length()};
 }
 
-/// Gives the editor only the marks that are in sight, since it lays out the text of each one.
+/// Passes only the visible marks to the editor, because it lays out the text of each one.
 void DiffView::showMarks(Pane& pane) const {
     QTextDocument* document = pane.edit->document();
     pane.visibleSpan = visibleSpanOf(*pane.edit);
@@ -225,7 +225,7 @@ void DiffView::stepDifference(int offset) {
     }
 }
 
-/// The column, from 0, at which the present difference begins in its first line. That line may be the whole value.
+/// Returns the 0-based column at which the current difference starts in its first line, which may be the whole value.
 int DiffView::firstColumn() const {
     const TextDifference& difference = m_differences[m_current];
     std::optional<qsizetype> first;

@@ -1,5 +1,5 @@
-// Two or three texts of one znode beside each other, with marks on the lines that differ and steps from one difference
-// to the next. Long texts are filled in and compared one at a time, between which the window answers keys.
+// Shows two or three versions of a znode's data side by side, highlights the differing lines, and navigates between
+// differences. Long texts are loaded and compared in steps, so that the UI stays responsive.
 #pragma once
 
 #include <QCoreApplication>
@@ -23,27 +23,26 @@ class LongLineEdit;
 class DiffView : public QWidget {
     Q_DECLARE_TR_FUNCTIONS(DiffView)
 public:
-    /// `values`: the data that will be shown. They are shown as `wanted` if that fits all of them.
+    /// `values` is the data to be shown. The `wanted` view is used if it suits all values.
     DiffView(const std::vector<const std::string*>& values, DataView wanted, QWidget* parent);
 
     DataView view() const { return m_view; }
     bool isLong() const { return m_isLong; }
-    /// Adds an empty pane that cannot be edited. `name`: its object name.
+    /// Adds an empty, read-only pane with the object name `name`.
     LongLineEdit* addPane(const QString& title, const QString& name);
-    /// Does a step of the filling after the earlier ones: at once, or if isLong() in a later turn of the event loop.
+    /// Queues a loading step. It runs immediately, or in a later event loop iteration if isLong() is true.
     void enqueue(std::function<void()> step);
-    /// Does the steps that still wait.
     void runPendingSteps();
-    /// Adds the steps that compare all panes with the pane `base`, and show the first difference.
+    /// Queues the steps that compare all panes with `base` and show the first difference.
     void compareWith(const LongLineEdit* base);
-    /// Adds the steps that compare an edited pane again. Nothing scrolls. Requires: it is not the base.
+    /// Queues the steps that compare an edited pane again, without scrolling. `edited` must not be the base.
     void recompare(const LongLineEdit* edited);
 
 protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    /// Positions in the document of a pane.
+    /// A range of positions in a pane's document.
     struct Span {
         int begin = 0;
         int end = 0;
@@ -51,14 +50,14 @@ private:
     };
     struct Mark {
         Span span;
-        std::size_t difference = 0;  ///< index of the difference that it belongs to
+        std::size_t difference = 0;  ///< Index of the difference that contains the mark.
     };
     struct Pane {
         LongLineEdit* edit = nullptr;
-        QString text = {};             ///< the text as it was compared last
-        TextLines lines = {};          ///< the lines of `text`
-        std::vector<Mark> marks = {};  ///< sorted
-        Span visibleSpan = {};         ///< the part whose marks are shown
+        QString text = {};             ///< The text as of the last comparison.
+        TextLines lines = {};          ///< The lines of `text`.
+        std::vector<Mark> marks = {};  ///< Sorted by position.
+        Span visibleSpan = {};         ///< The range whose marks are displayed.
     };
 
     void addNavigationAction(const QString& text, const QString& name, const QList<QKeySequence>& keys, int offset);
@@ -70,7 +69,7 @@ private:
     void findMarks(std::size_t pane);
     static Span visibleSpanOf(const LongLineEdit& edit);
     void showMarks(Pane& pane) const;
-    /// Shows the difference that lies `by` places after the present one. The first one follows the last.
+    /// Shows the difference at `offset` from the current one, wrapping around.
     void stepDifference(int offset);
     int firstColumn() const;
     void showCount();
@@ -80,20 +79,20 @@ private:
     QLabel* m_count;
     QSplitter* m_splitter;
     std::vector<Pane> m_panes;
-    std::size_t m_base = 0;                   ///< index of the pane with which the others are compared
-    std::vector<std::vector<int>> m_origins;  ///< for each pane, originsOf() its lines in the base
+    std::size_t m_base = 0;                   ///< Index of the pane that the others are compared with.
+    std::vector<std::vector<int>> m_origins;  ///< For each pane, the result of originsOf() against the base.
     std::vector<TextDifference> m_differences;
-    std::size_t m_current = 0;  ///< index of the difference that was shown last. Invariant: valid unless there is none
+    std::size_t m_current = 0;  ///< Index of the current difference. Valid whenever there are any differences.
     std::deque<std::function<void()>> m_steps;
     QTimer m_next;
 };
 
-/// Data that a znode has or had, and the words that say when.
+/// A version of a znode's data, with a title that identifies it.
 struct TitledValue {
     QString title;
     std::string bytes;
 };
-/// Opens a dialog that shows data which the znode had before beside those that it has now.
+/// Opens a dialog that shows earlier data next to the znode's current data.
 void showDiffDialog(const QString& path, const TitledValue& before, const TitledValue& now, QWidget* parent);
 
 }  // namespace qs::app

@@ -1,4 +1,4 @@
-// Question before a dialog is left with text that is then lost.
+// Asks for confirmation before unsaved input is discarded.
 #pragma once
 
 #include <QWidget>
@@ -6,7 +6,7 @@
 
 namespace qs::app {
 
-/// Returns at once. Calls `discard` if the user agrees, unless `dialog` is deleted before.
+/// Returns immediately. Calls `discard` if the user confirms, unless `dialog` is deleted first.
 void askToDiscard(QWidget& dialog, const QString& question, const QString& details,
                   const std::function<void()>& discard);
 

@@ -105,7 +105,7 @@ void FindBar::setState(const QString& status, bool stoppable) {
 }
 
 void FindBar::close() {
-    hide();  // first, so that the empty text starts no search, which would forget the chosen hit
+    hide();  // Hide first. Otherwise, clearing the text would start a search and lose the selected result.
     m_edit->clear();
     emit closed();
 }

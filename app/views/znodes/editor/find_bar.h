@@ -1,5 +1,5 @@
-// Line for the text to find. Above the tree it filters the children of one znode by name, or searches names and data of
-// all znodes, or those below one znode on demand. Above the editor it finds text in one value. Escape closes the line.
+// The search bar. Above the tree, it filters one znode's children by name, searches the names and data of all znodes,
+// or searches a subtree on request. Above the editor, it finds text in one value. Pressing Esc closes it.
 #pragma once
 
 #include <QWidget>
@@ -14,29 +14,29 @@ namespace qs::app {
 class FindBar : public QWidget {
     Q_OBJECT
 public:
-    /// Subtree: a search that costs servers something, so that typing alone does not start it.
+    /// A Subtree search puts load on the servers, so it does not start as the user types.
     enum class Mode { Filter, Search, Subtree, Value };
 
     explicit FindBar(QWidget* parent = nullptr);
 
-    /// Shows the bar for the znode at the path `folder`, and gives the bar the keyboard focus.
+    /// Shows and focuses the bar for the znode at `folder`.
     void open(Mode mode, const QString& folder);
-    /// Names another znode as the one that the bar is for.
+    /// Changes the znode to which the bar applies.
     void setFolder(const QString& folder);
     Mode mode() const { return m_mode; }
     QString text() const;
     bool inData() const;
-    /// `words`: the result so far, like "12 of 340"; `stoppable`: a search runs, so the button stops it instead of
-    /// closing the bar.
+    /// `status` is the result so far, such as "12 of 340". If `stoppable` is true, a search is running and the button
+    /// stops it instead of closing the bar.
     void setState(const QString& status, bool stoppable);
 
 signals:
-    /// The text or the box for data changed, or the bar was opened.
+    /// Emitted when the text or the data check box changes, or when the bar opens.
     void queryChanged();
-    /// Mode::Subtree: the button was pressed, or Enter after a change. The text has a word.
+    /// Emitted in Mode::Subtree when the user clicks Search, or presses Enter after a change. The text is not blank.
     void startRequested();
     void stopRequested();
-    /// Down or Enter was pressed: the keyboard focus goes to the matches.
+    /// Emitted when Down or Enter is pressed, so that the focus can move to the matches.
     void resultsRequested();
     void closed();
 
@@ -55,7 +55,7 @@ private:
     QLabel* m_state;
     QToolButton* m_start;
     QToolButton* m_stop;
-    bool m_isChanged = false;  ///< the text, the box or the znode has changed since startRequested()
+    bool m_isChanged = false;  ///< True if the query or the scope has changed since startRequested().
 };
 
 }  // namespace qs::app

@@ -28,14 +28,14 @@ JsonKind jsonKindOf(char c) {
     return JsonKinds[static_cast<unsigned char>(c)];
 }
 
-/// Walks over the tokens of a text that may be broken JSON. The last token is empty, with the white space at the end.
+/// Iterates over the tokens of possibly invalid JSON. The last token is empty and carries the trailing whitespace.
 class JsonTokenizer {
 public:
     explicit JsonTokenizer(std::string_view text) : m_text(text) { step(); }
 
     JsonKind kind() const { return m_begin == m_end ? JsonKind::End : jsonKindOf(m_text[m_begin]); }
     std::string_view token() const { return {m_text.data() + m_begin, m_end - m_begin}; }
-    /// The white space before the token.
+    /// Returns the whitespace before the token.
     std::string_view gap() const { return {m_text.data() + m_gap, m_begin - m_gap}; }
     std::size_t offset() const { return m_begin; }
     /// Offset of gap().
@@ -104,7 +104,7 @@ QJsonParseError::ParseError errorInString(std::string_view token) {
     return QJsonParseError::UnterminatedString;
 }
 
-/// Checks the value at which the walk stands, and steps behind it. After an error the walk stands at that.
+/// Validates the value at the tokenizer's position and advances past it. On error, the tokenizer is left at the error.
 QJsonParseError::ParseError errorInValue(JsonTokenizer& tokenizer, int depth) {
     using enum JsonKind;
     using Error = QJsonParseError;
@@ -140,7 +140,7 @@ QJsonParseError::ParseError errorInValue(JsonTokenizer& tokenizer, int depth) {
     return Error::NoError;
 }
 
-/// The white space that a text has between tokens of two kinds, at the first place where they meet.
+/// Records the whitespace that a text uses between each pair of token kinds, based on their first occurrence.
 class JsonSpacing {
 public:
     explicit JsonSpacing(std::string_view text) {
@@ -150,9 +150,9 @@ public:
             if (auto& gap = m_gaps[indexOf(last, tokenizer.kind())]; !gap) gap = tokenizer.gap();
         }
     }
-    /// `last`: kind of the token before that of the walk.
+    /// `last` is the kind of the previous token.
     std::string_view before(const JsonTokenizer& tokenizer, JsonKind last) const {
-        // In broken JSON two values would become one.
+        // In invalid JSON, two adjacent values would otherwise merge.
         if (last == JsonKind::Value && tokenizer.kind() == JsonKind::Value) return tokenizer.gap();
         return m_gaps[indexOf(last, tokenizer.kind())].value_or(std::string_view());
     }
@@ -178,7 +178,8 @@ std::optional<QJsonParseError> jsonErrorIn(std::string_view text) {
 std::string formattedJson(std::string_view text) {
     using enum JsonKind;
     constexpr std::size_t MaxIndentLevels = 16;  // Without a limit, deep nesting multiplies the size by up to 1,000.
-    std::string out(2 * text.size(), ' ');       // spaces are skipped, not written
+    // Prefilled with spaces, so that they can be skipped instead of written.
+    std::string out(2 * text.size(), ' ');
     std::size_t at = 0;
     std::size_t depth = 0;
     JsonKind last = End;
@@ -203,7 +204,7 @@ std::string formattedJson(std::string_view text) {
     return out;
 }
 
-/// The tokens at the beginning and at the end that both texts share are copied from `before`, with their white space.
+/// The leading and trailing tokens that both texts share are copied from `before`, including their whitespace.
 std::string withWhitespaceOf(std::string_view text, std::string_view before) {
     JsonTokenizer now(text);
     JsonTokenizer old(before);
@@ -234,7 +235,7 @@ std::string withWhitespaceOf(std::string_view text, std::string_view before) {
         out += changed.token();
         last = changed.kind();
     }
-    // In broken JSON two values would become one.
+    // In invalid JSON, two adjacent values would otherwise merge.
     const bool wouldJoin = last == JsonKind::Value && changed.kind() == last;
     if (wouldJoin && JsonTokenizer(before.substr(oldTail)).gap().empty()) out += changed.gap();
     return out += before.substr(oldTail);

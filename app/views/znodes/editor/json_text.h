@@ -1,4 +1,4 @@
-// Checks and formats JSON (RFC 8259) without building its values, which takes QJsonDocument ten times as long.
+// Validates and formats JSON (RFC 8259) without building a DOM. QJsonDocument takes ten times as long.
 #pragma once
 
 #include <QJsonParseError>
@@ -8,13 +8,13 @@
 
 namespace qs::app {
 
-/// The first error that keeps `text` from being a JSON object or array, with its offset in bytes; nullopt: there is
-/// none.
+/// Returns the first error and its byte offset, or nullopt if `text` is a valid JSON object or array.
 std::optional<QJsonParseError> jsonErrorIn(std::string_view text);
-/// The text with one value a line. Only white space between tokens changes. Indentation stops growing
-/// at 16 levels. Requires: jsonErrorIn() finds nothing.
+/// Pretty-prints valid JSON with one value per line. Only whitespace between tokens changes. Indentation is capped at
+/// 16 levels.
 std::string formattedJson(std::string_view text);
-/// The inverse of formattedJson(): the tokens of `text`, which may be broken JSON, with the white space of `before`.
+/// The inverse of formattedJson(). Returns the tokens of `text`, which may be invalid JSON, with the whitespace of
+/// `before`.
 std::string withWhitespaceOf(std::string_view text, std::string_view before);
 
 }  // namespace qs::app

@@ -1,5 +1,5 @@
-// The result of work whose input goes on changing. Long work is done on a thread of the pool, one piece at a time; of
-// those that are asked for meanwhile, only the last one follows.
+// Holds the latest result of a computation whose input keeps changing. Slow tasks run in the thread pool, one at a
+// time. Of the tasks submitted in the meantime, only the last one runs.
 #pragma once
 
 #include <QFutureWatcher>
@@ -14,14 +14,14 @@ namespace qs::app {
 template <class Value>
 class LatestAsyncResult {
 public:
-    /// `changed` is called when result() is new.
+    /// `changed` is called whenever result() changes.
     explicit LatestAsyncResult(std::function<void()> changed) : m_changed(std::move(changed)) {
         QObject::connect(&m_work, &QFutureWatcherBase::finished, &m_work, [this] { finish(); });
     }
     ~LatestAsyncResult() { clear(); }
     Q_DISABLE_COPY_MOVE(LatestAsyncResult)
 
-    /// Does the work at once unless it `isSlow`. Requires: `work` owns all that it reads.
+    /// Runs `work` synchronously unless `isSlow` is true. `work` must own all data that it reads.
     void submit(bool isSlow, std::function<Value()> work) {
         if (!isSlow) {
             clear();
@@ -30,16 +30,16 @@ public:
         m_pending = std::move(work);
         if (!m_isWorking) startPending();
     }
-    /// Forgets the result, and the work that is under way.
+    /// Discards the result and any work in progress.
     void clear() {
         m_pending = nullptr;
         m_isWanted = false;
         if (m_result) destroyAsync(std::exchange(m_result, std::nullopt));
     }
-    /// Whether a newer result is to come.
+    /// Returns true if a newer result is pending.
     bool isBusy() const { return m_isWanted || m_pending; }
     const std::optional<Value>& result() const { return m_result; }
-    /// Requires: there is a result().
+    /// A result must be available.
     Value take() { return *std::exchange(m_result, std::nullopt); }
 
 private:
@@ -64,12 +64,12 @@ private:
 
     std::function<void()> m_changed;
     std::optional<Value> m_result;
-    std::function<Value()> m_pending;  ///< waits for the end of m_work; null: nothing does
+    std::function<Value()> m_pending;  ///< The task to run after m_work finishes, or null.
     /// The result is moved out through the pointer. QFuture::takeResult() would reset the future, which its promise
     /// then finishes a second time. The pointer is untyped so that all values share one instantiation of QFuture.
     QFutureWatcher<std::shared_ptr<void>> m_work;
     bool m_isWorking = false;
-    bool m_isWanted = false;  ///< m_work is under way, and no clear() came after its beginning
+    bool m_isWanted = false;  ///< True if m_work is running and clear() has not been called since it started.
 };
 
 }  // namespace qs::app

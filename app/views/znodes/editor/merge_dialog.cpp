@@ -107,7 +107,7 @@ std::string MergeDialog::bytes() const {
     return fromDisplayText(m_mine->text(), m_panes->view(), m_sides.mine).value_or(m_sides.mine);
 }
 
-/// No button is the default one: Enter must not save over a change that nobody has looked at.
+/// There is no default button, so that Enter cannot overwrite a change that the user has not reviewed.
 void MergeDialog::keyPressEvent(QKeyEvent* event) {
     if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter) return QDialog::keyPressEvent(event);
     if (auto* button = qobject_cast<QAbstractButton*>(focusWidget())) button->click();

@@ -1,5 +1,5 @@
-// Dialog to merge the user's data of a znode ("mine") with a version that somebody else saved meanwhile ("theirs"). It
-// shows the text to save, theirs, and the base, which is the version that both began from. The text to save starts as a
+// A dialog for merging the user's edits to a znode ("mine") with a version that another client saved in the meantime
+// ("theirs"). It shows the text to save, their version, and the common base. The text to save is initialized with a
 // three-way merge.
 #pragma once
 
@@ -33,11 +33,11 @@ public:
     MergeDialog(const QString& path, MergeSides sides, DataView view, QWidget* parent = nullptr);
 
     Choice choice() const { return m_choice; }
-    /// The data to save. Requires: choice() is SaveMerged or Overwrite.
+    /// Returns the data to save. choice() must be SaveMerged or Overwrite.
     std::string bytes() const;
-    /// Tells the user that "theirs" is out of date, so that nothing is saved. `why`: a sentence.
+    /// Warns that "theirs" is out of date, so nothing will be saved. `reason` is a full sentence.
     void showOutdatedWarning(const QString& reason);
-    /// Closes the dialog. Asks first if the user has edited the merged text.
+    /// Closes the dialog, after confirmation if the user has edited the merged text.
     void reject() override;
 
 protected:
@@ -56,14 +56,14 @@ private:
     Choice m_choice = Choice::None;
     QString m_baseText;
     QString m_theirText;
-    QString m_merged;  ///< the text to save as it was at the beginning
+    QString m_merged;  ///< The initial merge result.
     LongLineEdit* m_mine = nullptr;
     LongLineEdit* m_theirs = nullptr;
     LongLineEdit* m_base = nullptr;
     QLabel* m_hint;
     QLabel* m_newer;
     QPushButton* m_save = nullptr;
-    QTimer m_debounceTimer;  ///< long text is compared in a pause of the typing
+    QTimer m_debounceTimer;  ///< Delays comparing long text until typing pauses.
 };
 
 }  // namespace qs::app

@@ -17,10 +17,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr std::size_t MaxHexDumpBytes = std::size_t{64} * 1024;  ///< bytes shown one by one
+constexpr std::size_t MaxHexDumpBytes = std::size_t{64} * 1024;
 constexpr std::size_t MaxDecompressedBytes =
-    std::size_t{2} * 1024 * 1024;                         ///< a small file can unpack to a thousand times its size
-constexpr std::string_view GzipMagic("\x1f\x8b\x08", 3);  ///< RFC 1952: two bytes of every file, and the only method
+    std::size_t{2} * 1024 * 1024;  ///< A small file can decompress to a thousand times its size.
+/// RFC 1952: the two magic bytes and the only compression method.
+constexpr std::string_view GzipMagic("\x1f\x8b\x08", 3);
 
 struct ReadOnlyFormatText {
     Q_DECLARE_TR_FUNCTIONS(DataReading)
@@ -30,7 +31,7 @@ unsigned char byteAt(const std::string& bytes, std::size_t at) {
     return static_cast<unsigned char>(bytes[at]);
 }
 
-/// The bytes as an integer, the first byte highest or, if not `bigEndian`, lowest.
+/// Interprets the bytes as a big-endian or little-endian integer.
 std::uint64_t numberOf(const std::string& bytes, bool bigEndian) {
     std::uint64_t out = 0;
     for (std::size_t i = 0; i < bytes.size(); ++i)
@@ -39,7 +40,7 @@ std::uint64_t numberOf(const std::string& bytes, bool bigEndian) {
 }
 
 QString hexDump(const std::string& bytes) {
-    constexpr std::size_t BytesPerLine = 8;  // fits a narrow panel
+    constexpr std::size_t BytesPerLine = 8;  // Fits in a narrow panel.
     constexpr int OffsetDigits = 5;
     QString out;
     const auto addHex = [&out](std::size_t number, int digits) {
@@ -64,7 +65,7 @@ QString hexDump(const std::string& bytes) {
            ReadOnlyFormatText::tr("… %n more byte(s)", nullptr, static_cast<int>(bytes.size() - MaxHexDumpBytes));
 }
 
-/// Text that need not be UTF-8: printable characters of Latin-1, most of them letters of ASCII.
+/// Returns true for text that need not be UTF-8: printable Latin-1 characters that are mostly ASCII.
 bool isPlain(const std::string& bytes) {
     std::size_t ascii = 0;
     for (const char c : bytes) {
@@ -92,7 +93,7 @@ std::string decodeBase64(const std::string& text) {
     return out ? out.decoded.toStdString() : std::string();
 }
 
-/// Data that was inside other data, in the form that fits it best.
+/// Formats decompressed or decoded data in the most suitable format.
 QString formatContent(const std::string& bytes) {
     if (isEditableText(bytes)) {
         const DataFormat format = detectFormat(bytes);
@@ -102,7 +103,7 @@ QString formatContent(const std::string& bytes) {
     return isPlain(bytes) ? plain(bytes) : hexDump(bytes);
 }
 
-/// A time, if the number of milliseconds or seconds since 1970 is one of this or the last century.
+/// Formats the number as a Unix timestamp in milliseconds or seconds if it falls between the years 2000 and 2100.
 QString timeOf(std::int64_t number) {
     constexpr std::int64_t Second = 1000;
     constexpr std::int64_t Earliest = 946'684'800 * Second;  // 2000

@@ -1,4 +1,5 @@
-// Ways to read data that no editor could write back: packed and encoded texts, numbers, other encodings, single bytes.
+// Display formats that cannot be converted back to bytes: compressed or encoded text, numbers, other encodings, and hex
+// dumps.
 #pragma once
 
 #include <QString>
@@ -9,23 +10,24 @@
 namespace qs::app {
 
 enum class ReadOnlyFormat {
-    HexDump,       ///< each byte as hex and as a character, with offsets
-    Decompressed,  ///< the content of a gzip file
-    Decoded,       ///< what the base64 text stands for
-    Numbers,  ///< integers of 32 or 64 bits in both byte orders, or a decimal number, and the times that they may be
-    Plain,    ///< text that is not UTF-8, or has line ends or spaces that an editor changes
+    HexDump,       ///< Offsets, hex bytes and characters.
+    Decompressed,  ///< The contents of gzip data.
+    Decoded,       ///< Decoded Base64.
+    /// A decimal number, or a 32-bit or 64-bit integer in both byte orders, with its value as a timestamp if plausible.
+    Numbers,
+    Plain,  ///< Text that is not UTF-8, or has line endings or spaces that an editor would change.
 };
 
-/// The size in bytes that a gzip file gives for its content; nullopt: other data, or a file too large to be shown.
+/// Returns the uncompressed size declared by gzip data, or nullopt if the data is not gzip or is too large to show.
 std::optional<std::size_t> decompressedSize(std::string_view bytes);
-/// The content of a gzip file; nullopt: other data, or a file that is damaged or too large to be shown.
+/// Returns the decompressed data, or nullopt if the data is not gzip, is corrupt, or is too large to show.
 std::optional<std::string> decompress(std::string_view bytes);
-/// The data as text, or the beginning of long data, which ends with a line that says so; nullopt: they cannot be read
-/// so. Text that isEditableText() has no ReadOnlyFormat::Plain.
+/// Formats the data, or returns nullopt if the format does not apply. Long data is truncated with a closing note.
+/// ReadOnlyFormat::Plain never applies to text that satisfies isEditableText().
 std::optional<QString> formatReadOnly(const std::string& bytes, ReadOnlyFormat format);
-/// The first `length` bytes, or up to three fewer, so that no character of UTF-8 is cut.
+/// Returns the first `length` bytes, or up to three fewer to avoid splitting a UTF-8 character.
 std::string_view utf8Prefix(std::string_view bytes, std::size_t length);
-/// About the first `length` bytes of the data or of their unpacked content, as text or else one by one.
+/// Formats roughly the first `length` bytes of the data, decompressed if possible, as text or as a hex dump.
 QString previewText(std::string_view bytes, std::size_t length);
 
 }  // namespace qs::app

@@ -1,4 +1,4 @@
-// Work that a deed of the user waits for, behind a dialog that can call it off.
+// Runs work that the user must wait for, behind a cancelable progress dialog.
 #pragma once
 
 #include <QCoreApplication>
@@ -8,7 +8,8 @@
 
 namespace qs::app {
 
-/// Does the work at once unless it `isSlow`. nullopt: the user has cancelled. Requires: `work` owns all that it reads.
+/// Runs `work` synchronously unless `isSlow` is true. Returns nullopt if the user cancels. `work` must own all data
+/// that it reads.
 template <class Work>
 auto runWithProgress(QWidget* parent, bool isSlow, Work work) -> std::optional<decltype(work())> {
     if (!isSlow) return work();

@@ -1,4 +1,4 @@
-// Finds text in an editor that keeps long lines in pieces, also across the end of a piece.
+// Finds text in a LongLineEdit, including matches that span chunks.
 #pragma once
 
 #include <QStringList>
@@ -7,8 +7,8 @@
 
 namespace qs::app {
 
-/// Selects the first of the words that stands at or behind `position` in the document, else the first one before it;
-/// without regard to case. False: none is in the text.
+/// Selects the first case-insensitive match of any of `terms` at or after `position`, wrapping around. Returns false if
+/// there is no match.
 bool selectNext(LongLineEdit& edit, const QStringList& terms, int position);
 
 }  // namespace qs::app

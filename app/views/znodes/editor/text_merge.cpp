@@ -9,15 +9,15 @@ namespace qs::app {
 
 namespace {
 
-/// Limit of the pairs of lines that matchBetween() compares. Above it, all lines between the common beginning and the
-/// common end count as changed.
+/// Maximum number of line pairs that matchBetween() compares. Beyond that, all lines between the common prefix and
+/// suffix count as changed.
 constexpr int MaxComparisons = 1'000'000;
 
-/// Notes in `out` for each line of `a` the line of `b` that it matches, plus `offset`.
-/// The work grows with the changed lines of the shorter text, so that a long paste costs little. Source: Wu, Manber,
-/// Myers and Miller, An O(NP) Sequence Comparison Algorithm, 1990; x is a line of `a`, and k = x - y.
+/// For each line of `a`, stores the index of the matching line of `b`, plus `offset`, in `out`. The cost grows with the
+/// number of changed lines in the shorter text, so a long paste is cheap. See Wu, Manber, Myers and Miller, "An O(NP)
+/// Sequence Comparison Algorithm" (1990). Here, x is a line of `a` and k = x - y.
 void matchBetween(std::span<const QStringView> a, std::span<const QStringView> b, std::span<int> out, int offset) {
-    /// Equal lines of `a` from `begin` to before `end`, on the diagonal k. `before`: index of the snake before it.
+    /// Matching lines [begin, end) of `a` on diagonal k. `before` is the index of the previous snake.
     struct Snake {
         int k = 0;
         int begin = -1;
@@ -26,7 +26,7 @@ void matchBetween(std::span<const QStringView> a, std::span<const QStringView> b
     };
     const auto n = static_cast<int>(a.size());
     const auto m = static_cast<int>(b.size());
-    std::vector<Snake> snakes(1);  // the first one stands for none
+    std::vector<Snake> snakes(1);  // Index 0 is a sentinel.
     std::vector<std::size_t> furthest(a.size() + b.size() + 3);
     const auto on = [&](int k) -> std::size_t& { return furthest[static_cast<std::size_t>(std::int64_t{k} + m + 1)]; };
     int pairs = 0;
@@ -60,7 +60,7 @@ Lines partOf(const TextLines& lines, LineRange run) {
     return {lines.data() + run.begin, lines.data() + run.end};
 }
 
-/// Lines of the base, and those that one side has in their place.
+/// A range of base lines and the lines with which one side replaced them.
 struct Change {
     LineRange baseRange;
     Lines replacement;
@@ -69,7 +69,7 @@ struct Change {
     bool addsLines() const { return std::ssize(replacement) > baseRange.end - baseRange.begin; }
 };
 
-/// A run of lines that is replaced by as many counts as one change for each line.
+/// A range that is replaced by the same number of lines counts as one change per line.
 void addChanges(std::vector<Change>& out, const TextLines& base, const TextLines& side, bool isMine) {
     for (const TextDifference& difference : differencesOf({originsOf(base, base), originsOf(side, base)})) {
         const Lines replacement = partOf(side, difference[1]);
@@ -84,13 +84,13 @@ void addChanges(std::vector<Change>& out, const TextLines& base, const TextLines
     }
 }
 
-/// Changes that can only be taken from one side, and the lines of the base that they cover.
+/// Overlapping changes, of which only one side's can be applied, and the base lines that they cover.
 struct ChangeGroup {
     std::span<const Change> changes;
     LineRange baseRange;
 };
 
-/// The first change with those that clash with it. Requires: `changes` are sorted by place, and not empty.
+/// Returns the first change together with those that overlap it. `changes` must be sorted by position and not empty.
 ChangeGroup firstGroupOf(std::span<const Change> changes) {
     LineRange baseRange = changes.front().baseRange;
     bool addsAtEnd = changes.front().addsLines();
@@ -112,7 +112,7 @@ void append(QString& text, Lines lines) {
         text.append(line).append(u'\n');
 }
 
-/// Appends the lines that one side has at the place of the clash.
+/// Appends one side's version of the lines that the group covers.
 void appendSide(QString& text, const TextLines& base, const ChangeGroup& group, bool isMine) {
     int done = group.baseRange.begin;
     for (const Change& change : group.changes) {
@@ -154,7 +154,7 @@ std::vector<int> originsOf(const TextLines& lines, const TextLines& before) {
 }
 
 std::vector<TextDifference> differencesOf(const std::vector<std::vector<int>>& origins) {
-    std::vector<std::size_t> textCounts;  // for each line of the base, the number of texts that have it
+    std::vector<std::size_t> textCounts;  // For each base line, the number of texts that contain it.
     for (const std::vector<int>& text : origins) {
         for (const int origin : text) {
             if (origin < 0) continue;
@@ -192,8 +192,8 @@ MergeResult mergeLines(const QString& base, const QString& mine, const QString& 
     QString& text = result.text;
     text.reserve(mine.size() + 1);
     QString others;
-    int done = 0;           // lines of the base
-    int lastConflict = -1;  // line of the base at which it ends
+    int done = 0;           // Base lines consumed so far.
+    int lastConflict = -1;  // The base line at which the last conflict ended.
     for (std::span<const Change> rest = changes; !rest.empty();) {
         const ChangeGroup group = firstGroupOf(rest);
         rest = rest.subspan(group.changes.size());
@@ -219,7 +219,7 @@ MergeResult mergeJsonLines(const QString& base, const QString& mine, const QStri
     MergeResult result = mergeLines(bare(base), bare(mine), bare(theirs));
     const QString merged = std::exchange(result.text, {});
     const auto isAmong = [](QChar c, QStringView all) { return all.contains(c); };
-    qsizetype valueEnd = -1;  // place in the result behind the last line that has ended a value
+    qsizetype valueEnd = -1;  // The position in the result after the last line that ended a value.
     for (const QStringView line : linesOf(merged)) {
         const QStringView tokens = line.trimmed();
         if (!tokens.isEmpty() && valueEnd >= 0 && !isAmong(tokens.front(), u"}]")) result.text.insert(valueEnd, u',');

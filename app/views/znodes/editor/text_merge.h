@@ -1,6 +1,6 @@
-// Three-way merge by lines. A change of one side is taken, and the same change of both sides is taken once. Different
-// changes of the same lines, and different lines added at the same place, are a conflict. Departs from diff3, for which
-// changes of neighbouring lines are one, too: the neighbours in a configuration are separate settings.
+// A line-based three-way merge. A change made by one side is applied, and an identical change by both sides is applied
+// once. Different changes to the same lines, or different insertions at the same position, conflict. Unlike in diff3,
+// changes to adjacent lines do not conflict, because adjacent lines in a configuration are independent settings.
 #pragma once
 
 #include <QList>
@@ -15,28 +15,28 @@ using TextLines = QList<QStringView>;
 TextLines linesOf(const QString& text);
 
 struct MergeResult {
-    QString text;           ///< the merged text; `mine` wins in a conflict
-    int conflicts = 0;      ///< number of places that both sides changed differently
-    int firstConflict = 0;  ///< line of `text` at which the first conflict begins, from 1; 0: there is none
+    QString text;           ///< The merged text. `mine` wins conflicts.
+    int conflicts = 0;      ///< Number of regions that the two sides changed differently.
+    int firstConflict = 0;  ///< The 1-based line in `text` where the first conflict starts, or 0 if there is none.
 };
 MergeResult mergeLines(const QString& base, const QString& mine, const QString& theirs);
-/// The same for JSON with one value a line, in which a comma at the end of a line is no change: the line before a new
-/// last key gains one. The result is not JSON if the texts are laid out in another way.
+/// Like mergeLines(), but for JSON with one value per line. Trailing commas are ignored, because appending a key adds
+/// one to the previous line. With any other layout, the result may not be valid JSON.
 MergeResult mergeJsonLines(const QString& base, const QString& mine, const QString& theirs);
 
-/// For each line its index in `before`, by a longest common subsequence; -1: it is not there.
+/// Returns each line's index in `before`, based on a longest common subsequence, or -1 for a new line.
 std::vector<int> originsOf(const TextLines& lines, const TextLines& before);
 
-/// The lines from `begin` to before `end`, counted from 0.
+/// The 0-based, half-open line range [begin, end).
 struct LineRange {
     int begin = 0;
     int end = 0;
     bool operator==(const LineRange&) const = default;
 };
-/// A place at which texts differ from their base: its lines in each of them. Some of the runs may be empty.
+/// A region where the texts differ from their base, given as a line range in each text. Some ranges may be empty.
 using TextDifference = std::array<LineRange, 3>;
-/// The places between the lines that all texts have kept of their base, in order. `origins`: for each text, originsOf()
-/// its lines in the base. Requires: two or three texts, of which one is the base itself.
+/// Returns, in order, the regions between the base lines that all texts share. `origins` holds the result of
+/// originsOf() against the base for each text. There must be two or three texts, one of which is the base.
 std::vector<TextDifference> differencesOf(const std::vector<std::vector<int>>& origins);
 
 }  // namespace qs::app

@@ -30,8 +30,8 @@ public:
         EarlierTextSaved,  ///< The znode contains the text that was sent, but the user has edited it since.
         SameAsBase,        ///< The znode still has the data that the text is based on.
         ConflictResolved,  ///< The znode has that data again after a conflict or a deletion.
-        Outdated,          ///< The znode has other data and the text is not modified. The caller must reload.
-        Conflict,          ///< The znode has other data and the text is modified.
+        Outdated,          ///< The znode has different data and the text is unmodified. The caller must reload.
+        Conflict,          ///< The znode has different data and the text is modified.
     };
 
     explicit ZnodeDocument(std::string path = {}) : m_path(std::move(path)) {}
@@ -52,14 +52,14 @@ public:
     bool isRecreated() const { return isOpen() && m_base->czxid != m_latest->czxid; }
     bool hasConflict() const { return isRecreated() || (isOpen() && m_base->version != m_latest->version); }
 
-    /// Makes `znode` the base and the latest state, and forgets all saves.
+    /// Makes `znode` the base and the latest state, and cancels all saves.
     void load(const tree::Znode& znode);
     /// Applies a new version of the znode. Requires a base.
     Update update(const tree::Znode& znode, const Text& text);
     void markDeleted();
     /// Changes the base to the version with which the text was merged.
     void rebase(const tree::Znode& theirs);
-    /// Changes the path and forgets all saves, because the servers reject writes to the old path.
+    /// Changes the path and cancels all saves, because the servers reject writes to the old path.
     void moveTo(std::string path);
 
     void beginSave(std::string bytes) { m_inFlight = std::move(bytes); }

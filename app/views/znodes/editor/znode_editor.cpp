@@ -179,7 +179,8 @@ void ZnodeEditor::loadPreviewed() {
 
 // --- State ---------------------------------------------------------------------------------------------------------
 
-/// Replaces only unmodified text. In every other case the text and cursor stay, because the user may be typing.
+/// Replaces the text only if it is unmodified. Otherwise, the text and cursor are preserved, because the user may be
+/// typing.
 void ZnodeEditor::applyUpdate(const tree::Znode& znode) {
     if (m_document.isLatest(znode)) return;
     using enum ZnodeDocument::Update;
@@ -317,7 +318,7 @@ void ZnodeEditor::save() {
 
 bool ZnodeEditor::confirmSyntax() {
     if (!m_text.syntaxError()) return true;
-    // The second click of a double click does not confirm, because the user has not read the warning yet.
+    // The second click of a double-click does not confirm, because the user has not read the warning yet.
     if (m_notice->kind() == EditorNotice::Kind::SyntaxWarning)
         return m_notice->ageMs() >= QApplication::doubleClickInterval();
     m_notice->showSyntaxWarning(m_document.latest() ? Offer::None : Offer::Create);

@@ -30,20 +30,20 @@ public:
     void recordAcl(const std::string& path, const tree::AclList& acl);
     /// Shows the unsaved text of a znode that cannot currently be read. `path` must be in unsavedPaths().
     void showUnsavedText(const std::string& path);
-    /// Shows a historical state, read-only. Unsaved text returns when setZnode() shows the path again.
+    /// Shows a historical state, read-only. Unsaved text is restored when setZnode() shows the path again.
     void setHistoricalZnode(const std::string& path, const tree::Znode* znode);
-    /// Takes over the unsaved texts of an editor that is about to be deleted.
+    /// Takes over the drafts of an editor that is about to be deleted.
     void takeDraftsFrom(ZnodeEditor& other);
-    /// Moves the unsaved texts of the subtree at `from` to the subtree at `to`.
+    /// Moves the drafts of the subtree at `from` to the subtree at `to`.
     void moveDrafts(const std::string& from, const std::string& to);
     /// Handles the response to saveRequested() or createRequested(). `problem` is an error message, or an empty string
     /// on success. After an error the text counts as unsaved again. `isKnown` is false if the outcome is unknown.
     void handleResponse(const std::string& path, const std::string& bytes, const QString& problem, bool isKnown = true);
-    /// Disables writing for the reason `why`. An empty string enables writing.
+    /// Disables writes and uses `reason` as the explanation. An empty string enables writes.
     void setReadOnly(const QString& reason);
-    /// Sets the reason that saves are delayed. An empty string means that they are sent immediately.
+    /// Sets the explanation for why saves are delayed. An empty string means that they are sent immediately.
     void setDelayReason(const QString& reason) { m_notice->setDelayReason(reason); }
-    /// Selects the first match of these words in the data that is loaded next.
+    /// Selects the first match of these terms in the data that is loaded next.
     void setSearchTerms(const QStringList& terms) { m_pane->setSearchTerms(terms); }
 
     const std::string& path() const { return m_document.path(); }
@@ -68,7 +68,7 @@ public slots:
 signals:
     /// `version` and `created` (czxid) identify the znode that the text is based on.
     void saveRequested(const std::string& path, const std::string& bytes, std::int32_t version, qs::Zxid created);
-    /// The user wants to recreate a deleted znode. `acl` is its last known ACL, or empty for the open ACL.
+    /// Requests that a deleted znode be recreated. `acl` is its last known ACL, or empty for the open ACL.
     void createRequested(const std::string& path, const std::string& bytes, const std::string& acl);
     /// A status message about a znode that is no longer shown.
     void statusMessage(const QString& message);
@@ -101,7 +101,7 @@ private:
     void send(const ZnodeDocument::Save& save);
     void recreate();
     void openMerge();
-    /// Calls `then` if the user confirms and the same znode is still shown.
+    /// Calls `onConfirmed` if the user confirms and the same znode is still shown.
     void confirmDiscard(const QString& consequence, const std::function<void()>& onConfirmed);
 
     ZnodeDocument m_document;
