@@ -1,6 +1,5 @@
-// The work of one frame of the topology canvas: 1280x800 pixels, nine nodes, 500 and 5,000 labelled messages in flight,
-// and a scene that changes in every frame. Allocations have a limit, because every run makes the same number; times
-// are only printed.
+// Measures one frame of the topology view: 1280x800 pixels, nine nodes, 500 or 5,000 labeled messages in flight, and a
+// scene that changes in every frame. Allocation counts are deterministic, so they have a limit. Times are only printed.
 #include <QImage>
 #include <QTest>
 #include <algorithm>
@@ -43,7 +42,7 @@ trace::Batch busyEnsemble(const Membership& membership, int messages) {
     return b.take();
 }
 
-/// A batch with one role change, which changes the label beside a node.
+/// Returns a batch with one role change, which changes a node's label.
 trace::Batch oneMoreRole(std::uint64_t seq, int i) {
     trace::Batch batch;
     const auto zxid = Zxid::of(Epoch{1}, static_cast<std::uint32_t>(i));

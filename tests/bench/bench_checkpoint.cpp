@@ -1,5 +1,5 @@
-// The work of a checkpoint, which is a copy of a Lab: it does not grow with the run. Every run makes the same number of
-// allocations, so these have a limit.
+// Verifies that the cost of a checkpoint (a copy of the simulator) does not grow with the length of the run. Allocation
+// counts are deterministic, so they have a limit.
 #include <QTest>
 
 #include "engine/simulation/simulator/simulator.h"
@@ -9,7 +9,7 @@ using namespace qs;
 
 namespace {
 
-/// Creates znodes with these numbers, one after the other.
+/// Creates the znodes numbered from `from` up to but excluding `to`, one at a time.
 void create(sim::Simulator& simulator, int from, int to) {
     for (int i = from; i < to; ++i) {
         const auto command = command::parse("client c: create /n" + std::to_string(i) + " data").value();

@@ -49,7 +49,7 @@ using namespace qs;
 // --- Load and faults -----------------------------------------------------------------------------------------------
 
 constexpr int Clients = 4;
-constexpr VirtualTime Slice = VirtualTime::ofMs(200);  ///< interval between two client operations
+constexpr VirtualTime Slice = VirtualTime::ofMs(200);  ///< interval between client operations
 constexpr VirtualTime FaultInterval = VirtualTime::ofMs(20000);
 constexpr VirtualTime FaultDuration = VirtualTime::ofMs(8000);
 
@@ -152,7 +152,8 @@ void loadAndFaults(benchmark::State& state, bool checksOn) {
     }
     state.counters["records/s"] = benchmark::Counter(static_cast<double>(records), benchmark::Counter::kIsRate);
     state.counters["hours/CPU-min"] = benchmark::Counter(hours * 60, benchmark::Counter::kIsRate);
-    state.counters["committed/s"] = static_cast<double>(committed) / (hours * 3600);  // per virtual second; 2.5 sent
+    // Per virtual second; 2.5 are sent.
+    state.counters["committed/s"] = static_cast<double>(committed) / (hours * 3600);
     state.counters["faults/h"] = static_cast<double>(faults) / hours;
 }
 BENCHMARK_CAPTURE(loadAndFaults, checks_off, false)->Unit(benchmark::kMillisecond)->MinTime(4);
@@ -187,7 +188,7 @@ void checkpoint(benchmark::State& state) {
 }
 BENCHMARK(checkpoint)->Unit(benchmark::kMicrosecond);
 
-/// Measures the memory of an ensemble that has been idle until virtual time 10 s, without its trace records.
+/// Measures the memory of an ensemble that has been idle for 10 s of virtual time, excluding its trace records.
 void idleEnsemble(benchmark::State& state) {
     constexpr std::size_t Count = 50;
     double each = 0;

@@ -1,6 +1,6 @@
-// The work of the log grid (1200x300 pixels, five replicas, a million transactions): a full redraw at every column
-// width, scrolling, and a redraw of past moments. Allocations have a limit, because every run makes the same number;
-// times are only printed.
+// Measures the log grid (1200x300 pixels, five replicas, one million transactions): a full redraw at every column
+// width, scrolling, and redrawing history. Allocation counts are deterministic, so they have a limit. Times are only
+// printed.
 #include <QImage>
 #include <QScrollBar>
 #include <QTest>
@@ -19,7 +19,8 @@ using trace::TxnRef;
 namespace {
 
 constexpr std::uint32_t Transactions = 1'000'000;
-constexpr std::uint32_t Detailed = 10'000;  ///< last transactions, recorded one by one; a snapshot holds the others
+/// Final transactions, recorded individually; the rest are in a snapshot.
+constexpr std::uint32_t Detailed = 10'000;
 constexpr int Replicas = 5;
 
 class LongRun {
@@ -68,7 +69,7 @@ private:
     std::uint64_t m_seq = 0;
 };
 
-/// The work of several frames of one kind.
+/// Per-frame measurements for one kind of frame.
 struct Frames {
     std::vector<double> ms;
     std::vector<std::uint64_t> allocations;

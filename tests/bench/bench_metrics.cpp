@@ -1,5 +1,6 @@
-// The meters of a comparison under a load of 10,000 operations a second. The speed is printed. The limit is a ratio of
-// two processor times of the same run: judging a history must take less than a fifth of simulating it.
+// Measures the comparison metrics under a load of 10,000 operations per second, and prints their throughput. The limit
+// is a ratio of two CPU times from the same run: analyzing a history must take less than a fifth of the time needed to
+// simulate it.
 #include <QTest>
 #include <ctime>
 
@@ -10,7 +11,7 @@ using namespace qs::compare;
 
 namespace {
 
-/// Two systems of five servers, each of which gets 1,000 requests a second.
+/// Two systems of five servers. Each server receives 1,000 requests per second.
 constexpr const char* Busy = R"(system zab replicas=5
 system eventual replicas=5
 load rate=1000/s reads=50% keys=4 deadline=1s from=3s until=9s
@@ -19,7 +20,7 @@ at 8s heal all
 at 11s
 )";
 
-/// Processor time, in seconds.
+/// Returns the CPU time of `work` in seconds.
 template <class Work>
 double timeOf(Work work) {
     const std::clock_t before = std::clock();

@@ -1,5 +1,5 @@
-// The work of the timeline (1200x400 pixels) over a run of a million records: a full redraw at 60 zoom levels, and
-// scrolling. Allocations have a limit, because every run makes the same number; times are only printed.
+// Measures the timeline (1200x400 pixels) on a run of one million records: a full redraw at 60 zoom levels, and
+// scrolling. Allocation counts are deterministic, so they have a limit. Times are only printed.
 #include <QTest>
 #include <algorithm>
 
@@ -16,8 +16,8 @@ namespace {
 
 constexpr std::uint64_t Records = 1'000'000;
 
-/// A made-up trace of five replicas: bursts of writes that are proposed, acknowledged and committed, and an occasional
-/// election.
+/// Returns a synthetic trace of five replicas: bursts of writes that are proposed, acknowledged and committed, with an
+/// occasional election.
 trace::Batch run() {
     test::Batches b;
     for (int n = 1; n <= 5; ++n)
@@ -54,7 +54,7 @@ T percentile(std::vector<T> values, std::size_t of) {
     return values[std::min(values.size() - 1, values.size() * of / 100)];
 }
 
-/// The work of several frames of one kind.
+/// Per-frame measurements for one kind of frame.
 struct Frames {
     std::vector<double> ms;
     std::vector<std::uint64_t> allocations;

@@ -1,6 +1,6 @@
-// The main window over a running simulation: start-up, memory, and the longest turn of the event loop while the engine
-// runs at full speed, while a large value is saved, and among 300,000 children. Memory and the records taken in by one
-// turn have a limit; times are only printed.
+// Measures the main window on a running simulation: startup time, memory, and the longest event loop iteration at full
+// speed, while saving a large value, and with 300,000 children. Memory and the number of records processed per
+// iteration have a limit. Times are only printed.
 #include <time.h>
 
 #include <QElapsedTimer>
@@ -33,7 +33,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Milliseconds since the start of this process, with a resolution of 10 ms.
+/// Returns the milliseconds since this process started, with a resolution of 10 ms.
 double msSinceStart() {
     QFile file(u"/proc/self/stat"_s);
     if (!file.open(QIODevice::ReadOnly)) qFatal("no /proc");
@@ -57,7 +57,7 @@ protected:
     }
 };
 
-/// A scenario that creates a thousand znodes of twenty bytes and then changes 400 of them a hundred times each.
+/// Returns a scenario that creates 1,000 znodes of 20 bytes, then updates 400 of them 100 times each.
 scenario::Scenario busyRun() {
     std::string text = "ensemble zab replicas=3 seed=7\nexpect leader within 5s as A\nclient ada at all\n";
     const auto node = [](int i) { return "/znode-" + std::to_string(1000 + i); };
@@ -68,13 +68,13 @@ scenario::Scenario busyRun() {
     return scenario::parse(text, "busy").value();
 }
 
-/// Costs of turns of the event loop, in this thread's CPU time and allocated bytes.
+/// Worst-case cost of an event loop iteration, in thread CPU time and allocated bytes.
 struct LoopCost {
     double longestMs = 0;
     double maxBytes = 0;
 };
 
-/// Measures `deed` as the first turn, and further ones until `isDone`.
+/// Measures `action` as the first iteration, then runs the event loop until `isDone` returns true.
 LoopCost measureLoop(const std::function<void()>& action, const std::function<bool()>& isDone) {
     LoopCost out;
     const auto measure = [&out](const std::function<void()>& iteration) {
@@ -95,7 +95,7 @@ std::function<bool()> after(int millis) {
     return [end = QDeadlineTimer(millis)] { return end.hasExpired(); };
 }
 
-/// A Lab in real time that plays these steps, which may use the client ada.
+/// Returns options for a real-time simulation of `steps`, which may use the client ada.
 SimulatorBackendOptions optionsFor(const std::string& steps) {
     const std::string begin = "ensemble zab replicas=3 seed=7\nexpect leader within 5s as A\nclient ada at all\n";
     SimulatorBackendOptions out;
@@ -110,7 +110,7 @@ const tree::Znode* atLeader(const LiveSession& session, const std::string& path)
     return index.leader() ? index.node(index.leader()).tree.find(path) : nullptr;
 }
 
-/// Adds rows for showZnode(): Explore with each of these panels below the znodes, and Debug.
+/// Adds data rows for showZnode(): the Explore tab with each of `panels` below the Znodes panel, and the Debug tab.
 void addLayoutRows(std::initializer_list<const char*> panels) {
     QTest::addColumn<QString>("workspace");
     QTest::addColumn<QString>("panel");
@@ -140,7 +140,7 @@ private slots:
     void startAndIdle() {
         SimulatorBackendOptions simulator;
         simulator.clientPort = 0;
-        simulator.speed = qs::app::Speed{false, false, 1};  // at the calm pace, an election takes ten seconds
+        simulator.speed = qs::app::Speed{false, false, 1};  // in slow motion, an election takes ten seconds
         FirstPaint paint;
         qApp->installEventFilter(&paint);
         LiveSession session(simulator, m_screen, m_theme, m_language, {});
@@ -178,7 +178,7 @@ private slots:
             sinceIteration.start();
             ++iterations;
         });
-        QTest::qWait(1000);  // start-up is over by then
+        QTest::qWait(1000);  // waits for startup to finish
         QElapsedTimer run;
         run.start();
         const std::uint64_t before = session.run().index.records().size();
@@ -198,7 +198,7 @@ private slots:
             static_cast<long long>(iterations), static_cast<unsigned long long>(maxAtOnce), full);
         QVERIFY(seen >= Records);
         QVERIFY(session.run().index.live().leader());
-        // The ensemble waits while nine batches wait for the window; a batch has some 10,000 records.
+        // The backend pauses while nine batches are queued for the GUI. A batch has about 10,000 records.
         QVERIFY2(maxAtOnce <= 150'000, "the backend runs too far ahead of the GUI");
         QVERIFY2(full < 250, "one million records must use less than 250 MB");
     }
@@ -206,7 +206,8 @@ private slots:
     void savingLargeValue_data() {
         addLayoutRows({"clients", "faults", "inbox", "logs", "events", "charts", "promises"});
     }
-    /// The value of a write passes through many views besides the editor. None may work on all of it for each frame.
+    /// A written value appears in many views besides the editor. None of them may process the whole value on every
+    /// frame.
     void savingLargeValue() {
         constexpr std::size_t ValueBytes = 900 * 1024;
         std::string value;
@@ -239,7 +240,7 @@ private slots:
             multi += "; create -s /folder/订单- \"v\"";
         for (int i = 0; i < Children / AtOnce; i += 10)
             steps += "repeat 10 " + multi + "\nwait 10ms\n";
-        for (int i = 0; i < 6000; ++i)  // 500 writes a second
+        for (int i = 0; i < 6000; ++i)  // 500 writes per second
             steps += "repeat 5 client ada: create -s /folder/新- \"v\"\nwait 10ms\n";
         LiveSession session(optionsFor(steps), m_screen, m_theme, m_language, {});
         const auto children = [&session] {

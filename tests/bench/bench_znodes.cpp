@@ -1,7 +1,6 @@
-// The work of the znode panel with 100,000 children of one znode: expanding that znode, scrolling, updates and memory.
-// Then the time for which a key waits, among 300,000 children and in values of 900 KiB, while the ensemble writes; and
-// the same among 300,000 children in the window into an ensemble that others run.
-// Allocations have a limit, because every run makes the same number; times are only printed.
+// Measures the Znodes panel with 100,000 children of one znode: expanding, scrolling, updates and memory. Also measures
+// input latency under write load, with 300,000 children and with 900 KiB values, and with 300,000 children on an
+// external ensemble. Allocation counts are deterministic, so they have a limit. Times are only printed.
 #include <QApplication>
 #include <QClipboard>
 #include <QComboBox>
@@ -62,8 +61,8 @@ struct Fixture {
     }
     QModelIndex folder() const { return view->currentIndex(); }
 
-    /// Commits the new writes, lets `millis` pass and hands the records to the window. Proposals that stayed undecided
-    /// would pile up in the picture, as they do in no real ensemble.
+    /// Commits the new writes, advances time by `millis` and delivers the records to the GUI. Uncommitted proposals
+    /// would accumulate in the cluster state, which does not happen in a real ensemble.
     void deliver(int millis) {
         while (committed.index < ensemble.head().index) {
             ++committed.index;
@@ -81,11 +80,11 @@ void send(QWidget* widget, int key, Qt::KeyboardModifiers modifiers = {}) {
     QCoreApplication::sendEvent(widget, &event);
 }
 
-/// Works a window, and prints a row for each deed: the longest time for the deed with its paint, and for one turn of
-/// the event loop after it. Times are milliseconds of this thread's CPU time, with the wall time in brackets.
+/// Drives a window and prints one row per action: the longest time for the action including its repaint, and the
+/// longest event loop iteration after it. Times are milliseconds of thread CPU time, with wall time in parentheses.
 class Typist {
 public:
-    /// `bench`: an ensemble that creates, changes and deletes children of /folder after each deed; null: none.
+    /// If `fixture` is not null, its ensemble creates, updates and deletes children of /folder after each action.
     explicit Typist(QWidget& window, Fixture* fixture = nullptr)
         : m_fixture(fixture), m_text(window.findChild<DataEdit*>()) {
         window.resize(fixture ? 400 : 1100, 900);
@@ -94,7 +93,7 @@ public:
         wait(pauseMs);
     }
 
-    /// Presses the keys one after the other. A key that is a character is typed.
+    /// Presses the keys in order. Character keys also enter their text.
     void press(const char* title, QWidget* widget, const std::vector<int>& keys, Qt::KeyboardModifiers modifiers = {}) {
         widget->setFocus();
         m_action = m_between = {};
@@ -102,7 +101,7 @@ public:
             step([&] { send(widget, key, modifiers); });
         finish(title);
     }
-    /// Does the deed, and waits until the window has `isDone`.
+    /// Performs the action and waits until `isDone` returns true.
     void act(const char* title, const std::function<void()>& action, const std::function<bool()>& isDone = {}) {
         m_action = m_between = {};
         step(action);
@@ -113,17 +112,17 @@ public:
         finish(title);
     }
 
-    /// The most allocations of one deed or one turn since the last call.
+    /// Returns the highest allocation count of any action or iteration since the last call.
     std::uint64_t takeMaxBlocks() { return std::exchange(m_maxBlocks, 0); }
 
-    /// Prints the longest time in which the index took the records of one deed's writes.
+    /// Prints the longest time that the index needed to process the writes after one action.
     void printRecords() const { qInfo("indexing the writes: %.1f (%.1f) ms", m_records.ms, m_records.wallMs); }
 
-    int pauseMs = 50;       ///< time without work of the window after which a deed is over
-    int writesPerKey = 10;  ///< number of creations, of changes and of deletions
+    int pauseMs = 50;       ///< idle time after which an action counts as finished
+    int writesPerKey = 10;  ///< number of creates, updates and deletes (each)
 
 private:
-    static constexpr int KeyMs = 150;  ///< longer than the panel waits with an update
+    static constexpr int KeyMs = 150;  ///< longer than the panel's update delay
     struct Peak {
         double ms = 0;
         double wallMs = 0;
@@ -160,7 +159,7 @@ private:
         m_maxBlocks = std::max({m_maxBlocks, m_action.blocks, m_between.blocks});
     }
 
-    /// `isIdle`: the time counts from the last work of the window.
+    /// If `isIdle` is set, waits until the window has been idle for `millis`.
     void wait(int millis, bool isIdle = true) {
         constexpr double BusyMs = 3;
         const auto* model = m_fixture ? static_cast<const ZnodeTreeModel*>(m_fixture->view->model()) : nullptr;
@@ -190,7 +189,7 @@ private:
     int m_written = 0;
 };
 
-/// Names of 300,000 children in no order, as a server lists them. Each `every`-th of them is another one.
+/// Returns 300,000 unsorted child names, as a server would list them. One in `every` names is replaced by a new name.
 std::vector<std::string> childNames(int every) {
     constexpr int Count = 300'000;
     std::vector<std::string> out;
@@ -199,14 +198,14 @@ std::vector<std::string> childNames(int every) {
     return out;
 }
 
-/// `begin`, then `item` as often as there is room in a value, then `end`.
+/// Returns `begin`, then as many copies of `item` as fit in a value, then `end`.
 std::string valueOf(std::string begin, const std::string& item, const std::string& end = {}) {
     while (begin.size() + item.size() + end.size() <= ValueBytes)
         begin += item;
     return begin + end;
 }
 
-/// A gzip file: the stream of qCompress() between another head and tail.
+/// Returns `content` in gzip format, built from the qCompress() stream with a gzip header and trailer.
 std::string gzipped(const std::string& content) {
     std::uint32_t crc = ~0U;
     for (const char c : content) {
@@ -418,7 +417,7 @@ private slots:
             merge = std::make_unique<MergeDialog>(u"/值1"_s, sides, view);
             merge->show();
         });
-        typist.pauseMs = 600;  // longer than the dialog waits with its marks
+        typist.pauseMs = 600;  // longer than the dialog's highlighting delay
         typist.press("typing in the merge", merge->findChild<QWidget*>(u"mergeMine"_s), {'1', '2'});
         const auto stepThrough = [&](const char* title, const QWidget& dialog) {
             auto* next = dialog.findChild<QAction*>(u"nextDifference"_s);
@@ -458,7 +457,7 @@ private slots:
         QVERIFY2(typist.takeMaxBlocks() <= 40'000, "action cost must not grow with the number of lines");
     }
 
-    /// Each deed opens its dialogs, which run event loops of their own, so a timer measures the turns.
+    /// Each action opens dialogs that run nested event loops, so a timer measures the iterations.
     void subtreeActionsOnManyChildren() {
         Fixture b(300'000, "订单-");
         const auto measure = [&b](const char* title, const char* field, const std::function<void()>& action) {

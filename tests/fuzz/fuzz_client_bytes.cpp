@@ -1,5 +1,4 @@
-// Fuzzes the decoders of the client protocol, for requests and for replies. A request that decodes must survive
-// encoding and decoding again.
+// Fuzzes the request and reply decoders of the client protocol. A request that decodes must round-trip.
 #include "engine/zookeeper/codec/client_protocol.h"
 #include "engine/zookeeper/codec/frame.h"
 #include "tests/fuzz/target.h"

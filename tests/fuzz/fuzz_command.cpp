@@ -1,5 +1,5 @@
-// Fuzzes the parser of commands, as typed into the console or standard input. A command is rejected with a column, or
-// survives formatting and parsing again.
+// Fuzzes the parser for commands from the console or standard input. A command must either be rejected with a column
+// number or round-trip.
 #include "engine/trace/command/command.h"
 #include "tests/fuzz/target.h"
 

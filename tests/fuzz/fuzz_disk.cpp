@@ -1,7 +1,7 @@
-// Fuzzes recovery from a data directory and the decoders for its files. The first byte selects the kind of input: a
-// transaction, a snapshot, or a directory as a list of pieces {u8 kind, u16 length, bytes}. The target computes the
-// checksums of log records itself, because random ones would almost never match. A directory that can be recovered
-// must, once repaired, recover to the same state with nothing left to repair.
+// Fuzzes data directory recovery and the file decoders. The first byte selects the input type: a transaction, a
+// snapshot, or a directory encoded as a list of pieces {u8 kind, u16 length, bytes}. The target computes log record
+// checksums itself, because random checksums would almost never match. After repair, a recoverable directory must
+// recover to the same state with nothing left to repair.
 #include <libdeflate.h>
 
 #include "engine/server/storage/memory_files.h"
@@ -44,8 +44,8 @@ std::string sealedRecord(std::string_view entry) {
     return out.append(entry) + 'B';
 }
 
-/// Adds a piece to the directory. The low 4 bits of `kind` select the type of file, the higher bits select the zxid
-/// in its name.
+/// Adds a piece to the directory. The low 4 bits of `kind` select the file type, and the higher bits select the zxid in
+/// the file name.
 void addPiece(storage::Files& files, unsigned kind, std::string_view bytes) {
     const Zxid zxid = Zxid::of(Epoch{1 + ((kind >> 4) & 1U)}, 1 + (kind >> 5));
     const auto named = [&](std::string_view prefix) -> std::string& { return files[storage::nameOf(prefix, zxid)]; };

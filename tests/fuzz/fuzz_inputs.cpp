@@ -1,5 +1,4 @@
-// Fuzzes the decoders for logs of server inputs, as replay reads them. A frame is rejected, or survives encoding and
-// decoding again.
+// Fuzzes the decoders for recorded server inputs, as used by replay. A frame must either be rejected or round-trip.
 #include "engine/server/replay/input_log.h"
 #include "tests/fuzz/target.h"
 

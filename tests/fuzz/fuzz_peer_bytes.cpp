@@ -1,5 +1,5 @@
-// Fuzzes the decoders for traffic between servers. The first byte selects the receiver: a learner, a leader, or the
-// election port. A packet that decodes must survive encoding and decoding again, unless it carries a snapshot.
+// Fuzzes the decoders for server-to-server traffic. The first byte selects the receiver: a learner, a leader, or the
+// election port. A packet that decodes must round-trip, unless it carries a snapshot.
 #include "engine/server/wire/peer_packets.h"
 #include "tests/fuzz/target.h"
 

@@ -1,5 +1,5 @@
-// Fuzzes the parser of scenarios. A text is rejected with its place, or survives formatting and parsing again. A short
-// scenario is also run for two virtual seconds.
+// Fuzzes the scenario parser. An input must either be rejected with a location or round-trip. Short scenarios are also
+// run for two virtual seconds.
 #include "engine/simulation/scenario/runner.h"
 #include "tests/fuzz/target.h"
 
@@ -13,7 +13,7 @@ constexpr std::size_t FewSteps = 12;
 void runAWhile(const scenario::Scenario& s) {
     for (const scenario::Step& step : s.steps) {
         const auto* command = std::get_if<scenario::Do>(&step.action);
-        if (command && command->times > 10) return;  // many repetitions take long, which is no error
+        if (command && command->times > 10) return;  // many repetitions are slow, which is not a bug
     }
     if (s.steps.size() > FewSteps || s.config.voters + s.config.observers > 5) return;
     if (s.config.latency < VirtualTime::ofMs(1) || s.config.tick < VirtualTime::ofMs(50)) return;

@@ -1,5 +1,5 @@
-// Fuzzes the reader of trace files. A file is rejected with a byte position, or survives writing and reading again. It
-// can then also be printed and checked.
+// Fuzzes the trace file reader. A file must either be rejected with a byte offset or round-trip. A valid file must also
+// be printable and checkable.
 #include <sstream>
 
 #include "engine/simulation/cli/trace_file.h"

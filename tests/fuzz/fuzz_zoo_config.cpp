@@ -1,5 +1,5 @@
-// Fuzzes the parsers of zoo.cfg and myid. A zoo.cfg is rejected with its place, or yields an ensemble configuration
-// that can be written as text.
+// Fuzzes the zoo.cfg and myid parsers. A zoo.cfg must either be rejected with a location or yield an ensemble
+// configuration that can be formatted.
 #include "engine/zookeeper/config/zoo_config.h"
 #include "tests/fuzz/target.h"
 

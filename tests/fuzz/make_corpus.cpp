@@ -1,7 +1,7 @@
-// Writes the seed inputs of the fuzz targets: small, valid examples of the data they read.
+// Writes the seed corpus for the fuzz targets: small, valid examples of their inputs.
 //
 // usage: make_corpus FOLDER ROOT
-// FOLDER gets a folder for each target. ROOT is the source tree with the scenarios.
+// One subdirectory per target is created in FOLDER. ROOT is the source tree that contains the scenarios.
 #include <filesystem>
 #include <fstream>
 #include <iostream>
@@ -76,7 +76,7 @@ void addDisk(Corpus& disk, const std::vector<trace::TxnEntry>& txns) {
     disk.add(directory + piece(5, ""));
 }
 
-/// Adds packets between servers, each alone and all in sequence.
+/// Adds server-to-server packets, both individually and as one sequence.
 void addPeers(Corpus& peers, const std::vector<trace::TxnEntry>& txns) {
     const wire::SenderInfo speaker{NodeId{1}, "server.1=127.0.0.1:1:2:participant\nversion=0"};
     auto snapshot = std::make_shared<zab::Snapshot>();
@@ -118,7 +118,7 @@ void addPeers(Corpus& peers, const std::vector<trace::TxnEntry>& txns) {
     peers.add("\2" + codec::encodeElectionHandshake({3, "127.0.0.1:2888"}));
 }
 
-/// Adds inputs of a server: connections, packets from peers and clients, completed disk writes and timers.
+/// Adds server inputs: connections, packets from peers and clients, completed disk writes and timers.
 void addInputs(Corpus& inputs, const std::vector<trace::TxnEntry>& txns) {
     replay::Begin begin;
     begin.config.zab.self = NodeId{1};

@@ -1,5 +1,5 @@
-// The interface of every fuzz target: one function that takes any bytes. It may reject them; a crash, a sanitizer
-// report or a failed QS_CHECK is a bug.
+// The interface of every fuzz target: one function that accepts arbitrary bytes. Rejecting the input is fine. A crash,
+// a sanitizer report or a failed QS_CHECK is a bug.
 #pragma once
 
 #include <cstddef>

@@ -1,8 +1,8 @@
-// Draws the window as PNG files: each workspace alone and with each panel, on small and large screens, in both themes
-// and languages, at 100 and 200 % scale, in presenter mode, and the dialogs. The pictures are for visual inspection;
-// those in resources/readme are among them.
+// Renders screenshots as PNG files for visual inspection: each workspace with and without each panel, presenter mode,
+// and the dialogs. Covers small and large screens, both themes and languages, and 100% and 200% scale. The images in
+// resources/readme are generated here.
 //
-//   gallery FOLDER [NAME...]
+// Usage: gallery FOLDER [NAME...]
 #include <QAbstractButton>
 #include <QApplication>
 #include <QComboBox>
@@ -35,27 +35,27 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Prepares the window for a picture and returns the widget to draw.
+/// Prepares the window for a screenshot and returns the widget to capture.
 using Arrange = std::function<QWidget*(SnapshotWindow&)>;
 
 struct Shot {
     QString name;
-    QString scenario;  ///< name of a supplied scenario, or the lines of another
+    QString scenario;  ///< name of a built-in scenario, or the text of a scenario
     int millis;
     Arrange arrange;
     QString theme = u"light"_s;
     QString language = u"en"_s;
     QSize size = {1440, 900};  ///< size of the window in pixels
     int scale = 1;
-    bool servers = false;        ///< the nodes are shown as server processes
-    LessonPosition lesson = {};  ///< place to which a lesson is followed; page 0: it is not
+    bool servers = false;        ///< whether to present the nodes as a local cluster
+    LessonPosition lesson = {};  ///< lesson position to advance to; page 0 means no lesson
 };
 
 QWidget* wholeWindow(SnapshotWindow& scene) {
     return &scene.window();
 }
 
-/// The whole window with one panel open. `before` prepares what the panel shows.
+/// Captures the whole window with one panel open. `before` prepares the panel's content.
 Arrange panel(const QString& name, const std::function<void(SnapshotWindow&)>& before = {}) {
     return [=](SnapshotWindow& scene) -> QWidget* {
         scene.window().frame().panels().open(name);
@@ -87,7 +87,7 @@ QWidget* settings(SnapshotWindow& scene) {
     return scene.window().findChild<SettingsDialog*>();
 }
 
-/// Shows a dialog and, unlike exec(), does not wait for its answer.
+/// Shows a dialog without blocking, unlike exec().
 template <class Dialog, class... Args>
 Arrange dialog(Args... args) {
     return [=](SnapshotWindow& scene) {
@@ -99,7 +99,7 @@ Arrange dialog(Args... args) {
     };
 }
 
-/// The window with the start page and three recent files.
+/// Shows the Start tab with three recent files.
 QWidget* startPage(SnapshotWindow& scene) {
     RunFiles& files = scene.window().files();
     files.addRecent(u"/runs/Same crash, two outcomes.scenario"_s, false);
@@ -110,7 +110,7 @@ QWidget* startPage(SnapshotWindow& scene) {
     return &scene.window();
 }
 
-/// The workspace Recipes with the recipe of that name.
+/// Shows the Recipes tab with the recipe `name`.
 Arrange recipe(const QString& name) {
     return [name](SnapshotWindow& scene) -> QWidget* {
         scene.window().frame().open(u"recipes"_s);
@@ -120,20 +120,20 @@ Arrange recipe(const QString& name) {
     };
 }
 
-/// Two panels below each other.
+/// Shows two stacked panels.
 QWidget* twoPanels(SnapshotWindow& scene) {
     scene.window().frame().panels().setOpenPanels({u"inbox"_s, u"logs"_s});
     return &scene.window();
 }
 
 enum class ComparisonPhase { Partitioned, Healed, Apart };
-/// A comparison during a cut, after it, or while the nodes move apart.
+/// Shows a comparison during a partition, after healing, or while the nodes move apart.
 Arrange comparison(ComparisonPhase what) {
     return [what](SnapshotWindow& scene) -> QWidget* {
         scene.window().frame().open(u"compare"_s);
         auto* page = static_cast<ComparePage*>(scene.window().frame().currentView());
-        // The page learns late how far a fast run has come. So the end passes slowly, and each picture shows nearly the
-        // same moment whenever it is drawn.
+        // The page lags behind a fast run. Slow down near the end, so that each screenshot shows nearly the same
+        // virtual time on every invocation.
         const auto press = [page](const char* name, int forMs) {
             const VirtualTime from = page->displayedState() ? page->displayedState()->now : VirtualTime();
             if (name) page->findChild<QAbstractButton*>(QLatin1String(name))->click();
@@ -177,12 +177,12 @@ QWidget* startSearch(SnapshotWindow& scene) {
     return &scene.window();
 }
 
-/// The panel remembers its tab from the picture before.
+/// The panel remembers its tab from the previous screenshot.
 void showSessions(SnapshotWindow& scene) {
     scene.window().findChild<QTabWidget*>(u"clientTabs"_s)->setCurrentIndex(0);
 }
 
-/// How an outside program connects, with the longest of the lines.
+/// Shows the connection instructions for external clients, using the longest snippet.
 void connectClient(SnapshotWindow& scene) {
     scene.live().setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}, {NodeId{3}, 2183}});
     scene.window().findChild<QTabWidget*>(u"clientTabs"_s)->setCurrentIndex(1);
@@ -205,15 +205,15 @@ std::function<void(SnapshotWindow&)> details(const QString& path, int tab) {
     };
 }
 
-const QString ServerLogs = u"serverLogs"_s;  ///< a panel that only windows of server processes have
+const QString ServerLogs = u"serverLogs"_s;  ///< this panel exists only for a local cluster
 
-/// The moment of a scenario at which a panel has most to show.
+/// The point in a scenario at which a panel has the most to show.
 struct PanelShot {
-    QString panel;  ///< empty: no panel is open
+    QString panel;  ///< empty if no panel is open
     QString scenario;
     int millis;
     std::function<void(SnapshotWindow&)> before = {};
-    QString name = {};  ///< in the name of the picture; empty: that of the panel
+    QString name = {};  ///< used in the file name; defaults to the panel name
 };
 
 QList<PanelShot> panelShots() {
@@ -232,7 +232,7 @@ QList<PanelShot> panelShots() {
             {ServerLogs, overview, 6000}};
 }
 
-/// The picture on every screen, in both themes and languages. Each look adds its words to the name.
+/// Returns a variant of `shot` for every screen size, theme and language. Each variant's name gets a matching suffix.
 QList<Shot> allVariants(const Shot& shot) {
     QList<Shot> out;
     for (const auto& [size, scale] :
@@ -252,7 +252,7 @@ QList<Shot> allVariants(const Shot& shot) {
     return out;
 }
 
-/// The workspaces Start and Compare, and Explore with each panel.
+/// The Start and Compare tabs, and the Explore tab with each panel.
 QList<Shot> shotsOfPanels() {
     QList<Shot> out = allVariants({u"start"_s, u"first_light"_s, 172, startPage});
     for (const auto& [name, what] : {std::pair(u"cut"_s, ComparisonPhase::Partitioned),
@@ -269,7 +269,7 @@ QList<Shot> shotsOfPanels() {
     return out;
 }
 
-/// An ensemble in a state that the picture shows in a way of its own.
+/// An ensemble state that the topology view renders in a distinct way.
 struct TopologyCase {
     QString name;
     QString ensemble;
@@ -325,7 +325,7 @@ QList<TopologyCase> topologyCases() {
         {u"link-faults"_s, five, {u"at 3s delay 1->5 200ms"_s, u"disk 2 slow 20"_s, u"slow 3 20ms"_s, write}, 15027}};
 }
 
-/// The picture alone and in the window, in the sizes, themes and languages that it has to suit.
+/// The topology view with and without a panel, in the supported sizes, themes and languages.
 QList<Shot> shotsOfTopology() {
     QList<Shot> out;
     for (const TopologyCase& each : topologyCases()) {
@@ -341,7 +341,7 @@ QList<Shot> shotsOfTopology() {
     return out;
 }
 
-/// Paxos while its messages wait, in the window sizes, themes and languages that it has to suit.
+/// Paxos with held messages, in the supported sizes, themes and languages.
 QList<Shot> shotsOfPaxos() {
     QList<Shot> out;
     for (const int acceptors : {3, 5, 6}) {
@@ -362,7 +362,7 @@ QWidget* lessonList(SnapshotWindow& scene) {
     return &scene.window();
 }
 
-/// The workspace Learn: a task that waits, a wrong guess that is judged, and the list.
+/// The Learn tab: a pending task, the feedback for a wrong answer, and the lesson list.
 QList<Shot> shotsOfLessons() {
     using Stage = LessonPosition::Stage;
     const auto lesson = [](const QString& name, const QString& scenario, LessonPosition position,
@@ -378,7 +378,7 @@ QList<Shot> shotsOfLessons() {
            lesson(u"list"_s, partition, {1, Stage::Question}, lessonList);
 }
 
-/// The workspace Recipes: each recipe in the middle of its story.
+/// The Recipes tab: each recipe in the middle of its scenario.
 QList<Shot> shotsOfRecipes() {
     QList<Shot> out;
     for (const auto& [name, scenario, millis] : {std::tuple(u"lock"_s, u"lock_held_twice"_s, 7500),
@@ -390,7 +390,7 @@ QList<Shot> shotsOfRecipes() {
     return out;
 }
 
-/// The workspace Debug with that client selected.
+/// Shows the Debug tab with the client "billing" selected.
 QWidget* debugging(SnapshotWindow& scene) {
     scene.live().setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}, {NodeId{3}, 2183}});
     scene.window().frame().open(u"debug"_s);
@@ -401,7 +401,7 @@ QWidget* debugging(SnapshotWindow& scene) {
     return &scene.window();
 }
 
-/// A service and two workers, whose leader is cut off while the service writes; and the same place without a program.
+/// The Debug tab with a service whose write is delayed and two workers, and the same tab without clients.
 QList<Shot> shotsOfDebug() {
     const QString services = QStringList{
         u"ensemble zab replicas=3 latency=1ms"_s,
@@ -497,7 +497,7 @@ bool draw(const Shot& each, const QDir& folder) {
     return shown->grab().save(folder.filePath(each.name + u".png"_s));
 }
 
-/// Draws in a child process, because Qt reads the scale factor only at the start of a process.
+/// Renders in a child process, because Qt reads the scale factor only at startup.
 bool drawAtScale(const Shot& each, const QDir& folder) {
     QProcess other;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();

@@ -1,6 +1,5 @@
-// Prints the picture of a lock as the window would show it at some moment of a trace: a line for each place in the
-// queue. The moment is the last one with the most places and watches, because the end of an ensemble is in its trace,
-// too.
+// Prints the state of a lock as the GUI would show it, one line per queue entry. It uses the last point in the trace
+// with the most entries and watches, because the trace also includes the ensemble's shutdown.
 //
 //   lock_words TRACE PATH
 #include <QFile>

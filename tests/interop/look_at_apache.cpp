@@ -1,5 +1,6 @@
-// Tests the window of `quorumscope --connect` at the three Apache servers that test_attach.py has started and filled.
-// QS_SERVERS: their ports for TLS; QS_FOLDER: the folder of the certificates. Server 3 answers no word but srvr.
+// Tests the `quorumscope --connect` window against the three Apache servers that test_attach.py starts and populates.
+// QS_SERVERS lists their TLS addresses, and QS_FOLDER is the certificate directory. Server 3 allows only the srvr
+// four-letter word.
 #include <QChartView>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -51,7 +52,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(curves(), 3, WaitTimeoutMs);
     }
 
-    /// Their names are more than 1 MB, which the Java client refuses.
+    /// The names total more than 1 MB, which the Java client would reject.
     void listsHundredThousandChildren() {
         type(u"/many/service-099999"_s);
         QTRY_COMPARE_WITH_TIMEOUT(editor().path(), std::string("/many/service-099999"), WaitTimeoutMs);
@@ -59,7 +60,7 @@ private slots:
         QCOMPARE(text()->toPlainText(), u"99999"_s);
     }
 
-    /// The script answers a value of /config with the same one in /echo, and with a znode of that name.
+    /// The script copies each value of /config to /echo, and creates a znode named after the value.
     void savesOnlyWhenAllowedAndFollowsWatches() {
         selectZnode("/config");
         QTest::keyClicks(text(), u"early"_s);

@@ -1,9 +1,9 @@
-// Looks into an ensemble as the window of `quorumscope --connect` does, and reads one znode there. Prints what the
-// window would say about the connection, a line for each change, and at last the data.
+// Connects to an ensemble the way `quorumscope --connect` does and reads one znode. Prints the connection status that
+// the GUI would show, one line per change, followed by the data.
 //
-//   look_into ADDRESS PATH [AUTHORITIES [CERTIFICATE KEY]]    TLS, if there are AUTHORITIES
+// look_into ADDRESS PATH [AUTHORITIES [CERTIFICATE KEY]] (uses TLS if AUTHORITIES is given)
 //
-// Exit status: 0: the znode was read; 1: it was not, within ten seconds; 2: a file is of no use.
+// Exit status: 0 if the znode was read, 1 if it was not read within ten seconds, 2 if a TLS file is unusable.
 #include <QCoreApplication>
 #include <QTextStream>
 

@@ -1,5 +1,5 @@
-// The window of quorumscope, with its arguments, on the tab Debug. Each line of standard input has the words of a
-// button there, which is clicked as soon as it is offered. The end of the input closes the window.
+// Runs the quorumscope GUI on the Debug tab with the given arguments. Each line of standard input is the label of a
+// button, which is clicked as soon as it is enabled. The window closes at the end of the input.
 #include <QAbstractButton>
 #include <QApplication>
 #include <QFile>

@@ -1,5 +1,5 @@
-// Runs all shipped scenarios and those of this folder. Each must succeed and give the transcript in tests/golden.
-// QS_UPDATE_GOLDEN=1 rewrites the transcripts; review the difference before you commit it.
+// Runs all built-in scenarios and those in this directory. Each must succeed and match its transcript in tests/golden.
+// QS_UPDATE_GOLDEN=1 rewrites the transcripts; review the diff before you commit.
 #include <QDir>
 #include <QRegularExpression>
 #include <QTest>
@@ -17,7 +17,7 @@ QByteArray readAll(const QString& path) {
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-/// Describes the first line that differs, as "line 12:\n  want ...\n  got  ..."; empty if there is none.
+/// Describes the first differing line as "line 12:\n  want ...\n  got  ...". Returns an empty string if there is none.
 QByteArray firstDifference(const QByteArray& want, const QByteArray& got) {
     const auto wanted = want.split('\n');
     const auto gotten = got.split('\n');
@@ -29,7 +29,7 @@ QByteArray firstDifference(const QByteArray& want, const QByteArray& got) {
     return {};
 }
 
-/// Whether the record may lack a cause: only commands and the first start of each node may.
+/// Returns true if the record needs no cause. This holds only for commands and the first start of each node.
 bool needsNoCause(const trace::Record& r) {
     const auto* started = trace::as<trace::NodeStarted>(r);
     return trace::as<trace::CommandIssued>(r) || (started && started->incarnation == 1);
@@ -69,8 +69,8 @@ private slots:
             QCOMPARE(runner.report().exitCode(), 0);
             got += QByteArray::fromStdString(runner.transcript());
 
-            bool established = false;  // a leader's epoch, a ballot of Paxos, or a server of the AP store
-            bool committed = false;    // a transaction, a vote for a value, or a version of a znode
+            bool established = false;  // a ZAB epoch, a Paxos ballot, or a started AP store server
+            bool committed = false;    // a transaction, an accepted value, or a znode version
             for (const trace::Record& r : runner.takeBatch().records) {
                 established = established || trace::as<trace::EpochEstablished>(r) ||
                               trace::as<trace::BallotStarted>(r) || trace::as<trace::VersionsRead>(r);
@@ -107,7 +107,8 @@ private slots:
         QCOMPARE(scenario::format(*again), scenario::format(s));
     }
 
-    /// Follows a lesson from each of its pages. The first time by the pupil's own commands, then with "Do it for me".
+    /// Follows a lesson starting from each of its pages. The first pass uses the student's commands, and the others use
+    /// "Do it for me".
     void lessonsCanBeFollowed_data() { rows(); }
     void lessonsCanBeFollowed() {
         using Stage = LessonPosition::Stage;
@@ -143,7 +144,7 @@ private slots:
         }
     }
 
-    /// A pupil who always takes the first answer, or the second, is wrong four times in ten at least.
+    /// A student who always picks the same option must be wrong at least 40% of the time.
     void correctAnswersAreSpreadAcrossPositions() {
         std::array<int, 4> rightAt{};
         int pages = 0;
@@ -204,7 +205,7 @@ private slots:
             static const QRegularExpression chinese("[\\x{4e00}-\\x{9fff}]");
             QVERIFY2(QString::fromStdString(each.chinese).contains(chinese), each.text.c_str());
         }
-        if (s.config.protocol == Protocol::Paxos) {  // a search on the start page finds it by this word
+        if (s.config.protocol == Protocol::Paxos) {  // so that a search for "Paxos" on the Start tab finds it
             QVERIFY((s.name.text + s.question.text).find("Paxos") != std::string::npos);
             QVERIFY((s.name.chinese + s.question.chinese).find("Paxos") != std::string::npos);
         }

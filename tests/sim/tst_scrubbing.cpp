@@ -1,6 +1,6 @@
-// Makes random runs, as tst_saved_runs does, and goes back to the moments at which each of them was looked at: the
-// window must show what it showed live. Environment variables: QS_RUN_SEED is the seed of the first run (default 1),
-// QS_RUNS the number of runs (default 100).
+// Generates random runs, like tst_saved_runs, and revisits every time at which a run was sampled. The GUI must show the
+// same state that it showed live. QS_RUN_SEED is the seed of the first run (default 1), and QS_RUNS is the number of
+// runs (default 100).
 #include <QTest>
 #include <algorithm>
 #include <map>
@@ -33,7 +33,8 @@ private slots:
             TraceIndex index(random.run.simulator().setting());
             std::map<VirtualTime, QString> live;
             while (const auto batch = random.advance()) {
-                // The past shows a moment as it ended, so one at which more happens was not seen yet.
+                // History shows the state at the end of an instant, so discard a sample if more records arrive for its
+                // time.
                 if (!batch->records.empty()) live.erase(batch->records.front().at);
                 index.append(*batch);
                 live[index.now()] = seen(index);

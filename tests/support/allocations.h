@@ -1,9 +1,9 @@
 // Counts the memory that the calling thread allocates with malloc(), calloc() and realloc(). The counts are the same in
-// every run on every machine, so a test can limit them; the time that the same work takes cannot be limited, because
-// other load disturbs it.
+// every run on every machine, so a test can assert on them. Timings cannot be used that way because they depend on
+// system load.
 //
-// Only one source file of a program may include this header, because it defines these three functions for the whole
-// program. Needs glibc.
+// Include this header in only one source file per program, because it replaces these three functions globally. Requires
+// glibc.
 #pragma once
 
 #include <cstddef>
@@ -23,7 +23,7 @@ struct Allocations {
     Allocations operator-(const Allocations& before) const { return {blocks - before.blocks, bytes - before.bytes}; }
 };
 
-/// Sum over the life of this thread. A block counts again at each realloc(), with its new size.
+/// Total over the lifetime of this thread. Each realloc() counts the block again with its new size.
 inline thread_local Allocations allocated;
 
 inline void countAllocation(std::size_t size) {

@@ -1,4 +1,4 @@
-// Works an AttachWindow as its user does, and reads what it shows.
+// Operates an AttachWindow like a user and reads what it displays.
 #pragma once
 
 #include <QAction>
@@ -15,7 +15,7 @@
 
 namespace qs::test {
 
-/// The texts in a column of the rows below `parent`.
+/// Returns the texts in one column of the child rows of `parent`.
 inline QStringList textsOf(const QAbstractItemModel& model, const QModelIndex& parent = {}, int column = 0) {
     QStringList out;
     for (int row = 0; row < model.rowCount(parent); ++row)
@@ -23,7 +23,7 @@ inline QStringList textsOf(const QAbstractItemModel& model, const QModelIndex& p
     return out;
 }
 
-/// A base of test classes. The test opens and deletes m_window.
+/// Base class for tests. The test opens and deletes m_window.
 class AttachDriver {
 protected:
     static constexpr int WaitTimeoutMs = 30'000;

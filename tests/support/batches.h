@@ -1,5 +1,5 @@
-// Builds trace batches by hand, for tests of the views. Records get consecutive sequence numbers, and transactions form
-// one history.
+// Builds trace batches manually for view tests. Records get consecutive sequence numbers, and transactions form a
+// single history.
 #pragma once
 
 #include "engine/trace/record/batch.h"
@@ -8,13 +8,13 @@ namespace qs::test {
 
 class Batches {
 public:
-    /// Appends a record; returns its seq.
+    /// Appends a record and returns its seq.
     std::uint64_t add(VirtualTime at, int node, const trace::Event& event, std::uint64_t cause = 0) {
         m_batch.records.push_back({++m_seq, at, cause, NodeId::fromByte(static_cast<std::uint8_t>(node)), event});
         m_batch.endTime = at;
         return m_seq;
     }
-    /// Adds a transaction that creates `path`, after those added before.
+    /// Appends a transaction that creates `path`.
     trace::TxnRef create(Zxid zxid, const std::string& path) {
         tree::Txn txn;
         txn.zxid = zxid;
@@ -34,7 +34,7 @@ public:
         m.expectedAt = expectedAt;
         return m;
     }
-    /// Returns what was added since the last call.
+    /// Returns everything added since the last call.
     trace::Batch take() { return std::exchange(m_batch, {}); }
 
 private:

@@ -1,5 +1,5 @@
-// Finds texts in a window that do not fit into their widget: labels, buttons, tabs, headers, the current entry of combo
-// boxes, and lines that cannot be typed in. An ElidedLabel shortens its text on purpose and never counts.
+// Finds text that does not fit its widget in labels, buttons, tabs, headers, combo boxes and read-only line edits. An
+// ElidedLabel shortens its text on purpose and is ignored.
 #pragma once
 
 #include <QAbstractButton>
@@ -70,7 +70,7 @@ inline void inspect(const QComboBox& box, QStringList& found) {
     if (field.width() < width) found << describeClipping(u"box"_s, box.currentText(), field.width(), width);
 }
 
-/// A line to be typed in scrolls with the cursor. Its hint and the text of a read-only line do not.
+/// An editable line scrolls with the cursor. Placeholder text and read-only text do not.
 inline void inspect(const QLineEdit& line, QStringList& found) {
     constexpr int Margins = 4;
     const QString text = line.isReadOnly() && !line.text().isEmpty() ? line.text() : line.placeholderText();
@@ -81,7 +81,7 @@ inline void inspect(const QLineEdit& line, QStringList& found) {
 
 }  // namespace clipped
 
-/// Describes each text that does not fit in a visible widget, with the pixels it has and needs.
+/// Describes each clipped text in a visible widget, with the available and required size in pixels.
 inline QStringList clippedTexts(const QWidget& window) {
     QStringList found;
     for (const QWidget* widget : window.findChildren<QWidget*>()) {

@@ -1,4 +1,4 @@
-// CPU time of the calling thread, in milliseconds. Unlike wall time it does not depend on other load of the machine.
+// CPU time of the calling thread, in milliseconds. Unlike wall time, it does not depend on system load.
 #pragma once
 
 #include <ctime>

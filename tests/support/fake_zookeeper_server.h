@@ -1,5 +1,5 @@
-// An imitation of a ZooKeeper server that has one folder, /folder, with any number of children. It answers on a thread
-// of its own, and lists the names in the order in which it was given them.
+// A fake ZooKeeper server with a single znode, /folder, that has any number of children. It runs on a separate thread
+// and lists the children in the order they were given.
 #pragma once
 
 #include <QPointer>
@@ -30,7 +30,7 @@ public:
     }
 
     const QString& address() const { return m_address; }
-    /// Replaces the children, and fires the watch on them.
+    /// Replaces the children and fires the child watch.
     void setNames(const std::vector<std::string>& names) {
         const auto change = [&] {
             app::handoff::takeOver();
@@ -45,8 +45,8 @@ public:
     }
 
     std::atomic<int> closedSessions = 0;
-    std::atomic<int> childRequests = 0;             ///< number of requests for the stat or the data of a child
-    std::atomic<bool> stallsChildRequests = false;  ///< such requests get no answer, nor does any later one
+    std::atomic<int> childRequests = 0;             ///< Number of stat or data requests for a child.
+    std::atomic<bool> stallsChildRequests = false;  ///< If true, stops responding at the first child request.
     std::atomic<bool> isEndless = false;            ///< Every znode has the same children as /folder.
 
 private:
@@ -102,7 +102,7 @@ private:
     }
 
     QThread m_thread;
-    QTcpServer* m_server;  ///< lives on m_thread, as do the names and the watcher
+    QTcpServer* m_server;  ///< Lives on m_thread, as do m_names and m_watcher.
     const std::string m_text;
     QString m_address;
     std::vector<std::string> m_names;

@@ -1,4 +1,4 @@
-// A record store with its interval index, for tests whose hand-written records are too incomplete for a TraceIndex.
+// A record store with an interval index, for tests whose hand-written records are too incomplete for a TraceIndex.
 #pragma once
 
 #include "app/model/state/interval_index.h"

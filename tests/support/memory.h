@@ -8,7 +8,7 @@
 
 namespace qs::test {
 
-/// Resident memory in MiB, after freed memory was returned to the system.
+/// Returns the resident memory in MiB, after releasing freed memory to the system.
 inline double residentMb() {
     malloc_trim(0);
     QFile file(QStringLiteral("/proc/self/statm"));

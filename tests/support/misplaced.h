@@ -1,4 +1,4 @@
-// Finds widgets of a window that stand outside of the widget around them, or over each other.
+// Finds widgets that extend beyond their parent or overlap each other.
 #pragma once
 
 #include <QAbstractScrollArea>
@@ -22,13 +22,13 @@ inline QString rectText(const QRect& rect) {
     return u"%1,%2 %3x%4"_s.arg(rect.x()).arg(rect.y()).arg(rect.width()).arg(rect.height());
 }
 
-/// Whether the widget shows a part of its children, and the user moves them.
+/// Returns true if the widget is the viewport of a scroll area.
 inline bool scrolls(const QWidget& widget) {
     const auto* area = qobject_cast<const QAbstractScrollArea*>(widget.parentWidget());
     return area && area->viewport() == &widget;
 }
 
-/// Whether the widget arranges its parts by itself, as those of Qt do.
+/// Returns true for Qt's composite widgets, which lay out their own parts.
 inline bool isQtComposite(const QWidget& widget) {
     for (const char* name : {"QComboBox", "QLineEdit", "QAbstractSpinBox", "QAbstractScrollArea", "QTabWidget"})
         if (widget.inherits(name)) return true;
@@ -37,8 +37,8 @@ inline bool isQtComposite(const QWidget& widget) {
 
 }  // namespace misplaced
 
-/// Describes each visible widget that is not wholly inside its parent, and each two children of a widget that overlap.
-/// What a scroll area moves does not count, nor does the edge with which an area is made larger.
+/// Describes each visible widget that is not fully inside its parent, and each pair of overlapping siblings. Ignores
+/// the contents of scroll areas and resize grips.
 inline QStringList misplacedWidgets(const QWidget& window) {
     using namespace misplaced;
     QStringList found;

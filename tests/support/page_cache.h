@@ -1,4 +1,4 @@
-// What the system keeps of a file in memory.
+// Measures how much of a file the operating system has cached.
 #pragma once
 
 #include <fcntl.h>
@@ -12,7 +12,7 @@
 
 namespace qs::test {
 
-/// Number of bytes of the file that are in the page cache.
+/// Returns the number of bytes of the file that are in the page cache.
 inline std::size_t bytesInPageCache(const QString& path) {
     const int fd = ::open(qPrintable(path), O_RDONLY);
     struct stat info {};

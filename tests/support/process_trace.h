@@ -1,5 +1,5 @@
-// Helpers for tests of the traces that server processes send. They make transactions of one epoch, feed a collector,
-// and pick records from a batch.
+// Helpers for testing traces sent by server processes. They create transactions in one epoch, feed a collector and
+// select records from a batch.
 #pragma once
 
 #include <QString>
@@ -10,7 +10,7 @@
 
 namespace qs::test {
 
-/// A transaction with zxid 1:COUNTER that creates the znode /nCOUNTER.
+/// Returns a transaction with zxid 1:COUNTER that creates the znode /nCOUNTER.
 inline tree::TxnPtr txn(std::uint32_t counter) {
     tree::Txn t;
     t.zxid = Zxid::of(Epoch{1}, counter);
@@ -19,7 +19,7 @@ inline tree::TxnPtr txn(std::uint32_t counter) {
     return std::make_shared<const tree::Txn>(t);
 }
 
-/// The records with an event of type E, in order.
+/// Returns the records with an event of type E, in order.
 template <class E>
 std::vector<const trace::Record*> all(const trace::Batch& batch) {
     std::vector<const trace::Record*> out;
@@ -28,7 +28,7 @@ std::vector<const trace::Record*> all(const trace::Batch& batch) {
     return out;
 }
 
-/// Feeds encoded trace sections of one server to the collector. Returns its error message; empty if there is none.
+/// Feeds one server's encoded trace sections to the collector. Returns an error message, or an empty string on success.
 inline QString feed(control::Collector& collector, NodeId server, const std::string& sections) {
     const auto error = collector.feed(server, sections);
     return error ? QString::fromStdString(error->message()) : QString();

@@ -1,4 +1,4 @@
-// Random runs of the Lab, as users and programs outside make them.
+// Generates random simulator runs that mimic users and external clients.
 #pragma once
 
 #include <optional>
@@ -31,13 +31,13 @@ inline std::string createOf(std::uint64_t xid, const std::string& path, std::uin
     return frame(bigEndian(xid, 4) + bigEndian(1, 4) + text(path) + text("data") + acl + bigEndian(flags, 4));
 }
 
-/// A run of random commands, steps by hand, sentences, and bytes of outside clients. What the Lab refuses is no part of
-/// it.
+/// A run of random commands, manual steps, narration and external client bytes. Commands that the simulator rejects are
+/// not part of the run.
 class RandomRun {
 public:
     explicit RandomRun(std::uint64_t seed) : m_rng(seed), m_left(10 + m_rng.below(60)), run(createRun(seed)) {}
 
-    /// Does the next thing, and returns its part of the trace; nullopt: the run has ended.
+    /// Performs the next action and returns its part of the trace, or nullopt if the run has ended.
     std::optional<trace::Batch> advance() {
         if (m_left-- == 0) return std::nullopt;
         act();
@@ -79,7 +79,7 @@ private:
     }
     std::string millis() { return std::to_string(1 + m_rng.below(3000)) + "ms"; }
 
-    /// A command in which {n}, {l} and {t} stand for nodes, a link and a time.
+    /// Returns a random command. In the patterns, {n}, {l} and {t} are placeholders for nodes, a link and a duration.
     std::string randomCommand() {
         static constexpr const char* Patterns[] = {"kill {n}",
                                                    "restart {n}",
@@ -162,7 +162,7 @@ private:
         }
     }
 
-    /// An outside client comes, says something, perhaps nonsense, or goes.
+    /// An external client connects, sends a request or garbage, or disconnects.
     void actAsExternalClient() {
         const auto execute = [this](const command::Command& command, bool keepAlive = false) {
             (void)run.execute(command, trace::CommandSource::ExternalClient, keepAlive);
@@ -188,7 +188,7 @@ private:
     }
 
     Rng m_rng;
-    std::uint64_t m_left;  ///< number of things that are still to be done
+    std::uint64_t m_left;  ///< number of remaining actions
     std::uint64_t m_xid = 0;
     std::uint64_t m_lastSeq = 0;
     std::string m_narration;

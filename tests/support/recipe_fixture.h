@@ -1,4 +1,4 @@
-// A Lab in which clients run recipes, driven by the text of commands.
+// A simulator whose clients run recipes, driven by text commands.
 #pragma once
 
 #include <QStringList>
@@ -25,7 +25,7 @@ struct RecipeFixture {
     }
     void pass(int ms) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(ms)); }
 
-    /// The events of type E since the last call for any type.
+    /// Returns the events of type E since the last call. Events of other types are discarded.
     template <class E>
     std::vector<E> events() {
         std::vector<E> out;
@@ -33,7 +33,7 @@ struct RecipeFixture {
             if (const auto* event = trace::as<E>(r)) out.push_back(*event);
         return out;
     }
-    /// The names below `path` in the tree of the leader.
+    /// Returns the children of `path` in the leader's tree.
     QStringList children(const char* path) const {
         QStringList out;
         for (const std::string& name : simulator.treeOf(simulator.leader())->children(path))

@@ -1,4 +1,4 @@
-// Command sink for tests. It only keeps the submitted commands, as text.
+// Command sink for tests that only records the submitted commands as text.
 #pragma once
 
 #include <QStringList>

@@ -1,4 +1,4 @@
-// A Lab whose trace a Run keeps, as behind a window. Virtual time passes only when the test calls pass().
+// A simulator whose trace is stored in a Run, as in the GUI. Virtual time advances only when the test calls pass().
 #pragma once
 
 #include <QStringList>
@@ -14,7 +14,7 @@ struct RunFixture : CommandSink {
     Run run{simulator.setting()};
     LiveStatus live;
     Context context{run, *this, live};
-    QStringList lines;  ///< texts of the commands submitted so far
+    QStringList lines;  ///< Commands submitted so far, as text.
 
     explicit RunFixture(int voters = 3) : simulator(configOf(voters)) { pass(3000); }
     static sim::SimulatorConfig configOf(int voters) {

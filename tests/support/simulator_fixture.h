@@ -1,5 +1,5 @@
-// Command sink for tests. It executes the commands in a Lab, and keeps the trace of the Lab in an index. Virtual time
-// passes only when the test calls pass() or steps the Lab.
+// Command sink for tests. Executes commands in a simulator and stores the trace in an index. Virtual time advances only
+// when the test calls pass() or steps the simulator.
 #pragma once
 
 #include <QStringList>
@@ -28,7 +28,7 @@ public:
         submit(command::parse(text).value());
         lines.clear();
     }
-    /// Gives the order as a scenario does.
+    /// Executes the command as a scenario would.
     void executeAsScenario(const char* text) {
         if (!simulator.execute(command::parse(text).value(), trace::CommandSource::Scenario)) qFatal("%s", text);
         observe();
@@ -42,8 +42,8 @@ public:
     sim::Simulator simulator;
     TraceIndex index;
     ViewState view;
-    QStringList lines;       ///< texts of the commands submitted since the last executeCommand()
-    QStringList rejections;  ///< error messages of the commands that the Lab refused
+    QStringList lines;       ///< Commands submitted since the last executeCommand(), as text.
+    QStringList rejections;  ///< Error messages for the commands that the simulator rejected.
 
 private:
     static sim::SimulatorConfig configOf(int voters, int observers) {

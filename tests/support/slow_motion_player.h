@@ -1,4 +1,4 @@
-// Plays a Lab at the calm pace with a wall clock that ticks every 5 ms.
+// Runs a simulator in slow motion against a fake wall clock that ticks every 5 ms.
 #pragma once
 
 #include <algorithm>
@@ -10,10 +10,10 @@ namespace qs::test {
 struct SlowMotionPlayer {
     sim::Simulator& simulator;
     app::SimulatorClock clock{simulator.config()};
-    qint64 wallUs = 0;  ///< wall time that has passed so far
+    qint64 wallUs = 0;  ///< elapsed wall time
 
-    /// Plays until `done`, for at most 100 s. Returns the wall time in seconds that it took. `take` gets the trace
-    /// after each event.
+    /// Runs until `done` returns true, for at most 100 s. Returns the elapsed wall time in seconds. Passes the new
+    /// trace records to `take` after each event.
     template <class Done, class Take>
     double secondsUntil(Done done, Take take) {
         constexpr qint64 TickUs = 5000;

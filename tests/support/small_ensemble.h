@@ -1,5 +1,5 @@
-// A small imitation of an ensemble, for tests of the znode panel: a leader with a tree, a follower that may lag, and
-// clients whose requests are answered at once. Like a real ensemble it takes commands and produces trace records.
+// A fake ensemble for tests of the Znodes panel. It has a leader with a tree, a follower that may lag, and clients that
+// get immediate responses. Like a real ensemble, it accepts commands and produces trace records.
 #pragma once
 
 #include <QStringList>
@@ -18,8 +18,8 @@ public:
 
     app::TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
     QStringList commands;  ///< text of every submitted command
-    bool responds = true;  ///< false: the leader neither carries out nor answers requests
-    bool followed = true;  ///< false: the follower applies nothing more
+    bool responds = true;  ///< If false, the leader neither executes requests nor responds.
+    bool followed = true;  ///< If false, the follower stops applying transactions.
     std::function<void(const trace::Batch&)> observer = [](const trace::Batch&) {};
 
     SmallEnsemble() {
@@ -94,7 +94,7 @@ public:
         index.append(batch);
         observer(batch);
     }
-    /// Repeats flush() until there are no new records, because the observer may answer a batch with further requests.
+    /// Repeats flush() until there are no new records, because the observer may react to a batch with more requests.
     void settle() {
         do
             flush();

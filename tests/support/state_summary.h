@@ -1,4 +1,4 @@
-// The state of a picture as text, to compare it with that of another picture.
+// Formats a cluster state as text so that two states can be compared.
 #pragma once
 
 #include <QString>

@@ -1,5 +1,5 @@
-// Gives a test its own settings, in a temporary folder. They are separate from those of the user and from those of a
-// parallel run of the same test.
+// Gives a test private settings in a temporary directory, isolated from the user's settings and from parallel runs of
+// the same test.
 #pragma once
 
 #include <QCoreApplication>
@@ -8,8 +8,8 @@
 
 namespace qs::test {
 
-/// From construction on, every QSettings() of this process uses the temporary folder, which starts empty. The
-/// destructor removes the folder, but does not restore the old path.
+/// After construction, every QSettings() in this process uses the temporary directory, which starts empty. The
+/// destructor removes the directory but does not restore the old path.
 class TemporarySettings {
 public:
     TemporarySettings() {

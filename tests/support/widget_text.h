@@ -1,5 +1,5 @@
-// Collects the texts that a window shows or gives to a screen reader, and finds those that are English. Tests of
-// translations use it.
+// Collects the text that a window displays or exposes to screen readers, and finds untranslated English. Used by
+// translation tests.
 #pragma once
 
 #include <QAbstractItemView>
@@ -13,15 +13,15 @@ namespace qs::test {
 
 using namespace Qt::StringLiterals;
 
-/// True if every line is a command of this program; commands are the same in every language.
+/// Returns true if every line is a Quorumscope command. Commands are not translated.
 inline bool isCommands(const QString& text) {
     const QStringList lines = text.split(u'\n');
     return std::all_of(lines.begin(), lines.end(),
                        [](const QString& line) { return command::parse(line.toStdString()).ok(); });
 }
 
-/// True if the text has three English words in a row and no Chinese character. Fewer words may be names or words of the
-/// protocol. Commands do not count as English.
+/// Returns true if the text has three consecutive English words and no Chinese characters. Shorter runs may be names or
+/// protocol terms. Commands do not count as English.
 inline bool isEnglish(const QString& text) {
     if (isCommands(text)) return false;
     static const QRegularExpression words(u"[A-Za-z]{2,} [a-z]{2,} [a-z]{2,}"_s);
@@ -29,7 +29,7 @@ inline bool isEnglish(const QString& text) {
     return words.match(text).hasMatch() && !chinese.match(text).hasMatch();
 }
 
-/// All texts of the widget, accessible texts and the top-level cells of item views included.
+/// Returns all text of the widget, including accessible text and the top-level cells of item views.
 inline QStringList widgetTexts(const QWidget& widget) {
     QStringList texts{widget.toolTip(), widget.accessibleName(), widget.accessibleDescription(), widget.windowTitle()};
     for (const char* property : {"text", "placeholderText", "title"})
@@ -44,8 +44,8 @@ inline QStringList widgetTexts(const QWidget& widget) {
     return texts;
 }
 
-/// The English texts of all child widgets of the window, hidden pages included. The window title is left out: it may be
-/// the name of a scenario.
+/// Returns the English text in all child widgets of the window, including hidden pages. Skips the window title, which
+/// may be a scenario name.
 inline QStringList englishIn(const QWidget& window) {
     QStringList found;
     for (const QWidget* widget : window.findChildren<QWidget*>()) {

@@ -1,4 +1,4 @@
-// Helpers for tests that look at every page of a window.
+// Helpers for tests that inspect every page of a window.
 #pragma once
 
 #include <QTabWidget>
@@ -8,14 +8,14 @@
 
 namespace qs::test {
 
-/// Shrinks the window and its panels to their least size.
+/// Shrinks the window and its panels to their minimum size.
 inline void makeSmall(app::SnapshotWindow& scene) {
     scene.window().resize(1, 1);
     scene.window().frame().body().setPanelWidth(1);
     scene.settle();
 }
 
-/// Calls `look` once for each panel while it is open, and once for each page of each tab widget in it.
+/// Calls `visit` once for each panel while it is open, and once for each page of each tab widget in it.
 template <class Look>
 void eachPage(app::SnapshotWindow& scene, Look visit) {
     app::PanelColumn& panels = scene.window().frame().panels();

@@ -1,4 +1,4 @@
-// A Lab with the writer over it, as behind a window.
+// A simulator with a Writer attached, as in the GUI.
 #pragma once
 
 #include <QWidget>
@@ -14,7 +14,7 @@ struct WriterFixture : RunFixture {
     Writer& writer = *new Writer(context, window);
 
     using RunFixture::RunFixture;
-    /// The last request of the only client that stays at the node.
+    /// Returns the last request of the single client pinned to the node.
     RequestOutcome lastAt(NodeId node) const {
         for (const PlacedClient& client : clientsAt(run.index.live(), run.clients.requests))
             if (client.node == node && client.last) return *client.last;

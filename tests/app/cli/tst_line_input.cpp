@@ -1,4 +1,4 @@
-// Tests LineInput with a pipe: lines in one piece, in several pieces, without an end, and too long.
+// Tests LineInput with a pipe: complete, fragmented, unterminated and overlong lines.
 #include <sys/ioctl.h>
 #include <unistd.h>
 

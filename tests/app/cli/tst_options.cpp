@@ -1,4 +1,4 @@
-// Tests parseArguments(): the options that it reads, and the single line of text with which it refuses wrong ones.
+// Tests parseArguments(): the options it accepts, and its one-line error for invalid arguments.
 #include <QTest>
 
 #include "app/cli/options.h"
@@ -83,7 +83,7 @@ private slots:
         QCOMPARE(options->scenario, u"a.scenario"_s);
     }
 
-    /// Other computers can connect only if the user says so.
+    /// Other machines can connect only if the user asks for it.
     void listensOnLoopbackByDefault() {
         const auto usual = parsed({});
         QCOMPARE(std::get<Options>(usual).listen, QHostAddress(QHostAddress::LocalHost));

@@ -16,10 +16,10 @@ private slots:
         clock.batchArrived(VirtualTime::ofMs(100), 1000);
         QVERIFY(clock.isExtrapolating());
         QCOMPARE(clock.displayTimeAt(11'000).us, std::int64_t{100'100});
-        QCOMPARE(clock.displayTimeAt(9'000'000).us, std::int64_t{100'500});  // not beyond MaxAheadUs
+        QCOMPARE(clock.displayTimeAt(9'000'000).us, std::int64_t{100'500});  // capped at MaxAheadUs
     }
 
-    /// A message that leaves at the end of a real-time stretch begins its way on the canvas at its sender.
+    /// A message sent at the end of a real-time stretch starts its animation at the sender.
     void realTimeDoesNotRunAhead() {
         CanvasClock clock;
         clock.setSpeed(1, 0);

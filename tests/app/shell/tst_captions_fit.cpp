@@ -1,5 +1,5 @@
-// Tests that every sentence about an event stands in one line at a width of 1280 pixels, in both languages: over all
-// scenarios, and over faults that none of them has.
+// Tests that every caption fits on one line at a width of 1280 pixels, in both languages. Covers all built-in scenarios
+// and the faults that none of them uses.
 #include <QAction>
 #include <QDir>
 #include <QTest>
@@ -22,7 +22,7 @@ namespace {
 
 constexpr int Width = 1280;
 
-/// Width of the text in pixels. A Chinese character is as wide as the font is high, even where no font has it.
+/// Returns the text width in pixels. A Chinese character counts as one em, even if no installed font contains it.
 int widthOf(const QString& text, const QFont& font) {
     QString latin = text;
     latin.removeIf([](QChar c) { return c.unicode() >= 0x2e80; });
@@ -32,7 +32,7 @@ int widthOf(const QString& text, const QFont& font) {
 struct CaptionArea {
     int width = 0;  ///< width of each of the two lines, in pixels
 
-    /// The line that does not fit; empty: both do.
+    /// Returns the line that does not fit, or an empty string if both fit.
     QString tooLong(const CaptionText& text) const {
         const int title = widthOf(text.title + u'.', uiFont(FontSize::Caption, true)) + scaled(8);
         if (title + widthOf(text.summary, uiFont(FontSize::Caption)) > width)
@@ -98,7 +98,7 @@ private slots:
     }
 
 private:
-    /// Seven nodes, and every fault that has words of its own.
+    /// Measures the captions of a seven-node ensemble under every fault that has a dedicated caption.
     void measureFaults(const CaptionArea& area, Protocol protocol) {
         sim::SimulatorConfig config;
         config.protocol = protocol;

@@ -1,5 +1,5 @@
-// Tests that a program from outside has one name in all places of the window: the one that it got, or the one that the
-// user gave it. The text that it writes into the znode of its lock is data.
+// Tests that an external client has the same name throughout the GUI, whether the name was assigned automatically or by
+// the user. The text that the client stores in its lock znode is shown only as data.
 #include <QAbstractButton>
 #include <QAbstractItemView>
 #include <QAction>
@@ -35,7 +35,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The texts of a window, by their places.
+/// The texts shown in a window, keyed by UI location.
 using TextsByLocation = std::map<QString, QStringList>;
 
 void addRows(const QAbstractItemModel& model, const QModelIndex& parent, QStringList& out) {
@@ -46,7 +46,7 @@ void addRows(const QAbstractItemModel& model, const QModelIndex& parent, QString
     }
 }
 
-/// The texts of the labels, buttons and lists that are shown in the widget.
+/// Returns the texts of the visible labels, buttons and lists in `widget`.
 QStringList textsIn(const QWidget& widget) {
     QStringList out;
     for (const QWidget* each : widget.findChildren<QWidget*>()) {
@@ -103,19 +103,19 @@ TextsByLocation collectTexts(MainWindow& window, const Run& run, LiveStatus& liv
     return out;
 }
 
-/// Checks that each place says `name`, and that none has a match of `others`, except in data and in past commands.
+/// Checks that every location mentions `name` and that none matches `others`, except in znode data and past commands.
 void checkNames(const TextsByLocation& locations, const QString& name, const QString& others) {
     const QRegularExpression quoted(u"(data \"|= )worker-.*|command.*: .*"_s);
     for (const auto& [location, texts] : locations) {
         const QString all = texts.join(u'\n').remove(quoted);
-        const bool mayOmitName = location == u"inbox"_s;  // it lists messages between nodes
+        const bool mayOmitName = location == u"inbox"_s;  // this panel lists messages between nodes
         QVERIFY2(mayOmitName || all.contains(name), qPrintable(location + u" lacks the name: "_s + all));
         const QStringList problems = all.split(u'\n').filter(QRegularExpression(others));
         QVERIFY2(problems.isEmpty(), qPrintable(location + u": "_s + problems.join(u'\n')));
     }
 }
 
-/// A window over a Lab, with programs that speak to it as kazoo does.
+/// A main window on a simulator, with external clients that behave like kazoo.
 struct Fixture : CommandSink {
     test::TemporarySettings settings;
     ThemeManager theme;
@@ -125,7 +125,7 @@ struct Fixture : CommandSink {
     LiveStatus live;
     QStringList submitted;
     MainWindow window{{}, Context{run, *this, live}, theme, language};
-    std::set<qint64> ended;  ///< processes that do not run any more
+    std::set<qint64> ended;  ///< processes that have exited
     ProgramNames programs{[this](qint64 process) { return !ended.contains(process); }};
 
     Fixture() {
@@ -147,7 +147,7 @@ struct Fixture : CommandSink {
     void executeExternal(const command::Command& command) {
         QVERIFY(lab.execute(command, trace::CommandSource::ExternalClient, false));
     }
-    /// A program with the name `name` opens a session, and asks for the lock with `identifier` in its znode.
+    /// Opens a session for the client `name` and requests the lock, with `identifier` as the znode data.
     void join(std::uint32_t number, const std::string& name, const std::string& identifier) {
         const ConnectionId connection{number};
         codec::ConnectRequest request;
@@ -162,7 +162,7 @@ struct Fixture : CommandSink {
         executeExternal(command::ConnectionSend{connection, codec::encodeRequest(1, create)});
         advance(200);
     }
-    /// Starts `worker.py IDENTIFIER` as the process `number`, which is the number of its connection, too.
+    /// Simulates starting `worker.py IDENTIFIER`. `number` is both its process ID and its connection ID.
     void start(std::uint32_t number, const char* identifier) {
         const auto useOf = [this](const std::string& name) { return lab.simulator().nameUsage(name); };
         join(number, programs.choose({"worker", number, identifier}, useOf), identifier);
@@ -238,7 +238,7 @@ private slots:
         b.start(5, "worker-b");
         b.start(7, "worker-a");
         QCOMPARE(b.rows(), u"ann #1, ann, worker-2 #1, worker-2"_s);
-        b.advance(5500);  // the old sessions expire: the Lab grants 10 s at most
+        b.advance(5500);  // the old sessions expire, because the simulator caps timeouts at 10 s
         b.rename(5, "worker-2", "bob");
         QCOMPARE(b.rows(), u"ann, bob"_s);
         const TextsByLocation locations = b.texts();
@@ -266,7 +266,7 @@ private slots:
         QAbstractItemView& view = b.sessions();
         auto* rename = view.parentWidget()->findChild<QAction*>(u"sessionRename"_s);
         QVERIFY(view.actions().contains(rename));
-        for (const QString& name : {u"worker"_s, u"ann"_s}) {  // the same name is no command
+        for (const QString& name : {u"worker"_s, u"ann"_s}) {  // an unchanged name submits no command
             view.setCurrentIndex(view.model()->index(0, 1));
             rename->trigger();
             auto* field = qobject_cast<QLineEdit*>(view.indexWidget(view.model()->index(0, 0)));

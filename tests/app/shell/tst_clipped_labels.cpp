@@ -1,5 +1,5 @@
-// Tests that every text of the window fits into its widget and no widget stands outside or over another, in both
-// languages, on small and large screens and with each panel, and that the Chinese window shows no English.
+// Tests that all text in the main window fits its widget and that no widget overflows or overlaps another. Covers both
+// languages, small and large screens, and every panel. Also tests that the Chinese UI contains no English.
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QHBoxLayout>
@@ -72,11 +72,12 @@ private slots:
         QStringList problems;
         const auto inspect = [&] {
             problems << test::clippedTexts(scene->window());
-            // In a narrow window the panels lie over the picture.
+            // In a narrow window, the panels overlay the topology view.
             if (size.isValid()) problems << test::misplacedWidgets(scene->window());
         };
         test::eachPage(*scene, inspect);
-        if (size.isValid()) {  // the screen of this test is smaller than the least window, and the start page with it
+        // The test screen is smaller than the minimum window size, so the Start tab would be too small.
+        if (size.isValid()) {
             for (const QString& workspace : {u"start"_s, u"recipes"_s, u"compare"_s, u"debug"_s}) {
                 scene->window().frame().open(workspace);
                 scene->settle();
@@ -87,7 +88,7 @@ private slots:
         QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
     }
 
-    /// Each page of each lesson, once the answer is explained to somebody who guessed wrong: the longest state.
+    /// Checks every lesson page in its longest state, which is the explanation after a wrong answer.
     void lessonsFit_data() {
         QTest::addColumn<QString>("file");
         QTest::addColumn<int>("pages");
@@ -110,7 +111,7 @@ private slots:
         }
     }
 
-    /// A comparison before its start, while it runs, during a cut and after it.
+    /// Checks a comparison before it starts, while it runs, during a partition and after healing.
     void comparisonsFit_data() {
         QTest::addColumn<QString>("language");
         QTest::addColumn<QSize>("size");
@@ -144,7 +145,7 @@ private slots:
         QVERIFY2(problems.isEmpty(), qPrintable(problems.join(u'\n')));
     }
 
-    /// On a projector of 1280x720, and led by the keys of the presenter alone.
+    /// Checks a comparison on a 1280x720 projector, controlled only by the presenter keys.
     void comparisonsFitInPresenterMode_data() { eventTimesFit_data(); }
     void comparisonsFitInPresenterMode() {
         QFETCH(QString, language);
@@ -172,7 +173,7 @@ private slots:
             for (const QLabel* label : page->findChildren<QLabel*>())
                 if (const auto* line = dynamic_cast<const ElidedLabel*>(label); line && line->isElided())
                     problems << line->text();
-            constexpr int MaxTitleWidth = 108;  // beside the sign of one of three sides
+            constexpr int MaxTitleWidth = 108;  // next to the icon, with three sides
             for (const SystemState& system : page->displayedState()->systems)
                 for (const SideItem& side : system.scene.sides)
                     if (sides == 3 &&
@@ -206,7 +207,7 @@ private slots:
         }
     }
 
-    /// Each row of the event list in view shows all of its text, however long it is.
+    /// Every visible row of the event list shows its full text, regardless of length.
     void eventRowsShowFullText() {
         const auto scene = openAtFourSeconds(u"en"_s, u"first_light"_s, {1280, 720});
         scene->window().frame().panels().open(u"events"_s);
@@ -295,7 +296,7 @@ private slots:
         QVERIFY2(caption.contains(u"“节点 2 也崩溃。"_s), qPrintable(caption));
     }
 
-    /// Tests clippedTexts() itself: it finds every kind of text that does not fit.
+    /// Tests that clippedTexts() detects every kind of clipped text.
     void detectsClippedText() {
         QWidget window;
         auto* row = new QHBoxLayout(&window);

@@ -1,6 +1,5 @@
-// Tests that every text of every dialog, error messages included, fits into its widget in both languages, and that the
-// Chinese dialogs show no English. The dialog for a new ensemble must also fit a screen of 1440x900 pixels at a scale
-// factor of 2.
+// Tests that all text in every dialog, including error messages, fits its widget in both languages, and that the
+// Chinese dialogs contain no English. The new ensemble dialog must also fit a 1440x900 screen at a scale factor of 2.
 #include <QApplication>
 #include <QDialog>
 #include <QLabel>
@@ -42,7 +41,7 @@ class TestDialogText : public QObject {
 private:
     using Make = std::function<QDialog*()>;
 
-    /// Waits until the dialog has read the chosen folder, and so shows the ensemble that it would start.
+    /// Waits until the dialog has scanned the selected folder and shows the cluster that it would start.
     static QDialog* waitForScan(LocalClusterDialog* dialog) {
         const auto* scanner = dialog->findChild<FolderScanner*>();
         if (!QTest::qWaitFor([scanner] { return !scanner->isScanning(); })) qFatal("the folder scan timed out");
@@ -160,7 +159,7 @@ private slots:
         QVERIFY(!shown->windowTitle().isEmpty());
     }
 
-    /// Pages of text are as high as many lines, but never higher than the screen.
+    /// Text dialogs are sized in lines of text, but are never taller than the screen.
     void textDialogsFitTheScreen() {
         m_language = std::make_unique<LanguageManager>(u"en"_s);
         const QFont usual = QApplication::font();

@@ -40,7 +40,7 @@ std::string repeated(const char* text, int count) {
     return QByteArray(text).repeated(count).toStdString();
 }
 
-/// Collects the faults in all windows of the application.
+/// Collects display problems in all application windows.
 class Inspector {
 public:
     Inspector() {

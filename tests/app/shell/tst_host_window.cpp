@@ -1,4 +1,4 @@
-// Tests the window on the screen: it stays where it is while another ensemble takes the place of the present one.
+// Tests the top-level window, which keeps its position and size when the ensemble is replaced.
 #include <QApplication>
 #include <QLineEdit>
 #include <QScreen>
@@ -60,11 +60,11 @@ private slots:
         HostWindow small;
         QWidget second;
         small.setContent(second);
-        // The border of a window as large as the screen is outside.
+        // The frame of a screen-sized window extends beyond the screen.
         QVERIFY(screen.adjusted(-5, -5, 5, 5).contains(small.frameGeometry()));
     }
 
-    /// The main window may refuse, to ask what is to be saved.
+    /// The main window can reject the close event to ask about unsaved work.
     void closesOnlyIfMainWindowAccepts() {
         const test::TemporarySettings settings;
         struct Unsaved : QWidget {

@@ -1,5 +1,5 @@
-// Tests LiveSession: a change of language keeps the height of the window and the chosen znode, an ensemble that begins
-// when it is needed does not begin before, and a move of a challenge can be taken back.
+// Tests LiveSession. Changing the language preserves the window height and the selected znode, a lazily started
+// ensemble does not start early, and challenge moves can be undone.
 #include <QAbstractButton>
 #include <QAction>
 #include <QTest>
@@ -31,7 +31,7 @@ private slots:
         LanguageManager language(u"en"_s);
         SimulatorBackendOptions options;
         options.clientPort = 0;
-        options.speed = app::Speed{false, false, 1};  // at the calm pace the election takes ten seconds
+        options.speed = app::Speed{false, false, 1};  // in slow motion, the election takes ten seconds
         LiveSession session(options, m_host, m_theme, language, {});
         QTRY_VERIFY(session.run().index.live().leader());
         m_host.resize(m_host.width(), Height);
@@ -57,7 +57,7 @@ private slots:
         language.setLanguage(u"en"_s);
     }
 
-    /// One key shows the highlighted lesson to a class: the window that plays it goes on in presenter mode.
+    /// A single key opens the highlighted lesson, and the window that plays it stays in presenter mode.
     void lessonStartsInPresenterMode() {
         LanguageManager language(u"en"_s);
         SimulatorBackendOptions options;
@@ -116,7 +116,7 @@ private slots:
         QTRY_VERIFY(session.run().index.live().leader());
     }
 
-    /// Debug shows the panel of znodes itself.
+    /// The Debug tab embeds the Znodes panel.
     void leavingPresenterModeKeepsZnodesInDebugTab() {
         LanguageManager language(u"en"_s);
         SimulatorBackendOptions options;
@@ -135,7 +135,7 @@ private slots:
         window.frame().open(u"explore"_s);
     }
 
-    /// A try goes on before its last move, as often as wanted, and messages still wait for the user.
+    /// Moves can be undone repeatedly, and manual delivery stays enabled afterward.
     void undoesChallengeMoves() {
         LanguageManager language(u"en"_s);
         SimulatorBackendOptions game;
@@ -182,7 +182,7 @@ private slots:
         press(u"largeDeliver"_s);
         QTRY_VERIFY(kinds() == afterDeliver);
         QVERIFY(session->run().index.live().now() == VirtualTime{});
-        // A new try does not destroy the one before.
+        // Starting over does not discard the previous attempt.
         const auto openRequested = [&] {
             QTRY_VERIFY(requested);
             SimulatorBackendOptions last;
@@ -201,8 +201,8 @@ private slots:
     }
 
 private:
-    static constexpr int Height = 690;    ///< of a window on a screen of 1280x720 pixels
-    static constexpr int SettleMs = 100;  ///< time for the layouts of a new window
+    static constexpr int Height = 690;    ///< window height on a 1280x720 screen
+    static constexpr int SettleMs = 100;  ///< time for a new window to finish its layout
 
     test::TemporarySettings m_settings;
     ThemeManager m_theme;

@@ -54,7 +54,7 @@ public:
     std::vector<std::string> commands;
 };
 
-/// All entries of the menus and of their submenus.
+/// Returns all actions in the menus and their submenus.
 QList<QAction*> entriesOf(const QList<QAction*>& actions) {
     QList<QAction*> out;
     for (QAction* action : actions) {
@@ -91,7 +91,7 @@ private slots:
         m_run.reset();
     }
 
-    /// With a store in place of ZooKeeper's protocol no tab vanishes: that of the recipes says why it has none.
+    /// The AP store has the same tabs as ZAB. Its Recipes tab explains why recipes are unavailable.
     void apStoreKeepsAllTabs() {
         QStringList tabs;
         for (const Workspace& each : m_window->frame().workspaces())
@@ -111,7 +111,7 @@ private slots:
         QCOMPARE(begins.size(), 1);
     }
 
-    /// The keyboard reaches every menu entry: by its shortcut, or by the underlined letters of the menu and the entry.
+    /// Every menu item is reachable from the keyboard, through a shortcut or through mnemonics.
     void everyActionIsReachableFromTheKeyboard() {
         QStringList unreachable;
         for (const QAction* menu : m_window->menuBar()->actions()) {
@@ -124,8 +124,8 @@ private slots:
         QVERIFY2(unreachable.isEmpty(), qPrintable(unreachable.join(u", "_s)));
     }
 
-    /// Space pauses and resumes, whichever button or box has the keyboard focus, and does nothing else. Enter presses
-    /// the focused button. A field in which text is typed gets the space.
+    /// Space only pauses and resumes, regardless of which button or combo box has focus. Enter activates the focused
+    /// button. A text field receives the space character.
     void spacePausesWithoutActivatingButtons() {
         const test::TemporarySettings settings;
         int toggles = 0;
@@ -158,7 +158,6 @@ private slots:
         QCOMPARE(m_sink.commands.size(), std::size_t{1});
     }
 
-    /// A click on a button that breaks something leaves the keyboard where it was.
     void faultButtonsDoNotTakeFocus() {
         openPanel(u"faults"_s);
         auto* before = m_window->focusWidget();
@@ -189,10 +188,10 @@ private slots:
         QCOMPARE(click(u"largeWrite"_s), std::vector<std::string>{"client you: set /hello \"b\""});
         QCOMPARE(click(u"largeCrash"_s), std::vector<std::string>{"kill leader"});
         QCOMPARE(click(u"largeSplit"_s), std::vector<std::string>{"cut minority<->majority"});
-        QVERIFY(!m_window->findChild<LargeButton*>(u"largeHeal"_s)->isEnabled());  // nothing is broken
+        QVERIFY(!m_window->findChild<LargeButton*>(u"largeHeal"_s)->isEnabled());  // no active faults
     }
 
-    /// Both buttons for the same shape are possible at the same moments.
+    /// The main Partition button and the one in the Faults panel are always enabled together.
     void partitionButtonsShareEnabledState() {
         openPanel(u"faults"_s);
         const auto same = [this] {
@@ -202,13 +201,13 @@ private slots:
             return std::pair(small->isEnabled(), m_window->findChild<LargeButton*>(u"largeSplit"_s)->isEnabled());
         };
         QCOMPARE(same(), std::pair(true, true));
-        m_run->state.setCursor(Cursor{VirtualTime::ofMs(40), 0});  // nobody leads yet, and it is the past
+        m_run->state.setCursor(Cursor{VirtualTime::ofMs(40), 0});  // in history, before a leader is elected
         QCOMPARE(same(), std::pair(false, false));
         m_run->state.setCursor({});
         QCOMPARE(same(), std::pair(true, true));
     }
 
-    /// A notice hides neither the sentence nor anything else, and moves nothing. A click closes it.
+    /// A notice does not cover the caption or move any widget. A click dismisses it.
     void noticeDoesNotChangeLayout() {
         const auto geometries = [this] {
             QList<QRect> out;
@@ -231,7 +230,7 @@ private slots:
 
     void switchingWorkspaceClearsNotice() {
         emit m_live->noticePosted(u"there is no leader"_s);
-        QTest::qWait(600);  // opening a workspace is now a deed of its own, not that which the notice is about
+        QTest::qWait(600);  // wait, so that the switch is not treated as the action that caused the notice
         m_window->frame().open(u"learn"_s);
         QCOMPARE(m_window->findChild<NoticeBar*>()->notice(), QString());
     }
@@ -272,8 +271,8 @@ private slots:
         }
     }
 
-    /// Each dialog for a file begins in the folder of the last file, of whatever kind that was. The supplied scenarios
-    /// do not count: one does not save there.
+    /// Every file dialog opens in the folder of the most recently used file, regardless of its type. The folder of the
+    /// built-in scenarios is ignored because users do not save there.
     void fileDialogsShareLastFolder() {
         const QTemporaryDir folder;
         rememberFolderOf(folder.filePath(u"some.csv"_s));
@@ -324,8 +323,8 @@ private slots:
         QCOMPARE(saved->steps.size(), std::size_t{2});
     }
 
-    /// Closing the window quits the program. If the user's commands are not saved, the window asks first, unless the
-    /// ensemble has failed.
+    /// Closing the window quits the application. If there are unsaved commands, the window asks for confirmation first,
+    /// unless the ensemble has failed.
     void quitConfirmsUnsavedCommands() {
         QSignalSpy closedSpy(m_window.get(), &MainWindow::closed);
         QCloseEvent whileQuitting;
@@ -355,7 +354,7 @@ private slots:
         QCOMPARE(secondClosedSpy.count(), 1);
     }
 
-    /// The menu and the settings dialog show the same choices: a change in one appears in the other.
+    /// A change in the menu appears in the settings dialog, and vice versa.
     void settingsDialogAndMenuStayInSync() {
         trigger(u"Ctrl+,"_s);
         auto* themeBox = m_window->findChild<QComboBox*>(u"settingsTheme"_s);
@@ -385,8 +384,8 @@ private slots:
         m_theme->setTheme(u"system"_s);
     }
 
-    /// The window fits a screen of 1280x720 pixels. The picture has 456 of them there, or what the lanes of three
-    /// replicas leave. At its least size the window is 1024x640 pixels large.
+    /// The window fits a 1280x720 screen, where the topology view is 456 pixels high, less if the sequence diagram of
+    /// three nodes is open. The minimum window size is 1024x640.
     void fitsSmallScreen_data() {
         QTest::addColumn<QString>("language");
         QTest::newRow("en") << u"en"_s;
@@ -422,7 +421,7 @@ private slots:
         QVERIFY(m_window->width() <= screen.width() && m_window->height() <= screen.height());
     }
 
-    /// Nothing that an ensemble or its clients do changes the place or size of anything in the window.
+    /// Activity of the ensemble or its clients never moves or resizes a widget.
     void layoutIsStableDuringActivity() {
         sim::Simulator lab{sim::SimulatorConfig{}};
         m_run = std::make_unique<Run>(lab.setting());
@@ -481,13 +480,13 @@ private slots:
         }
     }
 
-    /// A click on the rail opens a panel, and again closes it. Shift puts a second one below it. Esc goes back to the
-    /// picture.
+    /// Clicking a rail button toggles its panel. Shift+click opens a second panel below the first. Esc returns focus to
+    /// the topology view.
     void railShowsOnePanelAtATime() {
         PanelColumn& panels = m_window->frame().panels();
         const auto click = [this](const QString& name, Qt::KeyboardModifiers keys = {}) {
             auto* button = m_window->findChild<QAbstractButton*>(u"rail_"_s + name);
-            // A synthetic click does not set QApplication::keyboardModifiers(), so the rail is told of Shift directly.
+            // A synthetic click does not set QApplication::keyboardModifiers(), so emit the rail's signal directly.
             if (keys == Qt::NoModifier) return QTest::mouseClick(button, Qt::LeftButton);
             emit m_window->frame().rail().panelClicked(name, true);
         };
@@ -512,7 +511,7 @@ private slots:
         QCOMPARE(m_window->findChild<QWidget*>(u"picture"_s)->width(), topologyWidth);
     }
 
-    /// Debug borrows the panel for its picture.
+    /// The Debug tab temporarily takes over the Znodes panel.
     void restoresPanelAfterWorkspaceWithoutRail() {
         WindowFrame& frame = m_window->frame();
         openPanel(u"znodes"_s);
@@ -526,7 +525,7 @@ private slots:
         }
     }
 
-    /// A panel that goes gives the keyboard to the one that comes, or to the picture.
+    /// When a panel closes, focus moves to the panel that replaces it, or to the topology view.
     void focusFollowsPanels() {
         PanelColumn& panels = m_window->frame().panels();
         const auto click = [this](const QString& name) {
@@ -549,8 +548,8 @@ private slots:
         QCOMPARE(m_window->focusWidget()->objectName(), u"picture"_s);
     }
 
-    /// Room for a panel in a window of 720 pixels: 456 pixels without the title of the panel. A panel that needs more
-    /// gets a scroll bar around those of its lists.
+    /// In a window that is 720 pixels high, a panel gets 456 pixels including its title. A taller panel would get an
+    /// outer scroll bar in addition to the scroll bars of its lists.
     void everyPanelFitsASmallWindow() {
         constexpr int MaxHeight = 456 - 40;
         QStringList tooTall;
@@ -566,7 +565,8 @@ private slots:
         QVERIFY2(tooTall.isEmpty(), qPrintable(tooTall.join(u", "_s)));
     }
 
-    /// Two panels share the height by what they need: all three replicas have their row below any other panel.
+    /// Two panels share the height according to their needs, so the Transaction log panel shows all three nodes even
+    /// below another panel.
     void twoPanelsShareTheHeightByNeed() {
         PanelColumn& panels = m_window->frame().panels();
         m_window->resize(1280, 900);
@@ -576,7 +576,7 @@ private slots:
         QVERIFY(logs->parentWidget()->height() >= logs->minimumSizeHint().height());
     }
 
-    /// The picture changes its size only while it is shown, and not while text is typed.
+    /// The topology view zooms only while it is visible and no text field has focus.
     void zoomAppliesOnlyToFocusedView() {
         const auto screenshot = [this] { return m_window->frame().view(u"explore"_s)->grab().toImage(); };
         m_live->setAppearance({m_theme->theme(), true});
@@ -584,7 +584,7 @@ private slots:
         QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
         openPanel(u"events"_s);
         m_window->findChild<QWidget*>(u"eventFilter"_s)->setFocus();
-        m_run->state.setCursor(Cursor{VirtualTime::ofMs(300), 0});  // a moment of the past stands still
+        m_run->state.setCursor(Cursor{VirtualTime::ofMs(300), 0});  // the view is static while it shows history
         QImage before;
         const auto isStable = [&] { return screenshot() == std::exchange(before, screenshot()); };
         QTRY_VERIFY(isStable());
@@ -594,14 +594,15 @@ private slots:
         trigger(u"Ctrl++"_s);
         m_window->frame().open(u"explore"_s);
         openPanel(u"events"_s);
-        m_window->findChild<QWidget*>(u"eventFilter"_s)->setFocus();  // a picture with the keyboard has a ring more
+        // A focused topology view would draw a focus ring.
+        m_window->findChild<QWidget*>(u"eventFilter"_s)->setFocus();
         QTRY_VERIFY(screenshot() == before);
         m_window->findChild<QWidget*>(u"picture"_s)->setFocus();
         trigger(u"Ctrl++"_s);
         QVERIFY(screenshot() != before);
     }
 
-    /// A click chooses an event; a double click or Enter goes to its moment.
+    /// A click selects an event. A double-click or Enter moves the cursor to it.
     void activatingEventMovesCursor() {
         openPanel(u"events"_s);
         auto* events = m_window->findChild<QTableView*>(u"eventTable"_s);
@@ -621,7 +622,6 @@ private slots:
         QVERIFY(!m_run->state.cursor());
     }
 
-    /// A return to the present leaves the event that was chosen in the past.
     void goToLiveClearsSelectedEvent() {
         openPanel(u"events"_s);
         auto* events = m_window->findChild<QTableView*>(u"eventTable"_s);
@@ -634,7 +634,7 @@ private slots:
         QCOMPARE(events->verticalScrollBar()->value(), events->verticalScrollBar()->maximum());
     }
 
-    /// A panel in a window of its own leaves the column; a click on the rail brings it back.
+    /// A detached panel leaves the column. Clicking its rail button docks it again.
     void panelCanBeDetached() {
         PanelColumn& panels = m_window->frame().panels();
         openPanel(u"logs"_s);
@@ -648,7 +648,7 @@ private slots:
         QTest::keyClick(detached, Qt::Key_Space);
         QVERIFY(m_window->playback().pace().paused);
         QVERIFY(detached->screen()->availableGeometry().contains(detached->frameGeometry()));
-        QTest::keyClick(detached, Qt::Key_Escape);  // leads back to the picture
+        QTest::keyClick(detached, Qt::Key_Escape);  // returns focus to the topology view
         QVERIFY(panels.panel(u"logs"_s)->isVisible());
         detached->close();
         QVERIFY(!panels.panel(u"logs"_s)->isVisible());
@@ -665,7 +665,7 @@ private slots:
         QCOMPARE(asked.at(0).at(0).toBool(), true);
         QCOMPARE(asked.at(1).at(0).toBool(), false);
         m_live->setRecording(true);
-        build();  // as after a change of language
+        build();  // simulates a language change
         QVERIFY(m_window->playback().recordAction()->isChecked());
     }
 
@@ -709,7 +709,7 @@ private slots:
         for (QAbstractButton* button : question->buttons())
             if (question->buttonRole(button) == QMessageBox::DestructiveRole) button->click();
         QCOMPARE(m_sink.commands, std::vector<std::string>{"kill 1"});
-        entryOf(u"Ctrl+Z"_s)->trigger();  // a restart needs no question
+        entryOf(u"Ctrl+Z"_s)->trigger();  // a restart needs no confirmation
         QCOMPARE(m_sink.commands.back(), std::string("restart 1"));
     }
 
@@ -721,7 +721,7 @@ private slots:
         QCOMPARE(m_run->index.now().ms(), 300);
         QCOMPARE(m_window->findChild<QLabel*>(u"timeShown"_s)->text(), u"0.300 s"_s);
         trigger(u"Ctrl+Shift+L"_s);
-        QVERIFY(m_sink.commands.empty());  // the window sends no commands while it shows the past
+        QVERIFY(m_sink.commands.empty());  // no commands are sent while viewing history
         QVERIFY(!m_window->findChild<LargeButton*>(u"largeWrite"_s)->isEnabled());
         QTest::mouseClick(goToLive, Qt::LeftButton);
         QVERIFY(m_run->index.isLive());
@@ -765,8 +765,8 @@ private slots:
         }
     }
 
-    /// Presenter mode has large type, and everything below the picture. When it ends, every widget has its size, its
-    /// place and its type again.
+    /// Presenter mode uses large fonts and keeps the controls below the topology view. Leaving it restores the geometry
+    /// and font of every widget.
     void leavingPresenterModeRestoresLayout() {
         openPanel(u"logs"_s);
         const auto state = [this] {
@@ -807,7 +807,7 @@ private slots:
         QVERIFY2(changed.isEmpty(), qPrintable(changed.join(u'\n')));
     }
 
-    /// saveLayout() leaves presenter mode first, so that the saved layout is that of the desk.
+    /// saveLayout() leaves presenter mode first, so it saves the normal layout.
     void savedLayoutIgnoresPresenterMode() {
         const test::TemporarySettings settings;
         openPanel(u"promises"_s);
@@ -830,7 +830,7 @@ private slots:
         }
     }
 
-    /// Over server processes, everything that needs virtual time is grey, in its place.
+    /// With a local cluster, actions that require virtual time are disabled but stay in place.
     void localClusterDisablesVirtualTimeActions() {
         m_window.reset();
         m_live = std::make_unique<LiveStatus>();
@@ -865,7 +865,7 @@ private slots:
                  u"1 of 1 child"_s);
     }
 
-    /// A window that is rebuilt in another language shows the same run from its beginning.
+    /// A window that is rebuilt for another language still has the whole run.
     void rebuildsWindowInAnotherLanguage() {
         const QString english = m_window->menuBar()->actions().first()->text();
         const auto records = m_run->index.records().size();
@@ -874,11 +874,11 @@ private slots:
         build();
         QCOMPARE(m_run->index.records().size(), records);
         QVERIFY(m_window->menuBar()->actions().first()->text() != english);
-        QStringList untranslated;  // texts that are still English
+        QStringList untranslated;
         for (const QAction* entry : entriesOf(m_window->menuBar()->actions())) {
             QString text = entry->text();
             text.remove(QRegularExpression(u"\\(&.\\)"_s)).remove(u'…').remove(QRegularExpression(u"^&\\d  "_s));
-            // A speed, like "1/20x", is no word.
+            // A speed such as "1/20x" does not count as English.
             static const QRegularExpression englishText(u"^(?=.*[A-Za-z]{2})[\\x20-\\x7e]{3,}$"_s);
             if (englishText.match(text).hasMatch()) untranslated << text;
         }

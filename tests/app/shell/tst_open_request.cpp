@@ -1,4 +1,4 @@
-// Tests what an ensemble takes over from the one before it.
+// Tests which settings a new ensemble inherits from the previous one.
 #include <QTest>
 
 #include "app/shell/open_request.h"
@@ -11,7 +11,8 @@ using namespace qs::app;
 class TestOpenRequest : public QObject {
     Q_OBJECT
 private slots:
-    /// A scenario has no port of its own. Paxos has no outside clients, which says nothing about the next ensemble.
+    /// A scenario does not specify a client port, so it inherits one. Paxos never accepts external clients, but that
+    /// must not disable the port for the next ensemble.
     void scenarioAfterPaxosKeepsClientPort() {
         SimulatorBackendOptions last;
         last.clientPort = 4181;

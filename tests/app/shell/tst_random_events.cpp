@@ -1,9 +1,14 @@
-// Sends thousands of random clicks, keys and wheel turns to each workspace while an ensemble runs under it. No event
-// may crash or block the window. The test steps the engine between the events. The random numbers of an event depend
-// only on the seed and the number of the event: the printed seed reproduces a run, and an event that is left out does
-// not change the random numbers of the others. Environment variables: QS_UI_SEED is the seed (default 1), QS_UI_EVENTS
-// the number of events for each workspace (default 5000). QS_UI_KEEP is a file with the numbers of the only events to
-// play, one per line; shrink_events.py uses it to find the few events that cause a failure.
+// Sends thousands of random clicks, key presses and wheel events to each workspace while an ensemble is running. No
+// event may crash or block the GUI. The test steps the simulator between events.
+//
+// An event's random numbers depend only on the seed and the event number. The printed seed therefore reproduces a run,
+// and omitting an event does not affect the random numbers of the others.
+//
+// Environment variables:
+// - QS_UI_SEED: the seed (default 1).
+// - QS_UI_EVENTS: the number of events per workspace (default 5000).
+// - QS_UI_KEEP: a file that lists the only event numbers to play, one per line. shrink_events.py uses it to minimize a
+//   failure.
 #include <QAbstractItemView>
 #include <QApplication>
 #include <QDialog>
@@ -40,11 +45,11 @@ using namespace qs::app;
 
 namespace {
 
-/// CPU time in ms after which an event counts as a hang. Far above what a busy machine or a sanitizer makes of an
-/// event; the test prints the longest time.
+/// An event that uses this much CPU time counts as a hang. The limit leaves ample margin for busy machines and
+/// sanitizers. The test prints the longest time it measured.
 constexpr double MaxEventCpuMs = 10'000;
 
-/// A Lab that executes the commands of the window. Only the test lets its virtual time pass.
+/// A simulator that executes the GUI's commands. Its virtual time advances only when the test steps it.
 class SteppedSimulator : public CommandSink {
 public:
     SteppedSimulator() : m_simulator(config()), m_suite(m_simulator.setting()) {}
@@ -58,12 +63,12 @@ public:
     trace::EnsembleSettings setting() const { return m_simulator.setting(); }
     void submit(const command::Command& command) override {
         const auto result = m_simulator.execute(command, trace::CommandSource::User);
-        if (!result) ++rejected;  // for example a second kill of the same node
+        if (!result) ++rejected;  // for example, killing a node twice
     }
     int rejected = 0;
 
-    /// Gives the ensemble work. Every 400 events, restarts the dead nodes and heals all links, because a dead ensemble
-    /// has little to show.
+    /// Generates load. Every 400 events, restarts crashed nodes and heals all links, because an unavailable ensemble
+    /// exercises little of the GUI.
     void generateLoad(std::uint64_t number) {
         if (number % 400 == 0) {
             execute("restart all");
@@ -76,7 +81,7 @@ public:
         execute("client ada: create /work");
     }
 
-    /// Handles one event of the engine, for the step buttons of the window.
+    /// Processes one simulator event. Used by the step buttons.
     void handleOne() { m_simulator.step(); }
 
     trace::Batch step(VirtualTime span) {
@@ -103,19 +108,19 @@ class Monkey {
 public:
     Monkey(MainWindow& window, std::uint64_t seed) : m_window(window), m_seed(seed) {
         m_closer.setInterval(0);
-        // m_closer does not play the keys itself: a key may open a dialog with its own event loop, and a QTimer does
-        // not fire again before its slot has returned.
+        // m_closer does not send the keys itself. A key may open a dialog with its own event loop, and a QTimer does
+        // not fire again until its slot has returned.
         QObject::connect(&m_closer, &QTimer::timeout, [this] { QTimer::singleShot(0, [this] { playInPopup(); }); });
         m_closer.start();
     }
 
-    /// Returns to the workspace if the last event has opened another one, and now and then from the stage.
+    /// Returns to `workspace` if the last event switched to another one. Periodically leaves presenter mode.
     void stayIn(const QString& workspace, std::uint64_t number) {
         if (number % MaxPresenterModeEvents == 0) m_window.presenter().setOn(false);
         m_window.frame().open(workspace);
     }
 
-    /// Description of the last event.
+    /// Returns a description of the last event.
     const QString& played() const { return m_played; }
 
     void play(std::uint64_t number) {
@@ -153,8 +158,8 @@ public:
 private:
     static constexpr std::uint64_t MaxPresenterModeEvents = 250;
 
-    /// Sends the next key to an open menu or dialog, or closes it after five keys. m_closer calls this function again
-    /// and again, while play() waits in the event loop of the menu or dialog.
+    /// Sends the next key to an open menu or dialog, or closes it after five keys. m_closer calls this repeatedly while
+    /// play() is blocked in the popup's event loop.
     void playInPopup() {
         QWidget* popup = QApplication::activePopupWidget();
         if (!popup) popup = QApplication::activeModalWidget();
@@ -163,10 +168,10 @@ private:
         if (++m_popupKeys < 6) {
             QWidget* focus = popup->focusWidget() ? popup->focusWidget() : popup;
             const Qt::Key key = Keys[m_rng.below(std::size(Keys))];
-            // Tab would lead to the other folders of the machine, where Qt's look into a pipe never ends.
+            // Tab could navigate to other folders on the machine, where Qt blocks forever if it reads a named pipe.
             if (key != Qt::Key_Tab || !qobject_cast<QFileDialog*>(popup)) QTest::keyClick(focus, key);
         } else if (auto* box = qobject_cast<QMessageBox*>(popup); box && box->button(QMessageBox::Discard)) {
-            box->button(QMessageBox::Discard)->click();  // closed, it would lead back to the dialog
+            box->button(QMessageBox::Discard)->click();  // closing the box would return to the dialog
         } else {
             popup->close();
         }
@@ -186,7 +191,7 @@ private:
         entry->trigger();
     }
 
-    /// Whether the menu and those around it can be opened.
+    /// Returns whether the menu and all its parent menus are enabled.
     static bool canOpen(const QMenu& menu) {
         const auto* parentMenu = qobject_cast<QMenu*>(menu.parentWidget());
         return menu.menuAction()->isEnabled() && (!parentMenu || canOpen(*parentMenu));
@@ -249,7 +254,7 @@ private:
     QString m_played;
 };
 
-/// The event that is being played, for the message about an uncaught exception.
+/// The current event, for reporting uncaught exceptions.
 std::string currentEvent;
 
 [[noreturn]] void reportEventAndAbort() {
@@ -261,7 +266,7 @@ std::string currentEvent;
     std::abort();
 }
 
-/// Suppresses the hundreds of warnings of the offscreen platform about functions that it does not support.
+/// Suppresses the offscreen platform's many warnings about unsupported functions.
 class QuietPlatform {
 public:
     QuietPlatform() { s_previous = qInstallMessageHandler(&handleMessage); }
@@ -295,7 +300,7 @@ std::vector<std::uint64_t> eventsToPlay() {
 class TestRandomEvents : public QObject {
     Q_OBJECT
 private:
-    /// A lesson whose steps follow each other as soon as the pupil asks for that.
+    /// Returns a lesson that advances as soon as the student asks it to.
     static std::shared_ptr<LessonState> selfAdvancingLesson() {
         using Stage = LessonPosition::Stage;
         const auto file = QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/minority_partition.scenario");
@@ -320,7 +325,8 @@ private:
         lesson->setPosition({1, Stage::Question});
         return lesson;
     }
-    /// The test controls the time: a step button handles one event of the Lab, and every goal counts as met at once.
+    /// The test controls time. A step button processes one simulator event, and every run-until goal is met
+    /// immediately.
     static void connectPlayback(MainWindow& window, SteppedSimulator& simulator) {
         PlaybackController& bar = window.playback();
         QObject::connect(&bar, &PlaybackController::stepEventRequested, [&simulator] { simulator.handleOne(); });

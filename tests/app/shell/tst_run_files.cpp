@@ -1,5 +1,5 @@
-// Tests the File menu: new ensembles, recent files, profiles and exports, and the question whether a run with unsaved
-// commands may end.
+// Tests the File menu: new ensembles, recent files, profiles, exports, and the confirmation before a run with unsaved
+// commands ends.
 #include <QApplication>
 #include <QCheckBox>
 #include <QDir>
@@ -67,7 +67,7 @@ private slots:
         }
     }
 
-    /// Another future begins anew, and is not shown unless somebody asks for it.
+    /// Each branch replays from the start, so the user selects which one to play.
     void scenarioWithBranchesAsksWhichToPlay() {
         const QString file = m_folder->filePath(u"two.scenario"_s);
         QVERIFY(
@@ -86,7 +86,7 @@ private slots:
         QVERIFY(played.branches.empty());
     }
 
-    /// What was chosen last counts, but for the protocol: that is the one on the screen.
+    /// The dialog restores the last settings, but preselects the protocol of the current run.
     void newEnsembleDialogPreselectsCurrentProtocol() {
         for (const Protocol protocol : {Protocol::Paxos, Protocol::Eventual, Protocol::Zab}) {
             EnsembleOptions open;
@@ -98,7 +98,6 @@ private slots:
         }
     }
 
-    /// The dialog for a new ensemble and the settings share one client port.
     void dialogSharesClientPortWithSettings() {
         m_preferences->setClientPort(4100);
         auto* dialog = newEnsemble();
@@ -110,7 +109,7 @@ private slots:
         QCOMPARE(Preferences().clientPort(), quint16(4101));
     }
 
-    /// The port from the command line is offered, and becomes the usual one only if the user changes it.
+    /// The port from the command line is prefilled. The saved port changes only if the user edits the field.
     void prefillsCommandLinePort() {
         m_preferences->setClientPort(4100);
         m_files->setPort(4200);
@@ -126,9 +125,9 @@ private slots:
         QCOMPARE(m_preferences->clientPort(), quint16(4201));
     }
 
-    /// Server processes are offered ports that are free, or will be once the present run has ended.
+    /// The dialog suggests ports that are free, or that will be free once the current run ends.
     void suggestsFreePortsForLocalCluster() {
-        // A port that the system chose would lie among those of other tests' clients, which may hold the next ones.
+        // Avoid an OS-assigned port, because clients of other tests may be using the ephemeral ports next to it.
         const quint16 busy = findFreeBlock(20000 + static_cast<int>(QCoreApplication::applicationPid() % 10000), 9);
         QTcpServer other;
         QVERIFY(other.listen(QHostAddress::LocalHost, busy));
@@ -137,7 +136,7 @@ private slots:
         QCOMPARE(m_preferences->clientPort(), busy);
         m_files->setEndpoints({{NodeId{1}, busy}});
         QCOMPARE(offeredPort(), int{busy});
-        m_files->setEndpoints({{NodeId{1}, 0}});  // the run holds the port of a server that is down
+        m_files->setEndpoints({{NodeId{1}, 0}});  // the run reserves the port of a stopped server
         LocalBackendOptions servers{ManagedServers{3, 0, busy, {}, {}}};
         m_files->setInitialOptions(servers);
         QCOMPARE(offeredPort(), int{busy});
@@ -178,8 +177,8 @@ private slots:
         QCOMPARE(opened.count(), 0);
     }
 
-    /// Before the first file of one's own, scenarios are looked for among those that come with the program. These never
-    /// count as the last folder, because one does not save there.
+    /// File dialogs start in the folder of the built-in scenarios until the user opens or saves a file elsewhere. That
+    /// folder is never remembered because users do not save there.
     void fileDialogsOpenInLastUsedFolder() {
         const QString builtIn = folderOf(u"Ctrl+O"_s);
         QVERIFY(QFile::exists(builtIn + u"/first_light.scenario"_s));
@@ -231,7 +230,7 @@ private slots:
         QVERIFY(m_run->hasUnsavedChanges());
     }
 
-    /// A run of server processes cannot be saved, but programs may need the servers.
+    /// A local cluster run cannot be saved, but external clients may still need the servers.
     void confirmsBeforeStoppingClusterWithClients() {
         const auto connect = [this](std::uint32_t connection) {
             trace::Batch batch;
@@ -263,7 +262,7 @@ private slots:
         for (QAbstractButton* each : box->buttons())
             if (box->buttonRole(each) == QMessageBox::DestructiveRole) each->click();
         QCOMPARE(ended, 2);
-        local.detach = true;  // these servers go on
+        local.detach = true;  // a detached cluster keeps running
         m_files->setInitialOptions(local);
         end();
         QCOMPARE(ended, 3);
@@ -283,7 +282,7 @@ private slots:
         QCOMPARE(done, QStringList{u"second"_s});
     }
 
-    /// Who looks at the tab Compare does not see the run that would be lost.
+    /// On the Compare tab, the user cannot see the run that would be lost.
     void confirmationIdentifiesTheRun() {
         startUnsavedRun();
         m_files->continueRun({});
@@ -291,8 +290,7 @@ private slots:
         QTest::mouseClick(buttonOf(u"Cancel"_s), Qt::LeftButton);
     }
 
-    /// A save from the menu does not answer the open question whether the run may end: the user can still click any
-    /// answer.
+    /// Saving from the menu does not dismiss an open confirmation. All of its buttons still work.
     void savingDoesNotDismissConfirmation() {
         startUnsavedRun();
         bool done = false;
@@ -329,7 +327,7 @@ private slots:
         }
     }
 
-    /// A long file is read while the window goes on. One that cannot be played, or is cancelled, leaves the run alone.
+    /// Loading does not block the GUI. An invalid file or a canceled load leaves the current run untouched.
     void loadsLargeFileInBackground() {
         const QByteArray comments = (QByteArray("# ") + QByteArray(98, 'x') + '\n').repeated(40'000);
         const QString file = write(u"long.scenario"_s, "scenario \"Long\"\nkill 1\n" + comments);
@@ -400,7 +398,7 @@ private slots:
         QTest::keyClick(box, Qt::Key_Escape);
         QCOMPARE(ended, 0);
         QTRY_VERIFY(!question());
-        // Escape has cancelled the end of the run, so a later save does not end it.
+        // Escape canceled the request to end the run, so a later save must not end it.
         answerFileDialog(path(u"first.scenario"_s));
         m_files->save(u"kill 1\n"_s);
         QCOMPARE(ended, 0);
@@ -446,7 +444,6 @@ private slots:
         QVERIFY(!profile(u"seven of them"_s));
     }
 
-    /// Opening a profile asks first if the present run has unsaved commands.
     void openingProfileConfirmsUnsavedRun() {
         startUnsavedRun();
         m_files->setInitialOptions(EnsembleOptions{});
@@ -459,7 +456,7 @@ private slots:
         QCOMPARE(opened.count(), 1);
     }
 
-    /// Where there are znodes, the key saves the data of one.
+    /// With a protocol that has znodes, Ctrl+S saves the znode's data instead.
     void ctrlSSavesARunWithoutZnodes() {
         const auto savesRun = [this] {
             return std::ranges::any_of(m_menu->actions(), [](const QAction* action) {
@@ -567,7 +564,7 @@ private:
             entries += menu->actions();
         return *std::ranges::find_if(entries, [&](const QAction* a) { return a->shortcut() == QKeySequence(keys); });
     }
-    /// The port that the dialog for new server processes offers.
+    /// Returns the port that the local cluster dialog suggests.
     int offeredPort() {
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);  // deletes the previous dialog
         entry(u"Ctrl+Alt+N"_s)->trigger();
@@ -576,7 +573,7 @@ private:
         port->window()->close();
         return offered;
     }
-    /// The folder that the file dialog of a menu entry shows at first.
+    /// Returns the initial folder of the file dialog that the shortcut `keys` opens.
     QString folderOf(const QString& keys) const {
         QString folder;
         whenModal([&](QWidget* box) {
@@ -603,7 +600,7 @@ private:
         qFatal("no button %s", qPrintable(text));
     }
 
-    /// Begins another run, in which the user has killed a replica. This command is not saved yet.
+    /// Starts a new run with one unsaved user command, which kills a node.
     void startUnsavedRun() {
         sim::Simulator lab{sim::SimulatorConfig{}};
         m_run = std::make_unique<Run>(lab.setting());

@@ -1,5 +1,5 @@
-// Tests the start page with the scenarios that come with the program: its texts in both languages and all sizes, and
-// what becomes of its wishes.
+// Tests the Start tab with the built-in scenarios: its text in both languages at all sizes, and the handling of its
+// requests.
 #include <QLineEdit>
 #include <QMenu>
 #include <QScrollBar>
@@ -89,7 +89,7 @@ private slots:
         QCOMPARE(std::get<ScenarioFile>(opened.first().first().value<OpenRequest>()).page, std::size_t{2});
     }
 
-    /// People look for their own words, in their own language.
+    /// Users search with their own terms and in their own language.
     void searchMatchesKeywords() {
         make();
         const auto* list = m_page->findChild<QAbstractItemView*>(u"startQuestions"_s);
@@ -107,7 +107,8 @@ private slots:
         QCOMPARE(std::get<EnsembleOptions>(opened.first().first().value<OpenRequest>()).simulator.voters, 5);
     }
 
-    /// Servers start at once, unless the folder holds an ensemble of another size: then the dialog shows what is there.
+    /// The cluster starts immediately, unless the folder contains a cluster of a different size. In that case the
+    /// dialog opens and shows it.
     void localClusterStartsWithoutDialog() {
         const QTemporaryDir folder;
         QSettings().setValue(u"local/folder"_s, folder.path());
@@ -142,7 +143,7 @@ private slots:
         QCOMPARE(labels, QStringList({u"mine: scenario"_s, u"short: run, 40 s"_s, u"long: run, 2 min"_s}));
     }
 
-    /// A file that is opened or saved while the page is there stands on it at once.
+    /// A file that is opened or saved while the tab exists appears on it immediately.
     void recentFilesUpdateImmediately() {
         make();
         QVERIFY(!button(u"startFile1"_s));

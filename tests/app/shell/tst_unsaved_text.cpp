@@ -1,5 +1,5 @@
-// Tests that text typed for a znode is not lost unasked: not when the window closes, and not when another ensemble
-// takes the place of the present one, whatever kind of ensemble runs.
+// Tests that unsaved znode edits are never discarded without confirmation, whether the window closes or the ensemble is
+// replaced. This applies to every backend.
 #include <QApplication>
 #include <QDialog>
 #include <QLineEdit>
@@ -29,7 +29,7 @@ using namespace Qt::StringLiterals;
 class TestUnsavedText : public QObject {
     Q_OBJECT
 private slots:
-    /// Opens a window of server processes, with a tree from a Lab, and types text for the znode /a.
+    /// Opens a local cluster window with a simulated tree, and edits the data of /a.
     void init() {
         sim::Simulator lab{sim::SimulatorConfig{}};
         for (const char* line : {"client ada at all", "client ada: create /a \"x\"", "client ada: create /b \"x\""}) {

@@ -1,4 +1,5 @@
-// The keyboard in each workspace: a key acts on what is shown, and the Tab key goes the way of the eye.
+// Tests keyboard handling in each workspace. Shortcuts act only on what is visible, and the tab order follows the
+// reading order.
 #include <QAbstractButton>
 #include <QMenu>
 #include <QMenuBar>
@@ -18,7 +19,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Whether Qt triggers the action by its shortcut: it is in a visible widget, or in a menu that can be opened.
+/// Returns whether the action's shortcut is active, which requires a visible widget or a menu that can be opened.
 bool isReachable(const QAction& action) {
     if (!action.isEnabled() || !action.isVisible()) return false;
     return std::ranges::any_of(action.associatedObjects(), [](QObject* owner) {
@@ -41,7 +42,7 @@ QStringList keysOf(const QWidget& window) {
     return out;
 }
 
-/// A window over a run that stands still.
+/// A main window on a static run.
 class Fixture : public CommandSink {
 public:
     explicit Fixture(const PlayedScenario& played) : m_run(played.setting) {
@@ -52,7 +53,7 @@ public:
     }
     void submit(const command::Command&) override { ++m_commands; }
 
-    /// What the keys of the menus can change.
+    /// Returns the state that menu shortcuts can change.
     auto state() {
         const Speed& speed = m_live.speedSetting();
         return std::tuple(m_commands, speed.paused, speed.factor, speed.automatic, m_live.isRecording(),
@@ -83,7 +84,7 @@ Result<std::unique_ptr<SnapshotWindow>> openAt(const QString& scenario, const Le
 class TestWorkspaceKeys : public QObject {
     Q_OBJECT
 private slots:
-    /// Qt reports two shortcuts on one key nowhere, and triggers neither. So this test walks all menus and panels.
+    /// Qt silently ignores an ambiguous shortcut, so this test checks all menus and panels.
     void noTwoActionsShareAShortcut() {
         const auto scene = openAt(u"first_light"_s);
         QVERIFY(scene.ok());
@@ -101,7 +102,8 @@ private slots:
         }
     }
 
-    /// In Explore each of the keys changes the run or the view of it. Where the run is not shown, none does.
+    /// On the Explore tab, each shortcut changes the run or its view. On tabs that do not show the run, it has no
+    /// effect.
     void shortcutsAffectOnlyVisibleRun_data() {
         QTest::addColumn<QString>("keys");
         for (const char* keys : {"Space", "F6", "F9", "F10", "F11", "Ctrl+T", "Ctrl+Up", "Ctrl+Shift+W", "Ctrl+Shift+L",

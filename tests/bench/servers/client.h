@@ -1,4 +1,4 @@
-// A blocking ZooKeeper client for the benchmarks, which waits for each answer, and helpers that make requests.
+// A blocking ZooKeeper client for the benchmarks, and helpers that build requests.
 #pragma once
 
 #include <chrono>
@@ -14,7 +14,7 @@ namespace qs::bench {
 
 using Clock = std::chrono::steady_clock;
 
-/// Sends a four-letter word and returns the answer; empty if none comes within a second.
+/// Sends a four-letter word. Returns the response, or an empty string if none arrives within a second.
 std::string fourLetterWord(std::uint16_t port, std::string_view word);
 
 /// A session on one blocking socket. No function throws. If a receive fails or times out, the connection is closed.
@@ -25,8 +25,8 @@ public:
     Client(Client&& other) noexcept;
     Client& operator=(Client&& other) noexcept;
 
-    /// Opens a new session. `patience` is the timeout for connecting and for each later answer. Returns false if the
-    /// server does not accept the session in time.
+    /// Opens a new session. `timeout` applies to connecting and to each later response. Returns false if the server
+    /// does not accept the session in time.
     bool connect(std::uint16_t port, std::chrono::milliseconds timeout);
     bool connected() const { return m_socket >= 0; }
     int socket() const { return m_socket; }
@@ -34,13 +34,13 @@ public:
 
     /// Returns false if the request cannot be sent.
     bool send(const codec::Request& request);
-    /// The error code of the next reply; skips watch notifications. nullopt if the connection breaks, the timeout
-    /// expires, or a reply is malformed.
+    /// Returns the error code of the next reply, skipping watch notifications. Returns nullopt if the connection
+    /// breaks, the timeout expires, or a reply is malformed.
     std::optional<tree::ErrorCode> receiveReply();
-    /// Waits for the next watch notification; skips replies. Returns false in the cases in which receiveReply() returns
+    /// Waits for the next watch notification, skipping replies. Returns false in the cases where receiveReply() returns
     /// nullopt.
     bool waitForNotification();
-    /// Sends the request and returns the error code of the reply; nullopt as for receiveReply().
+    /// Sends the request and returns the result of receiveReply().
     std::optional<tree::ErrorCode> call(const codec::Request& request);
 
 private:
@@ -51,13 +51,13 @@ private:
     codec::FrameReader m_in;
 };
 
-/// Time and port of the first answered write.
+/// Time and port of the first write that received a response.
 struct FirstWrite {
     Clock::time_point at;
     std::uint16_t port = 0;
 };
-/// Tries all ports at the same time, again and again, until a server answers a write to `path`; the znode need not
-/// exist. nullopt if none does within `patience`.
+/// Retries a write to `path` on all ports in parallel until a server responds. The znode need not exist. Returns
+/// nullopt if no server responds within `timeout`.
 std::optional<FirstWrite> firstWrite(const std::vector<std::uint16_t>& ports, const std::string& path,
                                      std::chrono::milliseconds timeout);
 

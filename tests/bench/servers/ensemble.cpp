@@ -23,7 +23,7 @@ namespace {
 
 constexpr int PortsPerServer = 3;
 constexpr int FirstPort = 24'000;
-constexpr int LastPort = 32'000;  ///< the system assigns ports above this one to outgoing connections
+constexpr int LastPort = 32'000;  ///< higher ports are ephemeral ports for outgoing connections
 
 std::string textOf(const fs::path& file) {
     std::ifstream in(file);

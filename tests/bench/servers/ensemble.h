@@ -1,5 +1,4 @@
-// Starts the server processes that the benchmark measures: quorumscope-replica, or the Apache ZooKeeper that the
-// distribution has installed.
+// Starts the server processes under test: quorumscope-replica, or the system's Apache ZooKeeper package.
 #pragma once
 
 #include <sys/types.h>
@@ -21,12 +20,12 @@ struct EnsembleOptions {
     Program program;
     int servers = 3;  ///< number of servers; 1 starts a standalone server
     bool forceSync = true;
-    std::string folder;  ///< existing folder on the disk to measure; the data go into a new folder below it
+    std::string folder;  ///< existing directory on the disk under test; data goes in a new subdirectory
     std::uint16_t firstPort = 0;
 };
 
-/// An ensemble of server processes. Each server takes three consecutive ports from `firstPort` on: client, quorum,
-/// election. The destructor kills the processes and removes their data.
+/// An ensemble of server processes. Each server uses three consecutive ports (client, quorum, election), starting at
+/// `firstPort`. The destructor kills the processes and removes their data.
 class Ensemble {
 public:
     explicit Ensemble(EnsembleOptions options);
@@ -41,10 +40,10 @@ public:
     std::uint16_t port(int server) const;
     /// Client ports of all running servers.
     std::vector<std::uint16_t> ports() const;
-    /// Index of the server that reports itself as leader in its answer to `srvr`; -1 if none does.
+    /// Returns the index of the server whose `srvr` output reports it as leader, or -1 if there is none.
     int leader() const;
 
-    /// CPU time of all running servers in seconds, user and system time together.
+    /// Returns the total user and system CPU time of all running servers, in seconds.
     double cpuSeconds() const;
     /// Resident memory of the largest server, in MiB.
     double residentMiB() const;
@@ -55,12 +54,12 @@ private:
 
     EnsembleOptions m_options;
     std::string m_folder;
-    std::vector<pid_t> m_pids;  ///< process id of each server; 0 if it does not run
+    std::vector<pid_t> m_pids;  ///< process ID of each server, or 0 if it is not running
 };
 
-/// The command line of Apache ZooKeeper; empty if Java or a jar file is missing.
+/// Returns the command line for Apache ZooKeeper, or an empty one if Java or a JAR file is missing.
 Program apacheProgram();
-/// The first of `count` consecutive free ports. Aborts if there are none.
+/// Returns the first of `count` consecutive free ports. Aborts if there is no such range.
 std::uint16_t freePorts(int count);
 
 }  // namespace qs::bench

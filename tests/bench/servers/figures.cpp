@@ -21,7 +21,7 @@ double millis(Clock::duration d) {
     return std::chrono::duration<double, std::milli>(d).count();
 }
 
-/// Milliseconds from `since` until a write succeeds.
+/// Returns the milliseconds from `since` until a write succeeds.
 double untilWrite(const Ensemble& ensemble, Clock::time_point since) {
     const auto first = firstWrite(ensemble.ports(), "/", Timeout);
     if (!first) fail("no server accepted a write");
@@ -61,8 +61,8 @@ LoadFigures run(const Ensemble& ensemble, const Durations& durations, int connec
     return out;
 }
 
-/// Server CPU time in microseconds for one notification and the read that set its watch, when `count` sessions watch
-/// one znode that changes.
+/// Returns the server CPU time in microseconds per notification, including the read that set the watch, when `count`
+/// sessions watch one changing znode.
 double watchers(const Ensemble& ensemble, int count) {
     constexpr int Rounds = 20;
     const std::vector<std::uint16_t> ports = ensemble.ports();
@@ -97,7 +97,7 @@ double failover(Ensemble& ensemble) {
     return untilWrite(ensemble, begun);
 }
 
-/// Demos and CI jobs kill the leader moments after the ensemble has started.
+/// Measures failover immediately after startup, which is when demos and CI jobs kill the leader.
 double earlyFailover(const EnsembleOptions& options) {
     Ensemble ensemble(options);
     start(ensemble);

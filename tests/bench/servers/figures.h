@@ -1,4 +1,4 @@
-// The figures of the speed table that bench_servers prints, and the measurements that yield them.
+// The rows of the performance table that bench_servers prints, and the measurements that produce them.
 #pragma once
 
 #include <functional>
@@ -10,14 +10,14 @@
 
 namespace qs::bench {
 
-/// One line of the table, and the result that quorumscope-replica has to reach.
+/// One row of the table, with the target that quorumscope-replica must meet.
 struct Figure {
     const char* key;
     const char* description;
     const char* unit;
     bool higherIsBetter;
-    double targetRatio;  ///< required advantage over Apache ZooKeeper, as a factor; 0: `most` applies instead
-    double limit = 0;    ///< upper limit for quorumscope-replica alone, in `unit`; 0: none
+    double targetRatio;  ///< required speedup over Apache ZooKeeper; if 0, `limit` applies instead
+    double limit = 0;    ///< absolute upper limit for quorumscope-replica, in `unit`; 0 if none
 };
 /// All figures, in the order of the table.
 const std::vector<Figure>& allFigures();
@@ -27,8 +27,8 @@ using Measured = std::map<std::string, double>;
 
 struct Durations {
     double seconds = 4;       ///< duration of each measured load
-    double warmSeconds = 3;   ///< duration of the load before the measurement starts
-    double idleSeconds = 10;  ///< duration of the measurement without any load
+    double warmSeconds = 3;   ///< duration of the warm-up before each measurement
+    double idleSeconds = 10;  ///< duration of the idle measurement
 };
 
 /// Figures that are measured on the same ensemble. `measure` throws std::runtime_error if a server fails.

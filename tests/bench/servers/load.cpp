@@ -30,8 +30,8 @@ std::string znodeOf(int connection) {
     return "/load-" + std::to_string(connection);
 }
 
-/// One connection of the load. It encodes one read and one write and sends the same bytes again and again. Their xid
-/// may repeat: replies arrive in order, so each belongs to the oldest request in flight.
+/// One load-generating connection. It encodes one read and one write and sends the same bytes repeatedly. Reusing the
+/// xid is safe because replies arrive in order, so each reply belongs to the oldest request in flight.
 class Worker {
 public:
     Worker(Client client, const Load& load, const std::string& path, int at)
@@ -42,14 +42,14 @@ public:
           m_cyclePosition(at) {}
 
     int socket() const { return m_client.socket(); }
-    /// Sends the first requests. Returns what went wrong; empty for success.
+    /// Sends the first requests. Returns an error message, or an empty string on success.
     std::string begin() {
         for (int i = 0; i < m_load.window; ++i)
             next(Clock::now());
         return flush();
     }
-    /// Reads the available replies and sends a new request for each. Appends latencies in ms. Returns what went wrong;
-    /// empty for success.
+    /// Reads the available replies, sends a new request for each, and appends the latencies in ms. Returns an error
+    /// message, or an empty string on success.
     std::string process(std::vector<float>& latencies) {
         m_in.resize(m_buffered + ReadBytes);
         const ssize_t n = ::recv(socket(), m_in.data() + m_buffered, ReadBytes, MSG_DONTWAIT);
@@ -115,8 +115,8 @@ public:
         event.data.ptr = &worker;
         ::epoll_ctl(m_fd, isNew ? EPOLL_CTL_ADD : EPOLL_CTL_MOD, worker.socket(), &event);
     }
-    /// Waits for connections that are ready and stores their events in `out`. Returns their number; 0 after a timeout,
-    /// -1 after an error.
+    /// Waits for ready connections and stores their events in `out`. Returns the number of events, 0 on timeout, or -1
+    /// on error.
     int wait(std::vector<epoll_event>& out) {
         return ::epoll_wait(m_fd, out.data(), static_cast<int>(out.size()),
                             static_cast<int>(std::chrono::milliseconds(LoadTimeout).count()));

@@ -11,30 +11,30 @@ namespace qs::bench {
 struct Load {
     int connections = 1;       ///< number of connections, spread over the servers; each uses its own znode
     int window = 1;            ///< requests in flight per connection
-    int reads = 0;             ///< number of reads in the cycle that each connection repeats
-    int writes = 1;            ///< number of writes in this cycle
+    int reads = 0;             ///< number of reads in each connection's request cycle
+    int writes = 1;            ///< number of writes in each cycle
     std::size_t bytes = 1024;  ///< size of the data of each znode
     double warmSeconds = 1;
     double seconds = 4;
 };
 
 struct LoadFigures {
-    std::string problem;  ///< reason why the run failed, which makes the other fields invalid; empty for success
+    std::string problem;  ///< error message, or empty on success; the other fields are invalid after an error
     std::uint64_t operations = 0;
     double seconds = 0;
     double serverCpuSeconds = 0;
-    double medianMs = 0;  ///< median time from request to answer
+    double medianMs = 0;  ///< median request latency
     double perSecond() const { return static_cast<double>(operations) / seconds; }
     double cpuMicros() const { return serverCpuSeconds * 1e6 / static_cast<double>(operations); }
 };
 
-/// Runs the load and measures it. `cpuSeconds` returns the CPU time that the servers have used so far. Requires: the
-/// ensemble serves clients.
+/// Runs the load and measures it. `cpuSeconds` returns the CPU time that the servers have used so far. The ensemble
+/// must be serving clients.
 LoadFigures runLoad(const std::vector<std::uint16_t>& ports, const Load& load,
                     const std::function<double()>& cpuSeconds);
 
-/// Creates `count` znodes of `bytes` bytes each below /fill, 1,000 per parent. Returns what went wrong; empty for
-/// success.
+/// Creates `count` znodes of `bytes` bytes each under /fill, 1,000 per parent. Returns an error message, or an empty
+/// string on success.
 std::string fill(std::uint16_t port, int count, std::size_t bytes);
 
 }  // namespace qs::bench

@@ -1,5 +1,5 @@
-// bench_servers: measures quorumscope-replica and Apache ZooKeeper in alternation, and prints a table of the figures.
-// Exit status: 0 for success, 1 if a server fails, 2 for bad arguments.
+// bench_servers measures quorumscope-replica and Apache ZooKeeper alternately and prints a table of the results. Exit
+// status: 0 on success, 1 if a server fails, 2 for invalid arguments.
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
@@ -15,8 +15,8 @@ namespace {
 
 using namespace qs::bench;
 
-/// Most failed measurements of Apache ZooKeeper in one run; each of them is repeated. One more ends the program. A
-/// failed measurement of quorumscope-replica ends it at once.
+/// Maximum number of failed Apache ZooKeeper measurements that are retried in one run. A failed measurement of
+/// quorumscope-replica aborts the run immediately.
 constexpr std::size_t MaxRetries = 5;
 
 struct Options {
@@ -42,7 +42,8 @@ std::string number(double value) {
     return out;
 }
 
-/// Runs one measurement and appends its results. Throws std::runtime_error if a server fails; `into` is then unchanged.
+/// Runs one measurement and appends the results to `into`. Throws std::runtime_error if a server fails, leaving `into`
+/// unchanged.
 void take(const Program& program, const Group& group, const Options& options, Samples& into) {
     EnsembleOptions ensemble;
     ensemble.program = program;
@@ -112,7 +113,7 @@ int measure(const Options& options) {
     return 0;
 }
 
-/// Check for CLI11: returns an empty string if the file is executable, otherwise the reason.
+/// CLI11 validator. Returns an error message, or an empty string if the file is executable.
 std::string isProgram(const std::string& path) {
     return ::access(path.c_str(), X_OK) == 0 ? "" : path + ": cannot be run: " + std::strerror(errno);
 }

@@ -1,5 +1,5 @@
-// Tests of PersistentMap, PersistentVector and Rng. Each container must behave like a standard one, and a copy must
-// keep its content when the original changes. Rng must give the same numbers on every machine.
+// Tests for PersistentMap, PersistentVector and Rng. Each container must behave like its standard counterpart, and a
+// copy must not change with the original. Rng must produce the same sequence on every platform.
 #include <QTest>
 #include <atomic>
 #include <deque>
@@ -118,8 +118,8 @@ private slots:
         QVERIFY(contentOf(copy) == copyReference);
     }
 
-    /// A thread reads and destroys a copy while the original changes, as when a snapshot of the tree is written. The
-    /// thread sanitizer would report a data race.
+    /// A thread reads and destroys a copy while the original changes, as happens when a snapshot is written.
+    /// ThreadSanitizer reports any data race.
     void copiesAreSafeOnOtherThreads() {
         PersistentMap<std::string, Shared<std::string>> map;
         for (int i = 0; i < 2000; ++i)

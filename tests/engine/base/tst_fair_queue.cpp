@@ -1,4 +1,4 @@
-// Tests of the order in which connections get their turns.
+// Tests the order in which FairQueue schedules connections.
 #include <QTest>
 
 #include "engine/base/fair_queue.h"
@@ -12,7 +12,7 @@ namespace {
 constexpr FairQueue::Work LightWork = 8'000;
 constexpr FairQueue::Work HeavyWork = 512'000;
 
-/// The connections 1 to 100, which always have more to do.
+/// Connections 1 to 100, which always have work pending.
 struct Backlog {
     FairQueue queue;
     FairQueue::Work expected;
@@ -28,7 +28,7 @@ struct Backlog {
         queue.push(next, expected);
         return next;
     }
-    /// Number of turns that the crowd gets before one more connection.
+    /// Returns the number of time slices that the backlog gets before an additional connection is served.
     int slicesBefore(FairQueue::Work otherWork) {
         const ConnectionId other{1000};
         queue.push(other, otherWork);

@@ -1,4 +1,4 @@
-// Tests of quorums by majority, by weight and by groups (zookeeper-protocol.md 7.3).
+// Tests for majority, weighted and hierarchical quorums (zookeeper-protocol.md 7.3).
 #include <QTest>
 
 #include "engine/base/membership.h"

@@ -1,4 +1,4 @@
-// Tests of texts that are made of phrases.
+// Tests for Text, phrases and the escaping of unprintable characters.
 #include <QTest>
 #include <set>
 #include <sstream>

@@ -1,4 +1,4 @@
-// Tests of the texts for instants and durations.
+// Tests for formatting and parsing times and durations.
 #include <QTest>
 
 #include "engine/base/virtual_time.h"

@@ -1,4 +1,4 @@
-// Builds traces by hand for the tests of the checks: adds transactions and records, and lets a check judge them.
+// Builds handwritten traces of transactions and records for the checker tests, and runs a checker on them.
 #pragma once
 
 #include "engine/invariants/checker.h"
@@ -24,7 +24,7 @@ public:
     trace::TextRef text(std::string_view value) { return m_tables.intern(value); }
     Zxid zxid(trace::TxnRef ref) const { return m_tables.zxid(ref); }
 
-    /// Adds a record of node `n`; 0: of no node. Returns its seq.
+    /// Adds a record for node `n`, or for no node if `n` is 0. Returns the record's seq.
     std::uint64_t add(int n, const trace::Event& event, std::uint64_t cause = 0) {
         trace::Record r;
         r.seq = ++m_seq;
@@ -49,7 +49,7 @@ public:
         add(n, trace::EpochEstablished{Epoch{epoch}, initial, 0});
     }
 
-    /// Passes all records so far to `check`. The result has its findings and its status.
+    /// Feeds all records so far to `check`. Returns its violations and status.
     trace::Batch evaluate(std::unique_ptr<Checker> check) const {
         trace::Batch out;
         for (const trace::Record& r : m_records)

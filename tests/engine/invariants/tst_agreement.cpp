@@ -1,4 +1,4 @@
-// Tests of the check Z-03, agreement (verification.md 2), on hand-made traces.
+// Tests invariant Z-03, agreement (verification.md 2), on handwritten traces.
 #include <QTest>
 
 #include "engine/invariants/properties.h"

@@ -1,4 +1,4 @@
-// Tests of check::Suite, which applies all checks to one trace.
+// Tests check::Suite, which runs all checkers on one trace.
 #include <QTest>
 #include <algorithm>
 #include <array>
@@ -18,7 +18,7 @@ std::uint64_t violationsOf(std::string_view id, const Suite& suite) {
     return std::ranges::find(all, id, &trace::CheckerStatus::id)->violations;
 }
 
-/// A batch with the last record.
+/// Returns a batch that contains only the last record.
 trace::Batch lastOf(const History& h) {
     trace::Batch b;
     b.records = {h.records().back()};
@@ -47,8 +47,8 @@ private slots:
         QCOMPARE(b.checkers.size(), suite.statuses().size());
         QCOMPARE(suite.violations(), 1U);
     }
-    /// A trace that began later than its ensemble lacks a part of the history and cannot be judged. The suite then
-    /// reports no finding, and reports no check as exercised.
+    /// A trace that starts after its ensemble lacks part of the history and cannot be checked. The suite then reports
+    /// no violations and marks no invariant as exercised.
     void partialTraceIsNotChecked() {
         History h;
         h.established(3, 1);
@@ -113,7 +113,7 @@ private slots:
         suite.observe(b, h.tables());
         Suite copy(suite);
         History other = h;
-        h.committed(1, h.intern(create(2, "/b", 7), first));  // a wrong cversion, in the trace of `suite` alone
+        h.committed(1, h.intern(create(2, "/b", 7), first));  // wrong cversion, only in the trace of `suite`
         b = lastOf(h);
         suite.observe(b, h.tables());
         other.committed(1, other.intern(create(2, "/c", 2), first));
@@ -131,7 +131,7 @@ private slots:
         suite.observe(b, h.tables());
         Suite copy(suite);
         History other = h;
-        h.durable(2, txn);  // a quorum has it in the trace of `suite` alone
+        h.durable(2, txn);  // reaches a quorum only in the trace of `suite`
         b = lastOf(h);
         suite.observe(b, h.tables());
         h.committed(1, txn);

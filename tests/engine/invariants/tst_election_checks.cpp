@@ -1,4 +1,4 @@
-// Tests of the checks Z-20, elections, and Z-23, liveness (verification.md 2), on hand-made traces. The part of Z-20
+// Tests invariants Z-20, elections, and Z-23, liveness (verification.md 2), on handwritten traces. The part of Z-20
 // that compares votes with the disk is tested in tst_zab_epoch_checks.cpp.
 #include <QTest>
 
@@ -209,7 +209,7 @@ private slots:
         s.h.at(Bound + seconds(1));
         s.tick();
         QVERIFY(s.checkLiveness().violations.empty());
-        s.command("client c1: create /x 1");  // a client request is no fault
+        s.command("client c1: create /x 1");  // a client request is not a fault
         s.h.at(Bound + seconds(51));
         s.tick();
         QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
@@ -255,7 +255,8 @@ private slots:
         s.tick();
         QCOMPARE(s.checkLiveness().violations.size(), std::size_t{1});
     }
-    /// Limits that are too short for the messages of the ensemble promise no leader. A vote that waited says nothing.
+    /// Liveness is not guaranteed if the timeouts are too short for the message latency. A delayed vote is not evidence
+    /// of high latency.
     void slowQuorumMessagesSuspendLiveness() {
         for (const trace::Channel channel : {trace::Channel::Quorum, trace::Channel::Election}) {
             TraceBuilder s;

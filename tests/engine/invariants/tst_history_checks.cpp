@@ -1,5 +1,5 @@
-// Tests of the checks Z-07, Z-10 and Z-18 (verification.md 2) on hand-made traces. Each check accepts correct traces
-// and finds its own violation.
+// Tests invariants Z-07, Z-10 and Z-18 (verification.md 2) on handwritten traces. Each checker must accept correct
+// traces and detect violations.
 #include <QTest>
 
 #include "engine/invariants/properties.h"
@@ -121,7 +121,8 @@ private slots:
         QVERIFY(h.evaluate(consistency()).violations.empty());
     }
 
-    // --- Z-18: memory is as the disk -------------------------------------------------------------------------------
+    // --- Z-18: memory matches the disk
+    // ---------------------------------------------------------------------------------
 
     void acceptsMemoryThatMatchesLog() {
         History h;

@@ -1,5 +1,5 @@
-// Tests of the checks Z-21 and Z-22 (verification.md 2) on hand-made traces. Each check accepts correct traces and
-// finds its own violation.
+// Tests invariants Z-21 and Z-22 (verification.md 2) on handwritten traces. Each checker must accept correct traces and
+// detect violations.
 #include <QTest>
 
 #include "engine/invariants/properties.h"
@@ -15,7 +15,7 @@ using trace::Role;
 
 namespace {
 
-/// Builds a trace of votes, and of the messages on one connection between a learner and its leader. Node 3 leads.
+/// Builds a trace of votes, and of messages on one connection between a learner and its leader. Node 3 is the leader.
 struct TraceBuilder {
     History h;
 
@@ -48,7 +48,7 @@ struct TraceBuilder {
         h.add(n, trace::PacketRejected{node(from), kind, reason}, received);
     }
     void follows(int n) { h.add(n, trace::RoleChanged{Role::Following, trace::Phase::Discovery, node(3), {}, {}}); }
-    /// Synchronises the learner, node 1, up to and including the packet `last`.
+    /// Synchronizes the learner, node 1, up to and including the packet `last`.
     void upTo(MessageKind last) {
         const std::pair<bool, MessageKind> steps[] = {
             {true, MessageKind::FollowerInfo}, {false, MessageKind::LeaderInfo}, {true, MessageKind::AckEpoch},
@@ -60,7 +60,7 @@ struct TraceBuilder {
             if (kind == last) return;
         }
     }
-    /// Adds another event at each node. Only then does the check judge the message that the node received last.
+    /// Adds one more event on each node. The checker evaluates a received message only at the node's next event.
     void end() {
         for (const int n : {1, 2, 3})
             h.add(n, trace::TimerFired{trace::TimerKind::LeaderTick});
@@ -193,7 +193,7 @@ private slots:
         t.receive(3, 1, MessageKind::Proposal, a);
         QCOMPARE(t.fifoViolations(), std::size_t{1});
     }
-    /// The trace names a sender that did not send the message. No run writes this, but a damaged file may contain it.
+    /// The trace names a sender that did not send the message. This happens only in a corrupt trace file.
     void flagsWrongSender() {
         TraceBuilder t;
         const auto a = t.send(3, 1, MessageKind::Proposal);

@@ -1,4 +1,4 @@
-// Tests of the checks of Paxos acceptors (verification.md 2), on hand-made traces. A1 is node 3.
+// Tests the invariants of Paxos acceptors (verification.md 2) on handwritten traces. A1 is node 3.
 #include <QTest>
 
 #include "engine/invariants/properties.h"
@@ -29,7 +29,7 @@ public:
         sent.content = trace::SentBallot{b, other, value ? text(value) : trace::TextRef(), false, false};
         add(3, sent);
     }
-    /// The texts of what the check finds, one a line.
+    /// Returns the checker's violation messages, one per line.
     std::string violations(std::unique_ptr<Checker> check) const {
         std::string out;
         for (const trace::Violation& f : evaluate(std::move(check)).violations)
@@ -85,7 +85,7 @@ private slots:
         QCOMPARE(v.violations(accuratePromises(Rules)),
                  std::string("A1 reported no accepted value in a promise, but had accepted tea in ballot 1.1\n"));
     }
-    /// A1 has accepted tea, and promises with A2 a ballot in which P2 proposes coffee.
+    /// A1 has accepted tea. A1 and A2 then promise a ballot in which P2 proposes coffee.
     void flagsProposalThatContradictsVote() {
         trace::EnsembleSettings setting;
         setting.paxos = Rules;

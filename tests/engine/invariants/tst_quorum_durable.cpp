@@ -1,5 +1,5 @@
-// Tests of the check Z-11, commit implies quorum-durable (verification.md 2), on hand-made traces of three voters and
-// an observer, node 4.
+// Tests invariant Z-11, commit implies quorum-durable (verification.md 2), on handwritten traces with three voters and
+// one observer (node 4).
 #include <QTest>
 
 #include "engine/invariants/properties.h"

@@ -1,5 +1,5 @@
-// Tests of the linearizability check for registers: on histories with a known verdict, and on thousands of small random
-// ones, for which a slow twin tries all orders.
+// Tests the register linearizability checker on histories with a known verdict, and against a brute-force search on
+// thousands of small random histories.
 #include <QTest>
 
 #include "engine/base/rng.h"
@@ -25,7 +25,7 @@ Linearizability evaluate(const Ops& ops) {
     return checkRegister(ops);
 }
 
-// --- The slow twin ---------------------------------------------------------------------------------------------------
+// --- Brute-force reference implementation ----------------------------------------------------------------------------
 
 struct Znode {
     bool exists = false;
@@ -56,8 +56,8 @@ Outcome perform(Znode& z, const RegisterOp& o, bool& agrees) {
     return Outcome::Ok;
 }
 
-/// Whether some order of the operations that are not in `placed` yet gives the recorded results, beginning with the
-/// znode `z`. The order must respect real time, and may leave out operations with an unknown outcome.
+/// Returns whether some order of the operations not yet in `placed` produces the recorded results, starting from the
+/// znode `z`. The order must respect real time, and may omit operations with an unknown outcome.
 bool hasLinearization(const Ops& ops, std::vector<bool>& placed, const Znode& z) {
     bool knownLeft = false;
     for (std::size_t i = 0; i < ops.size(); ++i)

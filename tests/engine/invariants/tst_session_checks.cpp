@@ -1,5 +1,5 @@
-// Tests of the checks S-02, S-08 and S-09 (verification.md 2) on hand-made traces. Each check accepts correct traces
-// and finds its own violation.
+// Tests invariants S-02, S-08 and S-09 (verification.md 2) on handwritten traces. Each checker must accept correct
+// traces and detect violations.
 #include <QTest>
 
 #include "engine/invariants/properties.h"
@@ -15,7 +15,7 @@ namespace {
 constexpr SessionId A{0x1};
 constexpr SessionId B{0x2};
 
-/// Builds a trace in which node 1 commits transactions of sessions one after another.
+/// Builds a trace in which node 1 commits session transactions in sequence.
 class Commits {
 public:
     Commits& txn(SessionId session, tree::TxnBody body) {
@@ -38,10 +38,10 @@ private:
     std::uint32_t m_counter = 0;
 };
 
-/// One answer, on a connection of its own.
+/// One response on a new connection.
 struct Reply {
     SessionId session;
-    Zxid seen;  ///< what the client says that it has seen
+    Zxid seen;  ///< the last zxid that the client reports having seen
     Zxid zxid;
 };
 
@@ -52,7 +52,7 @@ trace::Batch checkResponses(const std::vector<Reply>& all) {
         ++connection.value;
         h.add(1, trace::SessionOpened{connection, each.session, 4000, true, each.seen});
         h.add(1, trace::ClientReturn{connection, each.session, 1, 3, tree::ErrorCode::Ok, each.zxid});
-        // Nobody reads what comes on an earlier connection.
+        // The client does not read responses on its earlier connections.
         h.add(1, trace::ClientReturn{ConnectionId{77}, each.session, 2, 3, tree::ErrorCode::Ok, Zxid{1}});
     }
     return h.evaluate(singleSystemImage());
@@ -71,7 +71,7 @@ private slots:
         QVERIFY(
             checkResponses({{A, {}, at(1, 5)}, {A, at(1, 5), at(1, 5)}, {A, at(1, 5), at(2, 0)}}).violations.empty());
         QVERIFY(checkResponses({{A, {}, at(1, 5)}, {B, {}, at(1, 4)}}).violations.empty());
-        // The first answer was lost on its way.
+        // The first response was lost in transit.
         QVERIFY(checkResponses({{A, {}, at(1, 5)}, {A, {}, at(1, 4)}}).violations.empty());
         const auto back = checkResponses({{A, {}, at(2, 0)}, {A, at(2, 0), at(1, 5)}});
         QCOMPARE(back.violations.size(), std::size_t{1});

@@ -1,4 +1,4 @@
-// Tests of the check Z-01, single leader per epoch (verification.md 2), on hand-made traces.
+// Tests invariant Z-01, single leader per epoch (verification.md 2), on handwritten traces.
 #include <QTest>
 
 #include "engine/invariants/properties.h"

@@ -1,5 +1,5 @@
-// Tests of the checks that compare a trace with the committed tree (verification.md 2), on hand-made traces. Each check
-// accepts correct traces and finds its own violation.
+// Tests the checkers that compare a trace with the committed tree (verification.md 2) on handwritten traces. Each
+// checker must accept correct traces and detect violations.
 #include <QTest>
 
 #include "engine/invariants/opcodes.h"
@@ -21,8 +21,8 @@ constexpr SessionId A{0x1};
 constexpr ConnectionId Conn{7};
 using Acls = std::vector<tree::Acl>;
 
-/// Builds the trace of an ensemble with a single server, node 1. m_tree holds the committed transactions and gives the
-/// correct answers.
+/// Builds the trace of a single-server ensemble (node 1). m_tree holds the committed transactions and supplies the
+/// correct responses.
 class Server {
 public:
     Server& commit(std::int32_t cxid, tree::TxnBody body) {
@@ -57,8 +57,8 @@ public:
         m_history.add(1, trace::ClientReturn{Conn, A, xid, code, error, zxid, error == ErrorCode::Ok ? content : 0});
         return *this;
     }
-    /// Adds a create with its call, commit, apply and correct answer. `asked`: the requested path of a sequential
-    /// znode; empty: `path`.
+    /// Adds the call, commit, apply and correct response of a create. `requested` is the path prefix of a sequential
+    /// znode, and defaults to `path`.
     Server& create(std::int32_t xid, const std::string& path, tree::AclList acl = tree::openAcl(),
                    const std::string& requested = {}) {
         call(xid, opcode::Create, requested.empty() ? path : requested);
@@ -114,7 +114,7 @@ public:
         h.stat(m_outcome.stat);
         return h.value();
     }
-    /// Hash of the answer that getData gives at this point.
+    /// Returns the hash of the response that getData would return now.
     std::uint64_t dataContent(const std::string& path) const {
         tree::ContentHash h;
         h.data(node(path).data);
@@ -187,7 +187,7 @@ private slots:
         QCOMPARE(t.violations(linearizableWrites()), std::size_t{1});
     }
 
-    /// A client that comes back counts its requests from 1 again.
+    /// A client that reconnects may restart its xids at 1.
     void flagsResponseFromEarlierWriteWithSameXid() {
         Server s;
         s.commit(1, s.createTxn("/a")).proposed().call(1, opcode::Create, "/a");
@@ -246,7 +246,7 @@ private slots:
         QCOMPARE(s.violations(consistentPrefixReads()), std::size_t{1});
     }
 
-    /// Servers change only /zookeeper and the znodes below it without a transaction.
+    /// Only the /zookeeper subtree can change without a transaction.
     void exemptsOnlyZookeeperSubtree() {
         for (const char* path : {"/zookeeper", "/zookeeper/config", "/zookeeper2"}) {
             Server s;
@@ -341,7 +341,7 @@ private slots:
         QCOMPARE(s.violations(reliability()), std::size_t{1});
         Server late = s;
         late.established(first, 1);
-        // The number of the write's own epoch comes again, without the write.
+        // The write's own epoch is established again, without the write.
         QCOMPARE(late.violations(reliability()), std::size_t{2});
         kept.established(first);
         QCOMPARE(kept.violations(reliability()), std::size_t{0});
@@ -361,7 +361,7 @@ private slots:
         s.create(1, "/q0000000003", tree::openAcl(), "/q").create(2, "/q0000000004", tree::openAcl(), "/q");
         QCOMPARE(s.violations(sequentialNames()), std::size_t{0});
         QCOMPARE(s.premise(sequentialNames()), std::uint64_t{1});
-        s.create(3, "/p0000000004", tree::openAcl(), "/p");  // another prefix, the same parent
+        s.create(3, "/p0000000004", tree::openAcl(), "/p");  // different prefix, same parent
         QCOMPARE(s.violations(sequentialNames()), std::size_t{1});
     }
 
@@ -401,7 +401,8 @@ private slots:
         setAgain.watch(WatchKind::DataWatch, "/a").respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
         QCOMPARE(setAgain.violations(noEventLost()), std::size_t{1});
         s.respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
-        QCOMPARE(s.violations(noEventLost()), std::size_t{1});  // SetWatches gave neither an event nor a new watch
+        // SetWatches produced neither an event nor a new watch.
+        QCOMPARE(s.violations(noEventLost()), std::size_t{1});
     }
 
     void setWatchesChecksChildAndExistsWatches() {
@@ -409,7 +410,7 @@ private slots:
         s.create(1, "/a").create(2, "/a/b").remove(3, "/a/b").call(-8, opcode::SetWatches);
         s.restored(WatchKind::ChildWatch, "/a", s.at(2)).watch(WatchKind::ChildWatch, "/a");
         s.restored(WatchKind::ExistsWatch, "/a", s.at(2)).watch(WatchKind::ExistsWatch, "/a");
-        // ZooKeeper, too, loses the events of a znode that was created and deleted while the client was disconnected.
+        // ZooKeeper also loses the events of a znode that was created and deleted while the client was disconnected.
         s.restored(WatchKind::ExistsWatch, "/a/b", s.at(1)).watch(WatchKind::ExistsWatch, "/a/b");
         s.restored(WatchKind::PersistentRecursive, "/a", s.at(1)).watch(WatchKind::PersistentRecursive, "/a");
         s.respond(-8, opcode::SetWatches, ErrorCode::Ok, s.now());
@@ -504,7 +505,7 @@ private slots:
         QCOMPARE(refused.violations(accessControl()), std::size_t{1});
     }
 
-    /// An ACL entry for an address may grant or refuse. A trace holds no addresses, so the checks accept both.
+    /// An ip ACL entry may grant or deny access. Traces contain no addresses, so the checkers accept both outcomes.
     void doesNotCheckIpAcls() {
         Server s;
         s.create(1, "/a", tree::makeAcl({{tree::AllPerms, "ip", "10.0.0.0/8"}, {1, "digest", "a:x"}}));
@@ -519,7 +520,7 @@ private slots:
         refused.respond(-8, opcode::SetWatches, ErrorCode::Ok, refused.now());
         QCOMPARE(refused.violations(accessControl()), std::size_t{0});
         QCOMPARE(refused.violations(noEventLost()), std::size_t{0});
-        // Another entry grants this without regard to the address.
+        // The digest entry grants read access regardless of the address.
         refused.authenticate("a:x").call(4, opcode::GetData, "/a");
         refused.respond(4, opcode::GetData, ErrorCode::NoAuth, refused.now());
         QCOMPARE(refused.violations(accessControl()), std::size_t{1});

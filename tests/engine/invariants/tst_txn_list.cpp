@@ -1,4 +1,4 @@
-// Tests the lists and sets of transactions against a vector and a set of the standard library.
+// Tests TxnList and TxnSet against std::vector and std::set.
 #include <QTest>
 #include <set>
 

@@ -1,5 +1,4 @@
-// Tests of the checks S-10 to S-13 for watch events (verification.md 2), on hand-made traces of one connection to one
-// server.
+// Tests the watch invariants S-10 to S-13 (verification.md 2) on handwritten traces of one connection to one server.
 #include <QTest>
 #include <ctime>
 
@@ -55,7 +54,7 @@ public:
     std::size_t violations(std::unique_ptr<Checker> check) const {
         return m_history.evaluate(std::move(check)).violations.size();
     }
-    /// Numbers of findings of S-10, S-11 and S-13, in this order.
+    /// Returns the violation counts of S-10, S-11 and S-13, in that order.
     std::vector<std::size_t> all() const {
         return {violations(watchesFireOnce()), violations(eventsBeforeResponses()), violations(noEventWithoutCause())};
     }
@@ -110,7 +109,7 @@ private slots:
     void allowsEventsDuringSetWatches() {
         Server s;
         s.call(101).fire(WatchEventType::NodeDeleted, "/x").respond(101).fire(WatchEventType::NodeDeleted, "/x");
-        QCOMPARE(s.all(), (Counts{0, 0, 1}));  // the second event comes after the answer to SetWatches
+        QCOMPARE(s.all(), (Counts{0, 0, 1}));  // the second event follows the SetWatches response
     }
 
     void eventsMustFollowTransactionOrder() {
@@ -124,7 +123,7 @@ private slots:
         QCOMPARE(s.all(), (Counts{0, 0, 0}));
     }
 
-    /// A scan of the pending events makes the ratio several hundred.
+    /// A linear scan of the pending events would make the ratio several hundred.
     void costPerEventDoesNotGrowWithPendingEvents() {
         const auto cpuTime = [](int pending) {
             Server s;

@@ -1,5 +1,5 @@
-// Tests of the checks Z-02, Z-05, Z-06, Z-12, Z-13, Z-15 and Z-16 (verification.md 2) on hand-made traces. Each check
-// accepts correct traces and finds its own violation. Of Z-17, only the case of a lost log is tested here.
+// Tests invariants Z-02, Z-05, Z-06, Z-12, Z-13, Z-15 and Z-16 (verification.md 2) on handwritten traces. Each checker
+// must accept correct traces and detect violations. For Z-17, only the case of a lost log is tested here.
 #include <QTest>
 
 #include "engine/invariants/properties.h"
@@ -41,7 +41,7 @@ private slots:
         proposed(h, 1, a);
         h.applied(2, a);
         QCOMPARE(violations(h, integrity()), std::size_t{0});
-        h.applied(3, h.txn(1, 1, {}, "/other"));  // the same zxid, another content
+        h.applied(3, h.txn(1, 1, {}, "/other"));  // same zxid, different content
         QCOMPARE(violations(h, integrity()), std::size_t{1});
     }
 
@@ -88,7 +88,7 @@ private slots:
         QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{2});
         h.add(1, trace::ProposalAcked{node(1), h.zxid(a)});
         QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{3});
-        ack(h, 4, h.zxid(a));  // node 4 is no voter, so its ack is not judged
+        ack(h, 4, h.zxid(a));  // node 4 is not a voter, so its ack is not checked
         QCOMPARE(violations(h, ackImpliesDurable(Three)), std::size_t{3});
     }
 
@@ -108,8 +108,8 @@ private slots:
         QCOMPARE(violations(later, ackImpliesDurable(Three)), std::size_t{0});
     }
 
-    /// Losing a log is a fault outside the fault model (verification.md 3). After this fault the trace reports again,
-    /// from the start, what the disk still holds. These reports are neither a hole nor a removal.
+    /// Losing a log is outside the fault model (verification.md 3). After this fault, the trace reports the remaining
+    /// disk contents again from the start. These records are neither a gap nor a removal.
     void logLossResetsDurableState() {
         History h;
         const auto a = h.txn(1, 1, {});

@@ -1,5 +1,5 @@
-// Tests of the checks Z-08, Z-09, Z-14, Z-17, Z-19 and Z-20 (verification.md 2) on hand-made traces. Each check accepts
-// correct traces and finds its own violation.
+// Tests invariants Z-08, Z-09, Z-14, Z-17, Z-19 and Z-20 (verification.md 2) on handwritten traces. Each checker must
+// accept correct traces and detect violations.
 #include <QTest>
 
 #include "engine/invariants/history_tree.h"
@@ -99,7 +99,7 @@ private slots:
         const auto a = h.txn(1, 1, {});
         h.add(1, trace::TxnLogged{a, h.zxid(a)});
         h.applied(1, a);
-        h.applied(4, a);  // node 4 is no voter, so it is not judged
+        h.applied(4, a);  // node 4 is not a voter, so it is not checked
         QCOMPARE(violations(h, logBeforeApply(Three)), std::size_t{0});
         QCOMPARE(premises(h, logBeforeApply(Three)), std::uint64_t{1});
         h.applied(2, a);
@@ -136,10 +136,10 @@ private slots:
         QCOMPARE(premises(h, serveAfterQuorum(Three)), std::uint64_t{2});
         History alone;
         currentEpoch(alone, 1, 1);
-        newLeaderAck(alone, 4, 1);  // node 4 is no voter, so its ack does not count
+        newLeaderAck(alone, 4, 1);  // node 4 is not a voter, so its ack does not count
         alone.serving(1);
         QCOMPARE(violations(alone, serveAfterQuorum(Three)), std::size_t{1});
-        History early;  // only one follower's ack: the leader's own disk is not ready
+        History early;  // one follower has acked, but the leader has not persisted its epoch
         newLeaderAck(early, 2, 1);
         early.serving(1);
         QCOMPARE(violations(early, serveAfterQuorum(Three)), std::size_t{1});

@@ -1,5 +1,5 @@
-// Tests the messages between the keeper of an ensemble and its windows: each survives encoding and decoding in pieces
-// of any size, and malformed bytes are an error.
+// Tests the protocol between the cluster daemon and the GUI. Every message survives a round trip in chunks of any size,
+// and malformed input is an error.
 #include <QTest>
 
 #include "engine/base/phrases.h"
@@ -13,7 +13,7 @@ using namespace qs::app;
 
 namespace {
 
-/// The answer to `restart all`, if none of the 63 servers starts.
+/// Returns the response to `restart all` when none of the 63 servers starts.
 Text errorsForAllServers() {
     Text out = makeText<Phrase::ServerFailedToStart>(NodeId{1}, "no program");
     for (std::uint16_t server = 2; server <= NodeId::MaxTraced; ++server)
@@ -76,7 +76,7 @@ private slots:
         longer[3] = 2;
         longer += '\0';
         QByteArray many = daemon_protocol::encode(daemon_protocol::Endpoints{});
-        many[5] = '\x7f';  // announces more endpoints than follow
+        many[5] = '\x7f';  // declares more endpoints than the message contains
         QTest::newRow("zero length") << QByteArray(4, '\0');
         QTest::newRow("too long") << QByteArray("\x7f\0\0\0\1", 5);
         QTest::newRow("unknown kind") << QByteArray("\0\0\0\1\x63", 5);

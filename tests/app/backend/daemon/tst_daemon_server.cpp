@@ -1,5 +1,5 @@
-// Tests DaemonServer, which lets windows connect to an ensemble that runs without a window. DaemonBackend plays the
-// windows: each gets the whole trace, whenever it connects, and the answers to its own commands.
+// Tests DaemonServer, which lets GUIs connect to a headless cluster. DaemonBackend acts as the GUI. Each GUI receives
+// the full trace, regardless of when it connects, and the responses to its own commands.
 #include <QLocalServer>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -20,12 +20,12 @@ using namespace qs::app;
 
 namespace {
 
-/// The English words of a text that a signal carried.
+/// Returns the English text of a signal argument.
 QString english(const QVariant& text) {
     return QString::fromStdString(text.value<Text>().english);
 }
 
-/// An ensemble that answers every command and does nothing.
+/// A backend that acknowledges every command and does nothing.
 class IdleBackend : public Backend {
 public:
     void start() override {}
@@ -39,7 +39,7 @@ public:
     std::atomic<int> executed = 0;
 };
 
-/// Connects as a window does, and keeps the seqs of the records that it receives.
+/// Connects like a GUI and stores the sequence numbers of the records it receives.
 class DaemonClient {
 public:
     explicit DaemonClient(const LocalBackendOptions& options) : backend(options) {
@@ -109,7 +109,7 @@ private slots:
         m_server.reset();
         QVERIFY(!isDaemonRunning(m_directory.path()));
     }
-    /// A killed process leaves its socket file behind; the next DaemonServer replaces the file.
+    /// A killed process leaves its socket file behind.
     void replacesStaleSocketFile() {
         m_server.reset();
         QFile left(daemonSocketPath(m_directory.path()));
@@ -118,7 +118,7 @@ private slots:
         startDaemon();
         QVERIFY(isDaemonRunning(m_directory.path()));
     }
-    /// A frozen keeper accepts connections and says nothing. A window waits for it and reports that it is silent.
+    /// A frozen daemon accepts connections but sends nothing. The GUI keeps waiting and logs a message.
     void reportsUnresponsiveDaemon() {
         m_server.reset();
         QLocalServer silent;
@@ -130,7 +130,6 @@ private slots:
         QVERIFY(english(logged.first().first()).contains(QStringLiteral("is not responding")));
         QCOMPARE(failed.count(), 0);
     }
-    /// A window gives up a peer that sends malformed messages, and does not connect again.
     void doesNotReconnectAfterMalformedMessage() {
         m_server.reset();
         QLocalServer malformedServer;
@@ -153,7 +152,7 @@ private slots:
         QVERIFY(!(permissions & (QFile::ReadGroup | QFile::WriteGroup | QFile::ReadOther | QFile::WriteOther)));
     }
 
-    /// A window receives the records from before it connected, and all later ones.
+    /// A GUI receives the records from before it connected, and all later ones.
     void sendsFullTraceToEveryClient() {
         m_server->feed({VirtualTime{}, {}, {"a text without records"}, {}, {}, {}, {}});
         feedRecords(3);
@@ -197,7 +196,7 @@ private slots:
         QCOMPARE(english(secondResponses.at(0).at(2)), QStringLiteral("done: kill 2"));
         QCOMPARE(status.at(0).at(0).toString(), QStringLiteral("idle"));
     }
-    /// The servers need the password, and the logs of the window must not have it.
+    /// The servers need the password, but it must not appear in the GUI's logs.
     void forwardsPasswordButRedactsIt() {
         DaemonClient client(m_options);
         QSignalSpy answered(&client.backend, &Backend::commandFinished);
@@ -227,7 +226,7 @@ private slots:
         QCOMPARE(static_cast<IdleBackend&>(m_handle->backend()).executed.load(), 2);
     }
 
-    /// A keeper that is about to end may accept a connection and close it. The next keeper gets the questions.
+    /// A daemon that is shutting down may accept a connection and then close it. The requests go to the next daemon.
     void resendsRequestsToNextDaemon() {
         m_server.reset();
         QLocalServer leaving;
@@ -281,8 +280,8 @@ private slots:
         QVERIFY(!answered.at(0).at(1).toBool());
     }
 
-    /// Once a trace exceeds the size limit, its further records are neither stored nor sent. The ensemble still answers
-    /// commands and can be ended.
+    /// Once the trace exceeds the size limit, further records are neither stored nor sent. The daemon still responds to
+    /// commands and can be stopped.
     void stopsStoringTraceAtSizeLimit() {
         m_server.reset();
         startDaemon(20'000);
@@ -305,7 +304,7 @@ private slots:
         QTRY_COMPARE(stopRequests.size(), 1);
         QCOMPARE(client.records.size(), std::size_t{1});
     }
-    /// The last records, which explain the end of an ensemble, reach a window before the message about the end.
+    /// The last records explain why a cluster stopped, so they must reach the GUI before the failure message.
     void deliversLastRecordsBeforeFailure() {
         DaemonClient client(m_options);
         QSignalSpy over(&client.backend, &Backend::failed);
@@ -333,7 +332,7 @@ private slots:
         QTRY_COMPARE(refused.size(), 1);
         QVERIFY(english(refused.at(0).at(0)).contains(QStringLiteral("different members")));
     }
-    /// A peer that sends malformed messages is disconnected. The windows stay connected.
+    /// Other clients stay connected.
     void disconnectsClientThatSendsGarbage() {
         DaemonClient client(m_options);
         QLocalSocket malformedClient;

@@ -1,4 +1,5 @@
-// Tests the names of outside programs: two programs have two names, and a program keeps its name beyond its session.
+// Tests the naming of external clients. Different programs get different names, and a program keeps its name across
+// sessions.
 #include <QTest>
 
 #include "app/backend/local/external_client_names.h"
@@ -11,7 +12,7 @@ using namespace qs::app;
 namespace {
 
 struct Fixture {
-    std::set<qint64> exited;  ///< processes that do not run any more
+    std::set<qint64> exited;  ///< IDs of processes that have exited
     std::map<std::string, command::ClientFault> faults;
     ExternalClientNames names{ProgramNames([this](qint64 process) { return !exited.contains(process); })};
     const ProgramNames::UseOf useOf = [this](const std::string& name) {
@@ -69,7 +70,7 @@ private slots:
         QCOMPARE(b.connectProgram(SessionId{2}, 200), std::string("python3-2"));
     }
 
-    /// Its faults are kept by its name, so that a new session must not bring another one.
+    /// Faults are stored by client name, so a new session must not change the name.
     void keepsNameAcrossSessions() {
         Fixture b;
         b.connectProgram(SessionId{1}, 100);
@@ -145,7 +146,7 @@ private slots:
         QCOMPARE(b.connectProgram(SessionId{4}, 100), std::string("python3"));
     }
 
-    /// Programs on other computers have no process here.
+    /// Programs on other machines have no local process ID.
     void doesNotRememberUnknownProcesses() {
         Fixture b;
         b.connectProgram(SessionId{1}, 0);

@@ -1,4 +1,4 @@
-// Tests parseExtraConfig(): which lines a user may add to zoo.cfg, and how they change the time limits of the servers.
+// Tests parseExtraConfig(): which lines a user may add to zoo.cfg, and how they affect the server timeouts.
 #include <QTest>
 
 #include "app/backend/local/extra_config.h"

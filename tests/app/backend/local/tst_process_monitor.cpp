@@ -1,4 +1,4 @@
-// Tests ProcessMonitor: parsing of /proc/PID/stat, and the processor time and memory that a process uses.
+// Tests ProcessMonitor: parsing /proc/PID/stat, and measuring the CPU time and memory of a process.
 #include <QCoreApplication>
 #include <QTest>
 #include <chrono>
@@ -11,7 +11,7 @@ using namespace qs::app;
 
 namespace {
 
-/// Keeps this thread busy until the process has used `time` of additional processor time.
+/// Spins until the process has used `time` of additional CPU time.
 void burn(std::chrono::milliseconds time) {
     const auto spent = [] { return std::chrono::milliseconds(std::clock() * 1000 / CLOCKS_PER_SEC); };
     for (const auto end = spent() + time; spent() < end;) {

@@ -1,5 +1,5 @@
-// Tests ResponseQueue: an answer waits for the answers to earlier commands, and until the processes have carried out
-// the orders of its command.
+// Tests ResponseQueue. A response is delayed until all earlier commands have been responded to and the server processes
+// have acknowledged its control commands.
 #include <QTest>
 
 #include "app/backend/local/response_queue.h"
@@ -75,7 +75,8 @@ private slots:
         QCOMPARE(b.takeResponses(), Texts{"a"});
     }
 
-    /// Orders may go out between two commands. The next command does not wait for processes that have obeyed or died.
+    /// Control commands may be sent between two user commands. The next command does not wait for processes that have
+    /// already acknowledged them or exited.
     void doesNotWaitForCompletedControlCommands() {
         Fixture b(0ms);
         b.queue.expectAck(NodeId{1}, 1);
@@ -96,7 +97,7 @@ private slots:
         QCOMPARE(b.takeResponses(), Texts{"b"});
     }
 
-    /// The callback of an answer may call say() again. The new answer comes after those that wait already.
+    /// A response callback may enqueue another response, which goes after those already queued.
     void callbackCanEnqueueResponse() {
         Fixture b(1h);
         b.queue.expectAck(NodeId{1}, 1);

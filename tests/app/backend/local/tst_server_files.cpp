@@ -1,5 +1,5 @@
-// Tests ServerFiles: the files that it writes into the folder of an ensemble, the lock on the folder, and which
-// existing folders it accepts.
+// Tests ServerFiles: the files it writes to a cluster directory, the directory lock, and which existing directories it
+// accepts.
 #include <QDir>
 #include <QFile>
 #include <QTemporaryDir>
@@ -138,8 +138,7 @@ private slots:
         QCOMPARE(again->wipe(NodeId{1}), QString());
     }
 
-    /// ServerFiles refuses a folder with a zoo.cfg that this program did not write, because it would overwrite that
-    /// file.
+    /// Opening the directory would overwrite a zoo.cfg that Quorumscope did not write.
     void rejectsDirectoryWithExternalConfig() {
         const QTemporaryDir home;
         const QString config = home.filePath(u"2/zoo.cfg"_s);

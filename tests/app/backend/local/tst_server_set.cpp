@@ -1,5 +1,5 @@
-// Tests findServerSet(): where it finds zoo.cfg files that others have written, what it reads from them, and which of
-// them cannot form an ensemble.
+// Tests findServerSet(): where it finds external zoo.cfg files, what it reads from them, and which combinations cannot
+// form an ensemble.
 #include <QDir>
 #include <QFile>
 #include <QTemporaryDir>
@@ -27,7 +27,7 @@ class TstServerSet : public QObject {
 private slots:
     void init() { m_home = std::make_unique<QTemporaryDir>(); }
 
-    /// Both usual layouts are found: all files in conf/ (zoo1.cfg, zoo2.cfg), and a folder for each server.
+    /// Both common layouts are supported: all files in conf/ (zoo1.cfg, zoo2.cfg), and one directory per server.
     void findsThreeServers() {
         server(u"conf/zoo1.cfg"_s, 1, Three, "clientPort=2181\n");
         server(u"conf/zoo2.cfg"_s, 2, Three, "clientPort=2182\n");

@@ -1,4 +1,4 @@
-// Tests the list of ensembles that the user has looked into.
+// Tests the list of saved ZooKeeper connections.
 #include <QSettings>
 #include <QTest>
 

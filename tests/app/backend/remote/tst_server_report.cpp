@@ -1,4 +1,4 @@
-// Tests the reading of a server's answer to srvr.
+// Tests parsing of the srvr response.
 #include <QTest>
 
 #include "app/backend/remote/server_report.h"
@@ -19,7 +19,7 @@ private slots:
         }
     }
 
-    /// The answer of a leader of Apache ZooKeeper 3.8.0.
+    /// The response is from Apache ZooKeeper 3.8.0.
     void parsesLeaderResponse() {
         const auto report = parseReport(
             "Zookeeper version: 3.8.0-${mvngit.commit.id}, built on 2022-12-18 22:48 UTC\n"
@@ -41,15 +41,15 @@ private slots:
         before.received = 1000;
         before.latencyMs = 2;
         ServerReport now = before;
-        QVERIFY(!latencyBetween(before, now));  // there was nothing to do
+        QVERIFY(!latencyBetween(before, now));  // no new requests
         now.received = 1100;
         now.latencyMs = 3;
         QCOMPARE(latencyBetween(before, now).value(), 13.0);  // (1100 * 3 - 1000 * 2) / 100
         now.received = 10;
-        QVERIFY(!latencyBetween(before, now));  // it has started anew
+        QVERIFY(!latencyBetween(before, now));  // the server has restarted
         before.received = 1'000'000'000;
         now.received = before.received + 100;
-        QVERIFY(!latencyBetween(before, now));  // the mean has too few decimals for 100 of so many
+        QVERIFY(!latencyBetween(before, now));  // the mean is too imprecise to isolate 100 requests
     }
 
     void rejectsOtherResponses() {

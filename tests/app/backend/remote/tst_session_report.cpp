@@ -1,4 +1,4 @@
-// Tests the reading of a server's clients and their znodes. The answers are those of Apache ZooKeeper 3.8.0.
+// Tests parsing of a server's connections and ephemeral znodes. The responses are from Apache ZooKeeper 3.8.0.
 #include <QTest>
 
 #include "app/backend/remote/session_report.h"
@@ -45,7 +45,7 @@ private slots:
         QVERIFY(owners && owners->at(SessionId{144116965016469504}).size() == 2);
     }
 
-    /// Something else may answer at the port of an admin server.
+    /// A different service may be listening on the AdminServer port.
     void rejectsOtherResponses() {
         QVERIFY(parseConnections("cons is not executed because it is not in the whitelist.\n").isEmpty());
         QVERIFY(parseOwners("").empty());

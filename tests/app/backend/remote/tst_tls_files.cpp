@@ -1,4 +1,4 @@
-// Tests the reading of certificates and keys, and a connection over TLS with them. The keys serve no other purpose.
+// Tests loading certificates and keys, and using them for a TLS connection. The keys are used only by this test.
 #include <QFile>
 #include <QSslKey>
 #include <QSslServer>
@@ -29,7 +29,7 @@ HSMEGDAWgBQTP7pwCnZ/joRf5ZOrNDwC2KwguzAPBgNVHRMBAf8EBTADAQH/MAoG
 CCqGSM49BAMCA0gAMEUCIFP4bB6jrf4/PuOSI+xmsLOiUawEjA+FOpfQ7TG3KRmY
 AiEA6LU2W1xMIzYP2mM8f3ryU1XUDLCZQUdNzmc1gBAjcjs=
 -----END CERTIFICATE-----
-)";  // of the host "t"
+)";  // for the host "t"
 
 constexpr const char* Key = R"(-----BEGIN EC PRIVATE KEY-----
 MHcCAQEEIM+Rn0bF6lRbcJ3kzLUi9lZJGTUg8McSXR2wd15CQod3oAoGCCqGSM49
@@ -45,7 +45,7 @@ DAYIKoZIhvcNAgkFADAdBglghkgBZQMEASoEEDvdjX75JYXq7VoQWAw3TZ8EgZD6
 8q+HTn5anw9JSnk/nyCZrmRyzHdJt4YKT/0wlTaeLHWRDRSmnX+/UiKMgJFrIqOX
 PVGFJujaQFF4CpvRkiB0Ri/gqqWE691+sBJcOHFOCWDs2eKgAkrKm51Xg65z+c4=
 -----END ENCRYPTED PRIVATE KEY-----
-)";  // the same, with the passphrase "open"
+)";  // the same key, encrypted with the passphrase "open"
 
 }  // namespace
 
@@ -65,17 +65,16 @@ private slots:
         QCOMPARE(loadError(u"t.pem"_s, u"locked.key"_s, u"open"_s), QString());
     }
 
-    /// Each problem names the file.
     void errorsIncludeFileName() {
         QVERIFY(loadError(u"t.pem"_s, u"locked.key"_s).startsWith(pathOf(u"locked.key"_s)));
         QVERIFY(loadError(u"t.pem"_s, u"locked.key"_s, u"shut"_s).startsWith(pathOf(u"locked.key"_s)));
         QVERIFY(loadError(u"t.key"_s, u"t.key"_s).startsWith(pathOf(u"t.key"_s)));
         QVERIFY(loadError(u"none.pem"_s, {}).startsWith(pathOf(u"none.pem"_s)));
-        QVERIFY(loadError(u"t.pem"_s, {}).startsWith(pathOf(u"t.pem"_s)));  // there is no key in it
+        QVERIFY(loadError(u"t.pem"_s, {}).startsWith(pathOf(u"t.pem"_s)));  // the file contains no key
         QVERIFY(loadTls({true, pathOf(u"t.key"_s), {}, {}}, {}).error.startsWith(pathOf(u"t.key"_s)));
     }
 
-    /// A server whose certificate has another host name is refused, unless names do not count.
+    /// A certificate for a different host name is rejected unless host name verification is disabled.
     void sendsFourLetterWordOverTls() {
         TlsFiles files{true, pathOf(u"t.pem"_s), pathOf(u"t.pem"_s), pathOf(u"t.key"_s)};
         QSslServer server;

@@ -1,5 +1,5 @@
-// Tests that the saved text of a run gives the same trace when it is played, however the run was driven: at speed, step
-// by step, by a scenario, or with commands between events of the same instant.
+// Tests that replaying a saved run produces the same trace, however the run was driven: continuously, step by step, by
+// a scenario, or with commands between simultaneous events.
 #include <QTest>
 
 #include "app/backend/simulator/simulator_run.h"
@@ -12,7 +12,7 @@ using namespace qs::app;
 
 namespace {
 
-/// A run with its whole trace as one batch.
+/// A run and its full trace as a single batch.
 struct LiveRun {
     SimulatorRun run;
     trace::Batch all;
@@ -49,7 +49,7 @@ scenario::Scenario read(const std::string& text) {
     return std::move(parsed).value();
 }
 
-/// Plays the saved text of `live`, and checks that trace, number of events and virtual time are the same.
+/// Replays the saved text of `live` and checks that the trace, event count and virtual time match.
 void verifyReplay(LiveRun& live) {
     const std::string text = live.text();
     const scenario::Scenario saved = read(text);
@@ -71,7 +71,7 @@ class TstCommandLog : public QObject {
     Q_OBJECT
 
 private slots:
-    /// A sentence for the audience is in the saved text, at its place, and changes nothing of the run.
+    /// Narration is saved at the right position and does not affect the run.
     void savesNarration() {
         LiveRun live{SimulatorRun(testConfig())};
         live.pass(3000);
@@ -150,7 +150,7 @@ private slots:
         QVERIFY(live.text().find("close  # keep-alive\n") != std::string::npos);
     }
 
-    /// A run that is played again starts the window's client; the user may have done so before.
+    /// A replay starts the GUI's client, but the user may already have started it.
     void replayContinuesIfGuiClientAlreadyExists() {
         LiveRun live{
             SimulatorRun(read("after 5s client you at all\nclient you: create /run 1\nexpect response you ok\n"))};
@@ -160,7 +160,7 @@ private slots:
         QVERIFY(live.run.simulator().treeOf(live.run.simulator().leader())->find("/run"));
     }
 
-    /// Its window and its menu entry are called after the file.
+    /// The window title and menu entry of an unnamed run use the file name.
     void unnamedRunStaysUnnamed() {
         const CommandLog log{sim::SimulatorConfig{}};
         const auto saved = scenario::parse(log.text({}, {}), "f");
@@ -221,8 +221,7 @@ private slots:
         QVERIFY(live.text().find("recording") == std::string::npos);
     }
 
-    /// The saved run asks what the scenario asked, and says what it said, in both languages; so does one that is saved
-    /// again.
+    /// The question and the narration are saved in both languages, even if the run is saved a second time.
     void savesScenarioTextWithRun() {
         LiveRun live{
             SimulatorRun(read("question \"Who leads?\" zh_CN \"谁是领导者？\"\n"
@@ -230,7 +229,7 @@ private slots:
                               "on A looking within 1s\n  kill 1\n"))};
         live.pass(9000);
         live.collect();
-        QCOMPARE(live.all.narrations.size(), std::size_t{2});  // the second one tells why the scenario ended
+        QCOMPARE(live.all.narrations.size(), std::size_t{2});  // the second one explains why the scenario ended
         for (std::string text = live.text(); const int times : {1, 2}) {
             const scenario::Scenario saved = read(text);
             QCOMPARE(saved.name.chinese, std::string(times == 1 ? "" : "再来"));
@@ -247,7 +246,7 @@ private slots:
         verifyReplay(live);
     }
 
-    /// Texts move to a file when they are long, and a refused command can still be taken back.
+    /// Long text is spooled to a file, and a rejected command can still be removed from it.
     void spoolsLongLogToFile() {
         SpooledText text;
         std::string whole;

@@ -1,5 +1,5 @@
-// Tests ExternalConnection, the state machine of one outside connection: framing, the pings of a session in wall time
-// and in virtual time, and each way in which a connection ends.
+// Tests ExternalConnection, the state machine of one external connection: framing, session pings in wall time and
+// virtual time, and every way a connection can end.
 #include <QTest>
 
 #include "app/backend/simulator/external_connection.h"
@@ -49,8 +49,8 @@ std::string reply(std::int32_t xid, std::int64_t zxid) {
     return frame(int32(xid) + int64(zxid) + int32(0));
 }
 
-/// Takes the waiting commands of the connection as text: "<open>", "<close>", "<ping>" for a keep-alive ping, and the
-/// bytes of any other send.
+/// Takes the connection's pending commands and returns them as text: "<open>", "<close>", "<ping>" for a keep-alive
+/// ping, and the raw bytes for any other send.
 std::string forwarded(ExternalConnection& connection) {
     std::string out;
     for (const ExternalCommand& each : connection.takeCommands()) {
@@ -102,7 +102,7 @@ private slots:
         QVERIFY(!c.hasCommands());  // no ConnectionClose: the replica has closed the connection already
     }
 
-    /// The Lab keeps every byte in its run, and takes a hash in place of the password.
+    /// The simulator stores every byte in the run, so it gets a hash instead of the password.
     void replacesPasswordWithHash() {
         const auto auth = [](const std::string& scheme, const std::string& who) {
             const auto text = [](const std::string& t) { return int32(static_cast<std::int32_t>(t.size())) + t; };
@@ -173,7 +173,8 @@ private slots:
 
     void pingsInVirtualTimeEveryThirdOfTheTimeout() {
         ExternalConnection c = established();
-        QCOMPARE(c.nextPing().ms(), std::int64_t{0});  // at once: the reply to this ping tells the server's last zxid
+        // immediately, because the reply contains the server's last zxid.
+        QCOMPARE(c.nextPing().ms(), std::int64_t{0});
         c.tick(Start, {});
         QVERIFY(forwarded(c) == "<ping>");
         QCOMPARE(c.nextPing().ms(), std::int64_t{2000});
@@ -257,7 +258,7 @@ private slots:
 
     void disconnectBeforeOpenSendsNoCommands() {
         ExternalConnection c(Id, Node, Start);
-        c.fromClient(ConnectRequest, Start);  // the Lab is paused, so it takes no commands
+        c.fromClient(ConnectRequest, Start);  // the simulator is paused and takes no commands
         c.tcpClosed();
         QVERIFY(!c.hasCommands());
     }
@@ -337,7 +338,7 @@ private slots:
         c.fromClient(sent, Start);
         QVERIFY(forwarded(c) == expected);
         c.tick(Start + 10 * TimeoutMs, {});
-        QVERIFY(!c.finished());  // the client's input is held back, so the client does not count as silent
+        QVERIFY(!c.finished());  // the client is throttled, so it does not time out
         c.fromReplica(reply(1, 1), false, Start, {});
         QVERIFY(forwarded(c) == request(Limit + 1));
     }
@@ -351,8 +352,8 @@ private slots:
         std::string first;
         for (int i = 1; i <= 16; ++i)
             first += request(i);
-        QVERIFY(forwarded(c) ==
-                first);  // each reply is assumed to take 1/16 of ResponseBudget until the first one comes
+        // Until the first reply arrives, each is assumed to use 1/16 of ResponseBudget.
+        QVERIFY(forwarded(c) == first);
         const std::string longReply =
             frame(int32(1) + int64(1) + int32(0) + std::string(ExternalConnection::ResponseBudget - 100, 'x'));
         for (int i = 1; i < 16; ++i) {

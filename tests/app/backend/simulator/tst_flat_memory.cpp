@@ -1,5 +1,5 @@
-// Tests that a run without a window takes no more memory the longer it lasts: the Lab, its checks, the tables of the
-// trace and the log of commands.
+// Tests that the memory use of a headless run does not grow over time. This covers the simulator, its checkers, the
+// trace tables and the command log.
 #include <malloc.h>
 
 #include <QTest>
@@ -14,7 +14,7 @@ using namespace qs::app;
 
 namespace {
 
-/// Calls `act`, which does something `count` times, twice. Returns the bytes that each time of the second call leaves.
+/// Calls `action(count)` twice, the first time to warm up. Returns the bytes retained per iteration of the second call.
 template <class Act>
 double retainedBytes(int count, const Act& action) {
     action(count);
@@ -52,7 +52,7 @@ private slots:
         QVERIFY2(each < 20, qPrintable(QStringLiteral("%1 bytes per write").arg(each)));
     }
 
-    /// Programs that come, ask nothing and leave, as health checks do.
+    /// Models clients such as health checks, which connect and disconnect without sending requests.
     void sessionsRetainNoMemory() {
         const std::string closeSession = test::frame(test::bigEndian(1, 4) + test::bigEndian(0xfffffff5, 4));
         SimulatorRun run{sim::SimulatorConfig{}};
@@ -69,14 +69,15 @@ private slots:
                     QVERIFY(run.execute(each, trace::CommandSource::ExternalClient, false).ok());
                     run.runUntil(run.simulator().now() + VirtualTime::ofMs(60));
                 }
-                // The server may have ended the connection already.
+                // The server may have closed the connection already.
                 (void)run.execute(command::ConnectionClose{connection}, trace::CommandSource::ExternalClient, false);
                 run.runUntil(run.simulator().now() + VirtualTime::ofMs(60));
                 QVERIFY(run.takeBatch().violations.empty());
                 run.simulator().takeClientOutput();
             }
         };
-        // Two transactions a session: the tables forget old ones in portions of 4096, and the counts end alike.
+        // Each session has two transactions and the tables evict 4096 at a time, so both rounds end at the same fill
+        // level.
         const double each = retainedBytes(6'144, visit);
         QVERIFY2(each < 40, qPrintable(QStringLiteral("%1 bytes per session").arg(each)));
     }

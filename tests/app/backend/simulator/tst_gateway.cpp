@@ -1,4 +1,4 @@
-// Tests the gateway with real loopback sockets. The test itself plays the replicas.
+// Tests the gateway with real loopback sockets. The test acts as the replicas.
 #include <QSignalSpy>
 #include <QTcpServer>
 #include <QTcpSocket>
@@ -17,7 +17,7 @@ namespace {
 constexpr int Replicas = 3;
 constexpr quint16 Base = 24310;
 
-/// Listens on the first free block of ports from Base on. Returns the first port of the block.
+/// Listens on the first free port range at or above Base. Returns the first port of the range.
 quint16 listening(Gateway& gateway) {
     return gateway.listen(Base, BusyPortPolicy::NextBlock).first;
 }
@@ -44,7 +44,7 @@ private slots:
         QVERIFY(gateway.endpoints() == expected);
     }
 
-    /// 127.0.0.2 is another address of this computer, as that in a network is.
+    /// 127.0.0.2 represents another address of this machine, such as its LAN address.
     void listensOnOtherAddressesOnlyIfRequested() {
         for (const auto address : {QHostAddress::LocalHost, QHostAddress::AnyIPv4}) {
             Gateway gateway(Replicas, QHostAddress(address));
@@ -79,7 +79,7 @@ private slots:
                  static_cast<BusyPortPolicy>(whenBusy) == BusyPortPolicy::Fail ? quint16{0} : block.nextFree);
     }
 
-    /// Port numbers end. A Lab whose block would go beyond them opens no port at all.
+    /// If the port range would exceed 65535, the simulator opens no ports at all.
     void rejectsRangeBeyondLastPort() {
         QVERIFY(portRangeError(MaxPort - 2, 3).empty());
         SimulatorBackendOptions options;

@@ -1,6 +1,7 @@
-// Makes random sequences of commands, steps by hand and bytes of outside clients, saves each run to a file, opens the
-// file and plays it: the trace must be the same. A run that was opened can be saved again. Environment variables:
-// QS_RUN_SEED is the seed of the first sequence (default 1), QS_RUNS the number of sequences (default 300).
+// Generates random sequences of commands, manual steps and external client bytes. Each run is saved to a file and
+// replayed, and the traces must match. A reopened run can be saved again.
+//
+// QS_RUN_SEED sets the seed of the first sequence (default 1). QS_RUNS sets the number of sequences (default 300).
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -16,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The run with its whole trace as one batch.
+/// A run and its full trace as a single batch.
 struct LiveRun {
     test::RandomRun random;
     trace::Batch all;
@@ -27,7 +28,7 @@ struct LiveRun {
     }
 };
 
-/// Hash of the trace, and the texts with their places in it.
+/// Returns the trace hash, followed by each narration and its position in the trace.
 QString digest(const trace::Batch& batch, const trace::EnsembleSettings& setting) {
     trace::StreamHash hash(setting);
     hash.add(batch);
@@ -42,7 +43,7 @@ QString digest(const trace::Batch& batch, const trace::EnsembleSettings& setting
 class TstSavedRuns : public QObject {
     Q_OBJECT
 
-    /// Saves the run, opens the file and plays it. Returns how it differs; empty: it does not.
+    /// Saves the run, reopens the file and replays it. Returns the difference, or an empty string if there is none.
     QString replayDifference(SimulatorRun& run, const QString& live) {
         const QString file = m_directory.filePath(u"run.scenario"_s);
         const QString saved = QString::fromStdString(run.log().text({"run"}, run.end()));
@@ -60,7 +61,7 @@ class TstSavedRuns : public QObject {
     QTemporaryDir m_directory;
 
 private slots:
-    /// Each call takes back a command of the user, or the time that has run since the last one.
+    /// Each call undoes one user command, or the time that has elapsed since the last command.
     void undoesMovesOneAtATime() {
         const auto run =
             scenario::parse("settle\nby user\nkill 1\nsettle\nrestart 1\nsettle\nat 2s\nkill 2\nat 3s\n", "f");
@@ -72,8 +73,8 @@ private slots:
         QCOMPARE(run->steps.size(), std::size_t{9});
     }
 
-    /// A client that has given its password may read again in the played run, and neither the trace nor the file holds
-    /// the password.
+    /// A client that authenticated still has access in the replay, although neither the trace nor the file contains the
+    /// password.
     void savedRunContainsNoPassword() {
         SimulatorRun run{sim::SimulatorConfig()};
         for (const char* line : {"client ada at all", "client eve at all", "client ada: auth digest ada:secret",

@@ -1,5 +1,5 @@
-// Tests SimulatorBackend on its own thread: batches, pause and steps, back-pressure, answers, outside clients, and a
-// failed internal check, which ends its own ensemble and no other.
+// Tests SimulatorBackend on its worker thread: batches, pausing and stepping, back-pressure, responses and external
+// clients. A failed internal check must stop only the affected backend.
 #include <QFile>
 #include <QRegularExpression>
 #include <QTcpServer>
@@ -38,7 +38,7 @@ QString english(const Text& text) {
     return QString::fromStdString(text.english);
 }
 
-/// Runs an ensemble and keeps everything that it emits. Receives the signals on the thread of the test.
+/// Runs a backend and stores everything it emits. The signals are received on the test thread.
 class Consumer : public QObject {
 public:
     explicit Consumer(const SimulatorBackendOptions& options) : handle(std::make_unique<SimulatorBackend>(options)) {
@@ -94,7 +94,8 @@ public:
                 out += trace::as<E>(record) ? 1 : 0;
         return out;
     }
-    /// The command that delivers the message sent first of those under way; empty: only heartbeats are.
+    /// Returns the command that delivers the oldest in-flight message, or an empty string if only heartbeats are in
+    /// flight.
     std::string nextDelivery() const {
         std::map<std::uint64_t, std::string> inFlight;
         for (const auto& batch : batches) {
@@ -109,7 +110,7 @@ public:
         return inFlight.empty() ? std::string() : inFlight.begin()->second;
     }
     void executeAsUser(const char* text) { handle.execute(command::parse(text).value(), trace::CommandSource::User); }
-    /// Waits until the ensemble's thread has finished its current work, and receives everything that it has emitted.
+    /// Waits for the backend thread to finish its current work, then receives everything it has emitted.
     void catchUp() {
         QMetaObject::invokeMethod(
             &handle.backend(), [] {}, Qt::BlockingQueuedConnection);
@@ -178,7 +179,7 @@ private slots:
         for (std::size_t i = 0; i < received; ++i)
             consumer.handle.backend().acknowledge();
         QTRY_VERIFY_WITH_TIMEOUT(consumer.batches.size() > received + 1, WaitTimeoutMs);
-        // The ensemble does not catch up on the 300 ms in which it waited. At 20x they would be 6 s of virtual time.
+        // The backend does not make up for the 300 ms it waited, which would be 6 s of virtual time at 20x.
         QVERIFY(consumer.batches[received]->endTime - stoppedAt < VirtualTime::ofMs(3000));
     }
 
@@ -194,7 +195,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(consumer.speeds.last(), QStringLiteral("2x"), WaitTimeoutMs);
     }
 
-    /// The window sees a crash before time brings what follows from it, and so can pause between the two.
+    /// The GUI sees a crash before its consequences are simulated, so it can pause in between.
     void waitsForGuiAfterNotableEvent() {
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
@@ -206,7 +207,7 @@ private slots:
         });
         consumer.handle.call(&TimeControl::setSpeed, app::Speed{false, false, 20.0, false, true});
         const VirtualTime before = consumer.upTo();
-        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() - before > VirtualTime::ofMs(2000), WaitTimeoutMs);  // time goes on
+        QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() - before > VirtualTime::ofMs(2000), WaitTimeoutMs);  // time advances
         consumer.executeAsUser("kill leader");
         QTRY_COMPARE_WITH_TIMEOUT(consumer.count<trace::NodeKilled>(), 1, WaitTimeoutMs);
         QTest::qWait(200);
@@ -271,7 +272,7 @@ private slots:
         QCOMPARE(consumer.log.size(), 1);
     }
 
-    /// So it is while a scenario plays, and where the next message is far away.
+    /// Holds both while a scenario is playing and when the next message is far in the future.
     void stepNeverSkipsAhead_data() {
         QTest::addColumn<QByteArray>("scenario");
         QTest::addRow("scenario is waiting") << QByteArray("expect leader\nwait 2s\nwait 30s\nkill leader\n");
@@ -303,7 +304,8 @@ private slots:
         QCOMPARE(consumer.upTo().us, later.time.us);
     }
 
-    /// By hand a write goes from message to message, and no time passes. Nobody misses a heartbeat afterwards.
+    /// With manual delivery, a write advances one message at a time and no time passes. No heartbeat is missed
+    /// afterward.
     void manualDeliveryDoesNotAdvanceTime() {
         SimulatorBackendOptions options = paused();
         Consumer consumer(options);
@@ -324,7 +326,8 @@ private slots:
             QTRY_COMPARE_WITH_TIMEOUT(consumer.responses.size(), delivered + 3, WaitTimeoutMs);
             QVERIFY2(consumer.responses.last().contains(QStringLiteral(" ok ")), qPrintable(consumer.responses.last()));
         }
-        QCOMPARE(delivered, 7);  // a request, two proposals, acks and commits; the session opens by itself
+        // One request, and two each of proposals, ACKs and commits; the session opens automatically.
+        QCOMPARE(delivered, 7);
         QVERIFY2(consumer.log.last().startsWith(QStringLiteral("x #1: ok")), qPrintable(consumer.log.last()));
         QCOMPARE(consumer.upTo().us, settled.time.us);
         const NodeId leader = consumer.leader;
@@ -334,7 +337,7 @@ private slots:
         QCOMPARE(consumer.count<trace::EpochEstablished>(), 1);
     }
 
-    /// A client of the wall clock waits for the calm pace, and is told to the user.
+    /// An external client runs in real time, so the user is notified when a low speed delays it.
     void reportsExternalClientDelayedByLowSpeed() {
         SimulatorBackendOptions options = quick();
         options.clientPort = 24440;
@@ -357,7 +360,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(consumer.waits, (QList<bool>{true, false}), WaitTimeoutMs);
     }
 
-    /// While only heartbeats are under way, a few batches a second are enough.
+    /// While only heartbeats are in flight, a few batches per second are enough.
     void idleEnsembleSendsFewBatches() {
         Consumer consumer(quick());
         QTRY_VERIFY_WITH_TIMEOUT(consumer.leader, WaitTimeoutMs);
@@ -461,7 +464,7 @@ private slots:
 
     void failedCheckStopsOnlyThisBackendAndWritesReport() {
         SimulatorBackendOptions impossible = quick();
-        impossible.simulator.voters = 12;  // the engine takes at most 9
+        impossible.simulator.voters = 12;  // the engine supports at most 9
         impossible.simulator.seed = 4711;
         Consumer healthy(quick());
         Consumer consumer(impossible);
@@ -500,7 +503,7 @@ private slots:
         QCOMPARE(found, std::size_t{1});
         QCOMPARE(consumer.goals.first(), quint64{met->seq});
         QCOMPARE(consumer.upTo().us, met->at.us);
-        // Records after `met` come from the same event of the simulation, so they have the same time.
+        // Records after `met` come from the same simulation event, so they have the same time.
         QCOMPARE(consumer.last().at.us, met->at.us);
         consumer.handle.call(&TimeControl::stepEvent);  // steps still work after the goal
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > met->at || consumer.last().seq > met->seq, WaitTimeoutMs);
@@ -513,7 +516,7 @@ private slots:
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 1, WaitTimeoutMs);
         QCOMPARE(consumer.upTo().us, std::int64_t{40'123'000});
-        consumer.handle.call(&TimeControl::runUntil, goal);  // this moment has passed already
+        consumer.handle.call(&TimeControl::runUntil, goal);  // this time has already passed
         QTRY_COMPARE_WITH_TIMEOUT(consumer.goals.size(), 2, WaitTimeoutMs);
         QCOMPARE(consumer.upTo().us, std::int64_t{40'123'000});
         consumer.executeAsUser("client x at all");
@@ -541,7 +544,8 @@ private slots:
         QVERIFY(!meets(trace::Role::Leading, trace::Phase::Broadcast));
     }
 
-    /// Requests of outside clients, whose records come after the last event of a turn, meet a goal, too.
+    /// The records of an external request come after the last event of a time slice, but must still be checked against
+    /// the goal.
     void externalRequestMeetsGoal() {
         SimulatorBackendOptions options = quick();
         options.clientPort = 24430;
@@ -572,7 +576,7 @@ private slots:
     void speedChangeCancelsGoal() {
         Consumer consumer(paused());
         RunGoal goal;
-        goal.kind = RunGoal::Kind::Violation;  // no check has a finding in this run
+        goal.kind = RunGoal::Kind::Violation;  // this run has no violations
         goal.fullSpeed = false;
         consumer.handle.call(&TimeControl::runUntil, goal);
         QTRY_VERIFY_WITH_TIMEOUT(consumer.upTo() > VirtualTime{}, WaitTimeoutMs);
@@ -589,7 +593,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(!consumer.rates.isEmpty() && consumer.rates.first() > 0, WaitTimeoutMs);
     }
 
-    /// Time stands while the lesson waits. The task is done by a command of the user.
+    /// The simulation is paused while the lesson waits. A user command completes the task.
     void lessonWaitsForStudent() {
         using Stage = LessonPosition::Stage;
         SimulatorBackendOptions options = quick();
@@ -632,8 +636,7 @@ private slots:
         QCOMPARE(consumer.log, QStringList());
     }
 
-    /// The saved text of a live run gives the same trace again, in a scenario::Runner and in an ensemble that repeats
-    /// the run.
+    /// A saved run reproduces the original trace, both in a scenario::Runner and in a backend that replays it.
     void savedRunReproducesTrace() {
         SimulatorBackendOptions options = quick();
         options.simulator.seed = 5;
@@ -642,7 +645,7 @@ private slots:
         live.executeAsUser("kill leader");
         live.executeAsUser("client x at all");
         live.executeAsUser("client x: create /x \"1\"");
-        live.executeAsUser("kill 9");  // refused: there is no node 9
+        live.executeAsUser("kill 9");  // rejected because there is no node 9
         QTRY_COMPARE_WITH_TIMEOUT(live.responses.size(), 4, WaitTimeoutMs);
         const VirtualTime then = live.upTo();
         QTRY_VERIFY_WITH_TIMEOUT(live.upTo() > then + VirtualTime::ofMs(3000), WaitTimeoutMs);
@@ -674,7 +677,7 @@ private slots:
         again.scenario = *saved;
         again.replay = true;
         Consumer repeated(again);
-        repeated.executeAsUser("kill 1");  // refused while a saved run is repeated
+        repeated.executeAsUser("kill 1");  // rejected during a replay
         QTRY_COMPARE_WITH_TIMEOUT(repeated.goals.size(), 1, WaitTimeoutMs);
         QCOMPARE(repeated.upTo().us, live.upTo().us);
         QCOMPARE(repeated.speeds.last(), QStringLiteral("paused"));
@@ -682,7 +685,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(repeated.responses.size(), 1, WaitTimeoutMs);
     }
 
-    /// Nodes of Paxos serve no clients, so they take no ports.
+    /// Paxos nodes do not serve clients.
     void paxosOpensNoPorts() {
         SimulatorBackendOptions options = quick();
         options.simulator.protocol = Protocol::Paxos;
@@ -707,7 +710,7 @@ private slots:
         QVERIFY(consumer.upTo() >= VirtualTime::ofMs(4000));
     }
 
-    /// At the calm pace an election takes some ten seconds.
+    /// In slow motion an election takes about ten seconds.
     void skipsFirstElectionUnlessNarrated() {
         SimulatorBackendOptions options;
         options.clientPort = 0;
@@ -722,7 +725,7 @@ private slots:
         QVERIFY(!early.leader);
     }
 
-    /// The story keeps its last sentence: a failure is told beside it.
+    /// The last narration stays visible, and the failure is logged separately.
     void failedStepDoesNotReplaceNarration() {
         SimulatorBackendOptions options = quick();
         options.scenario = *scenario::parse("say \"Three nodes.\"\nkill 1\nexpect role 1 leading within 1s\n", "s");
@@ -731,8 +734,8 @@ private slots:
         QCOMPARE(consumer.narrations, QStringList{QStringLiteral("Three nodes.")});
     }
 
-    /// A fault by hand ends the scenario, whose steps no longer fit. After a write by hand it goes on, and ends in the
-    /// same quiet way if a step fails.
+    /// A manual fault ends the scenario because its steps no longer apply. After a manual write the scenario continues,
+    /// and ends just as quietly if a step fails.
     void scenarioEndsWhenUserTakesOver_data() {
         QTest::addColumn<QString>("command");
         QTest::addColumn<QString>("scenario");
@@ -754,8 +757,8 @@ private slots:
         QVERIFY(consumer.log.filter(QStringLiteral("s:")).isEmpty());
     }
 
-    /// At the calm pace, each sentence stands until it can be read. Who gives a command, pauses and continues, or makes
-    /// a step, need not wait.
+    /// In slow motion, each caption stays long enough to be read. Issuing a command, pausing and resuming, or stepping
+    /// skips the wait.
     void showsCaptionLongEnoughToRead() {
         SimulatorBackendOptions options = quick();
         options.speed = app::Speed{};
@@ -763,7 +766,7 @@ private slots:
         for (const char* const words : {"A", "B", "C", "D", "E", "F", "G"})
             text += std::string("say ") + words + "\n";
         options.scenario = *scenario::parse(text, "s");
-        // The timer starts before the first sentence can appear, so a busy machine can only lengthen what it measures.
+        // The timer starts before the first caption can appear, so a busy machine can only increase the measured time.
         QElapsedTimer since;
         since.start();
         const qint64 readingMs = SimulatorClock::readingTimeUs({"A", {}}) / 1000;

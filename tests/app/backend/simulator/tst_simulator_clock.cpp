@@ -1,5 +1,5 @@
-// Tests how SimulatorClock turns wall time into virtual time: fixed speeds, the limit on unspent wall time, and the
-// calm pace, at which a write and an election of a real Lab last long enough to be explained.
+// Tests how SimulatorClock converts wall time to virtual time: fixed speeds, the limit on unspent wall time, and slow
+// motion, in which a simulated write or election lasts long enough to explain.
 #include <QTest>
 #include <algorithm>
 
@@ -37,7 +37,7 @@ void execute(sim::Simulator& simulator, const char* text) {
     QVERIFY2(response.ok(), text);
 }
 
-/// Plays the Lab at the calm pace. Returns the wall time in seconds until `done`.
+/// Runs the simulator in slow motion until `done` returns true. Returns the elapsed wall time in seconds.
 template <class Done>
 double secondsUntil(sim::Simulator& simulator, Done done) {
     return test::SlowMotionPlayer{simulator}.secondsUntil(done, [](const trace::Batch&) {});
@@ -64,12 +64,13 @@ private slots:
         clock.updateSpeed(Nothing, {});
         QCOMPARE(clock.reachableTime({}).us, std::int64_t{4000});
         clock.updateSpeed(Write, {});
-        QCOMPARE(clock.reachableTime({}).us, std::int64_t{50});  // 10 ms of latency take 0.8 s
+        QCOMPARE(clock.reachableTime({}).us, std::int64_t{50});  // 10 ms of latency takes 0.8 s
         clock.updateSpeed(Election, {});
-        QCOMPARE(clock.reachableTime({}).us, std::int64_t{33});  // and here 1.2 s
+        QCOMPARE(clock.reachableTime({}).us, std::int64_t{33});  // 1.2 s during an election
     }
 
-    /// What a class is shown first, in an ensemble of three and of five: the write at a follower, then at the leader.
+    /// The first thing shown in a class, with three and five nodes: a write through a follower, then through the
+    /// leader.
     void writeTakesFiveSeconds_data() {
         QTest::addColumn<int>("voters");
         QTest::addRow("3") << 3;
@@ -78,7 +79,7 @@ private slots:
     void writeTakesFiveSeconds() {
         QFETCH(int, voters);
         sim::Simulator simulator = settled(voters);
-        execute(simulator, "client you at all");  // its session opens within the first write
+        execute(simulator, "client you at all");  // the session opens during the first write
         for (int i = 0; i < 5; ++i) {
             execute(simulator, i == 0 ? "client you: create /hello a" : "client you: set /hello b");
             const double seconds = secondsUntil(simulator, [&] { return simulator.pendingClientRequests() == 0; });
@@ -96,7 +97,7 @@ private slots:
         QVERIFY2(seconds >= 10 && seconds <= 18, qPrintable(QString::number(seconds)));
     }
 
-    /// A minority that goes on looking sends its votes again and again. That slows nothing down.
+    /// A minority that stays in LOOKING keeps resending its votes.
     void minorityVotesDoNotTriggerSlowMotion() {
         sim::Simulator simulator = settled(5);
         execute(simulator, "cut 1,2<->3,4,5");
@@ -107,7 +108,7 @@ private slots:
         QVERIFY2(seconds < 10.5, qPrintable(QString::number(seconds)));
     }
 
-    /// A link that is 50 times as slow takes a few seconds more, not 40; and its message never jumps.
+    /// A link that is 50 times slower adds a few seconds rather than 40, and its message moves without jumps.
     void speedsUpSmoothlyForDelayedMessage() {
         sim::Simulator simulator = settled(3);
         execute(simulator, "delay leader->all 500ms");
@@ -125,7 +126,7 @@ private slots:
         }
     }
 
-    /// A line takes 4 to 6 s to read, in English as in Chinese.
+    /// A caption gets 4 to 6 s of reading time in both English and Chinese.
     void allowsTimeToReadCaption_data() {
         QTest::addColumn<QString>("english");
         QTest::addColumn<QString>("chinese");
@@ -140,7 +141,7 @@ private slots:
         QVERIFY2(us >= 3'500'000 && us <= 6'000'000, qPrintable(QString::number(us)));
     }
 
-    /// A busy ensemble would hardly get on if time stood at each of its commits. At other paces it never stands.
+    /// A busy ensemble would barely make progress if every commit caused a pause. Fixed speeds never pause.
     void rateLimitsPausesAtCommits() {
         const trace::Record commit{1, {}, 0, NodeId{3}, trace::Committed{{}, {}, 0b1010}};
         SimulatorClock clock = slowMotionClock();
@@ -162,7 +163,7 @@ private slots:
         QCOMPARE(clock.reachableTime({}).us, std::int64_t{8000});
     }
 
-    /// The messages that follow at once would push away the sentence that explains Paxos.
+    /// Without a pause, the next messages would immediately replace the caption that explains Paxos.
     void pausesWhenProposerAdoptsValue() {
         trace::ValueProposed proposed;
         const trace::Record own{1, {}, 0, NodeId{2}, proposed};
@@ -191,7 +192,7 @@ private slots:
     void carriesOverRemainders() {
         SimulatorClock clock = slowMotionClock();
         std::int64_t now = 0;
-        for (int i = 0; i < 1000; ++i) {  // 7 us of wall time are 0.0875 us of virtual time
+        for (int i = 0; i < 1000; ++i) {  // 7 us of wall time is 0.0875 us of virtual time
             clock.grant(7);
             clock.updateSpeed(Write, VirtualTime{now});
             const VirtualTime until = clock.reachableTime(VirtualTime{now});

@@ -1,5 +1,4 @@
-// Tests RequestTracker: it matches answers with the requests of the program's own clients, and finds the client of a
-// session.
+// Tests RequestTracker, which matches responses to the requests of built-in clients and maps sessions to clients.
 #include <QTest>
 
 #include "app/model/clients/client_info.h"
@@ -56,7 +55,7 @@ private slots:
         QCOMPARE(b.tracker.clientOf(SessionId{99}), std::string());
     }
 
-    /// A client that only stays at its node has its name, too, so that no view has to call it by its session.
+    /// An idle client also has a name, so views never have to show its session ID instead.
     void namesSessionBeforeFirstRequest() {
         Fixture b;
         const auto open = [&b](std::uint32_t connection, std::int64_t session) {
@@ -87,7 +86,7 @@ private slots:
         QCOMPARE(b.tracker.clientOf(b.ensemble.sessionOf("bob")), std::string("bob"));
     }
 
-    /// The program of ada opens a second session, while a request of the first one still waits.
+    /// Client ada opens a second session while a request of the first one is still pending.
     void assignsNewSessionToClientWithoutSession() {
         Fixture b;
         b.run("client ada: create /a x");
@@ -105,7 +104,7 @@ private slots:
         QCOMPARE(b.tracker.clientOf(session), std::string("ada-2"));
     }
 
-    /// A store without a leader has no history: a client reads what its node has on disk, siblings beside each other.
+    /// A leaderless store has no global history. A client reads what its node has on disk, including all siblings.
     void apStoreClientReadsLocalVersions() {
         Fixture b;
         std::vector<trace::TxnRef> writes;
@@ -150,7 +149,7 @@ private slots:
         QVERIFY(!b.responses[0].isOutcomeKnown);
     }
 
-    /// The session of a program that was killed lives on for a while, and must not pass for that of the new one.
+    /// The session of a killed program outlives it for a while, and must not be mistaken for the new session.
     void restartedProgramTakesOverName() {
         Fixture b;
         const SessionId killed{0x77};
@@ -168,7 +167,7 @@ private slots:
         open(53, fresh, false);
         QCOMPARE(b.tracker.externalName(fresh), std::string("python3"));
         QCOMPARE(b.tracker.externalName(killed), std::string("python3 #1"));
-        open(55, killed, true);  // it was not killed: the newest connection has the name
+        open(55, killed, true);  // it was not killed after all; the newest connection gets the name
         QCOMPARE(b.tracker.externalName(killed), std::string("python3"));
         QCOMPARE(b.tracker.externalName(fresh), std::string("python3 #2"));
         b.ensemble.record(b.ensemble.Leader, trace::SessionExpired{killed});

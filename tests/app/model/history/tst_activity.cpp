@@ -1,5 +1,5 @@
-// Tests the activity of a run over hand-made records: each quantity, the quantiles against sorted samples, and the
-// memory limit of a long run.
+// Tests Activity with hand-written records: each metric, quantiles compared with sorted samples, and the memory bound
+// for a long run.
 #include <QTest>
 #include <algorithm>
 #include <limits>
@@ -130,7 +130,7 @@ private slots:
         QCOMPARE(buckets.back().nodes[0].lag, 0);
         QCOMPARE(buckets.back().nodes[1].lag, 3);
         QCOMPARE(buckets.back().nodes[2].lag, 0);
-        QCOMPARE(buckets[6].nodes[2].lag, 5);  // a bucket keeps the largest lag within it
+        QCOMPARE(buckets[6].nodes[2].lag, 5);  // a bucket stores the maximum lag in its interval
     }
 
     void nodeAtUncommittedTxnHasNoLag() {

@@ -28,7 +28,7 @@ QString sentence(const TraceIndex& index) {
     return statusSentence(index.shown(), index.membership());
 }
 
-/// A run of many small batches, with messages, commits, cut links, restarts and tree resets.
+/// Returns a run of many small batches with messages, commits, cut links, restarts and tree resets.
 std::vector<trace::Batch> longRun(int transactions) {
     std::vector<trace::Batch> out;
     test::Batches b;
@@ -65,7 +65,7 @@ std::vector<trace::Batch> longRun(int transactions) {
 class TestTraceIndex : public QObject {
     Q_OBJECT
 private slots:
-    /// A replica in read-only mode expires the sessions of its own clients, as a leader does those of the ensemble.
+    /// A read-only replica expires the sessions of its own clients, just as a leader does for the ensemble.
     void sessionTimerRunsInReadOnlyMode() {
         TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
         test::Batches b;
@@ -136,7 +136,7 @@ private slots:
         QVERIFY(index.proposals().front().committed);
         b.add(VirtualTime::ofMs(5000), 1, trace::TimerFired{});
         index.append(b.take());
-        QCOMPARE(index.proposals().size(), std::size_t{1});  // the newest stays in view
+        QCOMPARE(index.proposals().size(), std::size_t{1});  // the newest proposal stays visible
         const auto next = b.create(Z2, "/b");
         b.add(VirtualTime::ofMs(5000), 1, trace::Proposed{next, Z2});
         index.append(b.take());
@@ -174,7 +174,7 @@ private slots:
     void historyMatchesEarlierLiveState() {
         const auto run = longRun(1500);
         TraceIndex index({Membership::ofSize(3, 0)});
-        std::map<std::uint64_t, QString> summaries;  // summary after each batch, by the seq of its last record
+        std::map<std::uint64_t, QString> summaries;  // state after each batch, keyed by the seq of its last record
         for (const trace::Batch& batch : run) {
             index.append(batch);
             summaries.emplace(index.shown().seq(), test::summaryOf(index.shown()));
@@ -235,7 +235,7 @@ private slots:
         QCOMPARE(target.received, 1);
     }
 
-    /// After the first click of a double click another node may lead.
+    /// A different node may be the leader after the first click of a double click.
     void doubleClickCrashesOnlyOneLeader() {
         struct Sink : CommandSink {
             void submit(const command::Command& command) override { received << commandText(command); }
@@ -282,7 +282,7 @@ private slots:
         QCOMPARE(model.rowOf(2), -1);
     }
 
-    /// A client has the same name here as in the picture, and all that it does is found by it.
+    /// Events use the same client name as the topology view, so filtering by that name finds all of its activity.
     void eventsNameTheirClient() {
         test::SmallEnsemble ensemble;
         Run run(trace::EnsembleSettings{Membership::ofSize(3, 0)});
@@ -304,7 +304,7 @@ private slots:
         QVERIFY(!rows.join(u' ').contains(QStringLiteral("bob")));
     }
 
-    /// A client that gets no session tries for minutes. Whatever else happens keeps its row.
+    /// A client that cannot get a session retries for minutes. All other events keep their own rows.
     void collapsesFailedConnectionsIntoOneRow() {
         RecordStore records;
         EventLogModel model(records);
@@ -332,7 +332,7 @@ private slots:
         QCOMPARE(model.rowCount(), 6);
         model.setFilter(QStringLiteral("connection 7 "));
         test::finishSlicedWork();
-        QCOMPARE(model.rowCount(), 1);  // who looks for one finds it
+        QCOMPARE(model.rowCount(), 1);  // filtering still finds a collapsed connection
         model.setFilter({});
         test::finishSlicedWork();
         QCOMPARE(model.rowCount(), 6);
@@ -341,7 +341,7 @@ private slots:
         QCOMPARE(model.rowCount(), 27);
     }
 
-    /// One cut is one fault, and one Heal is one row.
+    /// A partition is a single fault, so creating or healing it takes one row.
     void collapsesLinksOfOneCommandIntoOneRow() {
         RecordStore records;
         EventLogModel model(records);
@@ -368,8 +368,8 @@ private slots:
         QCOMPARE(model.rowCount(), 15);
     }
 
-    /// The run is longer than the model reads in one slice. readTo() reads the records up to a given one immediately;
-    /// the model reads the rest in later turns of the event loop.
+    /// The run is too long to read in one time slice. readTo() reads up to a given record immediately, and the model
+    /// reads the rest in later event loop iterations.
     void longRunsAreReadInSlices() {
         RecordStore records;
         EventLogModel model(records);

@@ -1,5 +1,5 @@
-// Tests the picture of a lock that is made of znodes, sessions and watches alone: for the program's own clients, and
-// for the names that kazoo, Curator and others give.
+// Tests the lock state, which is derived only from znodes, sessions and watches. Covers built-in clients and the znode
+// names used by kazoo, Curator and other libraries.
 #include <QTest>
 
 #include "app/model/recipes/lock_state.h"
@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A lock whose znodes belong to clients of other programs.
+/// A lock whose znodes belong to external clients.
 struct Fixture {
     test::SmallEnsemble ensemble;
     ClientInfo clients{ensemble.index};
@@ -25,7 +25,7 @@ struct Fixture {
         ensemble.observer = [this](const trace::Batch&) { clients.finishBatch(); };
         ensemble.create("/lock");
     }
-    /// A client joins the queue with a znode of that name, and has the name `who`, if that is not empty.
+    /// Adds a client to the queue with the given znode. Names the client `who` unless that is empty.
     void join(const std::string& client, const std::string& znode, const std::string& who = {}) {
         const SessionId session = ensemble.sessionOf(client);
         if (!who.empty()) ensemble.run("name conn " + std::to_string(ensemble.connectionOf(client).value) + ' ' + who);
@@ -40,7 +40,7 @@ struct Fixture {
         ensemble.record(test::SmallEnsemble::Leader, trace::SessionExpired{session});
         ensemble.apply(tree::CloseSessionTxn{}, session);
     }
-    /// A program connects as one does to a server process, and gets its name after its session.
+    /// Connects an external program. As with a server process, the name is assigned after the session opens.
     SessionId connectProgram(const std::string& name) {
         const ConnectionId connection{++connections};
         const SessionId session{connections};
@@ -56,7 +56,7 @@ struct Fixture {
         ensemble.create("/lock/x__lock__000000000" + std::to_string(number), name, tree::ZnodeKind::Ephemeral, session);
         return session;
     }
-    /// A server tells a program that its session has expired.
+    /// Simulates a server notifying a program that its session has expired.
     void notifyExpired() {
         const ConnectionId connection{++connections};
         ensemble.record(test::SmallEnsemble::Leader, trace::ClientConnected{connection, true});
@@ -64,7 +64,7 @@ struct Fixture {
             test::SmallEnsemble::Leader,
             trace::ClientDisconnected{connection, {}, ensemble.phraseText(makeText<Phrase::SessionExpired>())});
     }
-    /// The program of the session closes its connection, as the system does for a process that ends.
+    /// Closes the session's connection, as the operating system does when a process exits.
     void closeConnection(SessionId session) {
         const ConnectionId connection{static_cast<std::uint32_t>(session.value)};
         ensemble.record(
@@ -95,7 +95,7 @@ class TstLockState : public QObject {
     Q_OBJECT
 
 private slots:
-    /// The names of kazoo begin with a random number, so the order of the names is not that of the queue.
+    /// Kazoo's znode names start with a random prefix, so name order differs from queue order.
     void lowestSequenceNumberHoldsLock() {
         Fixture b;
         b.join("c", "0aa__lock__0000000002", "cem");
@@ -140,7 +140,7 @@ private slots:
         QVERIFY(lock.queue[0].isReader && !lock.queue[2].isReader);
     }
 
-    /// Readers behind a writer all watch it, and may all go on together when it goes.
+    /// All readers behind a writer watch that writer, and all of them can proceed when it releases the lock.
     void wokenReadersAreNotHerd() {
         Fixture b;
         b.join("a", "a__lock__0000000000");
@@ -153,8 +153,7 @@ private slots:
         QVERIFY(!lock.isHerd);
     }
 
-    /// Two threads of a program share its session, and each has a place and a watch.
-    /// Each library looks at the names that it gives itself.
+    /// Each library considers only znodes that follow its own naming scheme.
     void kazooAndCuratorDoNotExcludeEachOther() {
         Fixture b;
         b.join("a", "7bd__lock__0000000000", "ada");
@@ -182,7 +181,7 @@ private slots:
         QCOMPARE(lock.wakeupCount, 1);
     }
 
-    /// Ephemeral sequential znodes of unknown names are a lock once one client watches the znode of another.
+    /// Ephemeral sequential znodes with unknown names count as a lock once one client watches another's znode.
     void detectsUnknownLocksByStructure() {
         Fixture b;
         b.join("a", "member-0000000000");
@@ -219,7 +218,7 @@ private slots:
         QCOMPARE(lock.queue.size(), LockState::MaxEntries);
     }
 
-    /// A client that waited has lost no lock, though its session is over, too.
+    /// A waiter whose session expires has not lost the lock.
     void remembersHolderWhoseSessionExpired() {
         Fixture b;
         for (const char* client : {"a", "b", "c"})
@@ -231,7 +230,7 @@ private slots:
         QCOMPARE(lock.queue.size(), std::size_t{1});
         QCOMPARE(lock.lost.at(0).clientLabel, u"a"_s);
         QVERIFY(lock.lost.at(0).token < lock.queue.front().token);
-        b.join("d", "a__lock__0000000003", "a");  // the program has come back, and its story stays
+        b.join("d", "a__lock__0000000003", "a");  // the program reconnects, but the loss stays on record
         QCOMPARE(b.lockState().lost.size(), std::size_t{1});
     }
 
@@ -297,8 +296,8 @@ private slots:
                  u"exited. Meanwhile, b acquired the lock."_s);
         b.ensemble.pass(1000);
         b.expire(next);
-        b.notifyExpired();  // only b can have asked
-        b.notifyExpired();  // its other attempt
+        b.notifyExpired();  // only b can have reconnected
+        b.notifyExpired();  // b's second attempt
         const LockState lock = b.lockState();
         QVERIFY(lock.lost.at(0).notice.kind == ExpiryNotice::Kind::Notified);
         QVERIFY(b.clients.expiries.rejectedSession(b.ensemble.index.records().size()) == next);
@@ -322,7 +321,7 @@ private slots:
         QVERIFY(lock.lost[0].next.isEmpty());
     }
 
-    /// A library closes a connection over which nothing comes.
+    /// Client libraries close a connection on which they receive nothing.
     void disconnectIsNotExitDuringFaultOrAfterReconnect() {
         for (const bool isCut : {true, false}) {
             Fixture b;
@@ -337,7 +336,7 @@ private slots:
         }
     }
 
-    /// The record of a refusal names no session.
+    /// The record of a rejected reconnect does not identify the session.
     void attributesNotificationToProgramThatReconnects() {
         using enum ExpiryNotice::Kind;
         Fixture b;

@@ -1,4 +1,4 @@
-// Tests which runs count as unsaved, and in which order the models of a run learn of a batch.
+// Tests which runs count as unsaved, and the order in which a run's models receive a batch.
 #include <QTest>
 
 #include "app/model/run/run.h"
@@ -37,7 +37,7 @@ private slots:
         QVERIFY(run.hasUnsavedChanges());
     }
 
-    /// The commands of a file that is played are saved already, and so is what its programs outside wrote.
+    /// The commands in a replayed file are already saved, and so are the writes of its external clients.
     void replayedFileCountsAsSaved() {
         test::SmallEnsemble ensemble;
         Run run(trace::EnsembleSettings{Membership::ofSize(3, 0)});
@@ -60,7 +60,7 @@ private slots:
         QVERIFY(run.hasUnsavedChanges());
     }
 
-    /// Views refresh when the index has changed. By hand no further batch follows that would set them right.
+    /// Views refresh when the index changes. With manual delivery, no later batch would correct them.
     void responsesAreVisibleWhenIndexUpdates() {
         test::SmallEnsemble ensemble;
         Run run(trace::EnsembleSettings{Membership::ofSize(3, 0)});

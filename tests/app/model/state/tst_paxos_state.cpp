@@ -1,5 +1,5 @@
-// Tests what the window says of a Paxos ensemble: the headline and the captions of whole runs, in which they must be
-// true at each record, and the same whether the moment is the newest or one of the past.
+// Tests the headline and captions that the GUI shows for Paxos runs. They must be accurate at every record, both live
+// and when viewing history.
 #include <QTest>
 
 #include "app/model/history/caption_causes.h"
@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A scenario that was played to its end.
+/// A scenario that has been played to the end.
 struct PlayedScenario {
     explicit PlayedScenario(const std::string& steps, const std::string& settings = "backoff=none")
         : runner(
@@ -27,7 +27,7 @@ struct PlayedScenario {
         index.append(runner.takeBatch());
     }
     QString headline() const { return paxosStatus(index.shown(), index.tables()).text; }
-    /// The headlines of the run, each once in a row.
+    /// Returns the run's headlines without consecutive duplicates.
     QStringList headlines() {
         QStringList out;
         for (std::uint64_t seq = 1; seq <= index.records().size(); ++seq) {
@@ -37,7 +37,7 @@ struct PlayedScenario {
         index.goLive();
         return out;
     }
-    /// Title and sentences of each caption, as they were said at its moment.
+    /// Returns the title and text of each caption, as shown at the caption's record.
     QStringList captions() {
         QStringList out;
         for (const Caption& caption : index.captions().captions()) {
@@ -49,7 +49,7 @@ struct PlayedScenario {
         return out;
     }
 
-    /// The record that led to the first proposal of a value of which a promise told.
+    /// Returns the record that caused the first proposal of a value reported in a promise.
     const trace::Record& causeOfForcedValue() const {
         for (const Caption& caption : index.captions().captions()) {
             const auto* proposed = trace::as<trace::ValueProposed>(caption.record);
@@ -63,7 +63,7 @@ struct PlayedScenario {
     TraceIndex index;
 };
 
-/// Steps after which A1 has accepted tea in ballot 1.1, A2 coffee in 1.2, and P1 begins again.
+/// After these steps, A1 has accepted tea in ballot 1.1, A2 has accepted coffee in ballot 1.2, and P1 retries.
 constexpr const char* TwoValuesAreAccepted =
     "hold ACCEPT P1->A2\nhold ACCEPT P1->A3\npropose P1 tea\nwait 100ms\ncut P2<->A1\nhold ACCEPT P2->A3\n"
     "propose P2 coffee\nwait 100ms\nkill P2\ncut P1<->A3\nrelease ACCEPT P1->A2\nwait 100ms";
@@ -151,14 +151,14 @@ private slots:
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
         const auto* promised = trace::as<trace::BallotPromised>(run.causeOfForcedValue());
         QVERIFY(promised && promised->ballot == Ballot::of(1, NodeId{2}));
-        // The sentence on the promises also tells of a later one: the message is the cause.
+        // The caption for the promises also covers a later promise, so the cause is the message itself.
         PlayedScenario late(steps + "delay P2->A3 20ms\npropose P2 coffee\nexpect learned tea on P2\nwait 100ms");
         QVERIFY2(!late.runner.failure(), late.runner.transcript().c_str());
         const auto* sent = trace::as<trace::MessageSent>(late.causeOfForcedValue());
         QVERIFY(sent && sent->kind == MessageKind::Promise && sent->ballot()->value.index != 0);
     }
 
-    /// From the end of a ballot to the command that began it, sentence by sentence.
+    /// Follows the captions from the end of a ballot back to the command that started it.
     void eachCaptionLinksToItsCause() {
         PlayedScenario run("propose P1 tea\nwait 2s\npropose P2 coffee\nexpect learned tea on P2\nwait 1s");
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
@@ -179,7 +179,7 @@ private slots:
         QCOMPARE(titles.last(), u"P2 prepares ballot 1.2"_s);
     }
 
-    /// A sentence may tell that nodes learned a value of two ballots. It names the last one, and leads to that.
+    /// A caption can cover values learned in two ballots. It names the later ballot and links to that one.
     void learnedCaptionLinksToNamedBallot() {
         PlayedScenario run("propose P1 tea\nwait 15ms\npropose P2 coffee\nwait 3s");
         QVERIFY2(!run.runner.failure(), run.runner.transcript().c_str());
@@ -202,7 +202,7 @@ private slots:
         QVERIFY2(titles.contains(u"P1 must propose coffee"_s), qPrintable(titles.join(u'\n')));
     }
 
-    /// A check says at the same time that a rule is broken.
+    /// A checker reports a violation at the same time.
     void halfQuorumIsAttributedToBug() {
         const std::string half = "acceptors=4 variant=half";
         const QString few =
@@ -236,7 +236,7 @@ private slots:
                  qPrintable(captions));
     }
 
-    /// The picture says "writing promise" at the same moment.
+    /// The topology view shows at the same time that the promise is still being written.
     void unpersistedPromiseIsNotReportedAsGiven() {
         PlayedScenario run(
             "propose P1 tea\nhold ACCEPT P1->all\nwait 100ms\ndisk acceptors hold\npropose P2 coffee\nwait "
@@ -247,7 +247,6 @@ private slots:
                  qPrintable(captions));
     }
 
-    /// A sentence on something still to come is said only while it can come.
     void doesNotPredictEventsThatCannotHappen() {
         const auto captionsFor = [](const std::string& steps) {
             PlayedScenario run(steps);
@@ -266,7 +265,7 @@ private slots:
         QVERIFY2(idle.contains(u"P1 crashed:  "_s), qPrintable(idle));
     }
 
-    /// With an acceptor that has lost its votes, a second value can be chosen, and is.
+    /// An acceptor that has lost its votes allows a second value to be chosen, which happens in this run.
     void warnsAboutLostDiskBeforeViolation() {
         PlayedScenario run(
             "cut P1<->A3\npropose P1 tea\nexpect learned tea on L1\nkill P1\ncut A1<->all\nkill A2\ndisk A2 wipe\n"
@@ -278,7 +277,7 @@ private slots:
         QVERIFY(run.captions().join(u'\n').contains(u"A second value is chosen"_s));
     }
 
-    /// An acceptor refuses lower ballots before its disk has the promise, and the picture says which it refuses.
+    /// An acceptor rejects lower ballots before its promise is durable, and the state reflects that bound.
     void promiseTakesEffectBeforeItIsDurable() {
         PlayedScenario run("disk A1 hold\npropose P2 tea\nwait 100ms");
         const PaxosNodeState& acceptor = run.index.shown().paxos().node(NodeId{3});
@@ -303,7 +302,7 @@ private slots:
                  qPrintable(captions));
     }
 
-    /// Ballots that can no longer matter are forgotten, and what can still win stays known.
+    /// Obsolete ballots are discarded without losing track of which values can still be chosen.
     void boundsNumberOfStoredBallots() {
         const PaxosRules rules = PaxosRules::withSeparateRoles(2, 3, 1);
         PaxosState state(rules);

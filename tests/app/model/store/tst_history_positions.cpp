@@ -1,5 +1,5 @@
-// Tests HistoryPositions: its counts are the same as those made step by step, in two branches of a history, and its
-// memory is bounded.
+// Tests HistoryPositions. Its positions match a step-by-step count in both branches of a history, and its memory use is
+// bounded.
 #include <QTest>
 
 #include "app/model/store/history_positions.h"
@@ -11,8 +11,7 @@ using namespace qs::app;
 
 namespace {
 
-/// A history of `length` transactions, and a branch that leaves it after transaction `fork` and has `other`
-/// transactions.
+/// A history of `length` transactions, with a branch of `other` transactions that forks after transaction `fork`.
 struct Histories {
     trace::Tables tables;
     trace::TxnRef end;
@@ -52,7 +51,7 @@ private slots:
             near = positions.positionOf({i}, near, h.tables);
             QCOMPARE(near.count, std::int64_t{i});
         }
-        // `near` may also lie after the transaction, or in another branch.
+        // `near` may also come after the transaction, or be in another branch.
         for (const std::uint32_t i : {1u, 77u, 5000u, Length - 1}) {
             QCOMPARE(positions.positionOf({i}, near, h.tables).count, std::int64_t{i});
         }

@@ -1,4 +1,4 @@
-// Tests that the window words a text by its phrase, and never by its English words.
+// Tests that the GUI translates a text by its phrase ID, never by its English wording.
 #include <QTest>
 #include <QTranslator>
 
@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Translates each phrase into itself in angle brackets.
+/// Translates each phrase by wrapping it in angle brackets.
 class Brackets : public QTranslator {
 public:
     QString translate(const char* context, const char* source, const char*, int) const override {

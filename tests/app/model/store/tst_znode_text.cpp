@@ -1,4 +1,4 @@
-// Tests znode data as text and as hex: showing them and reading them back changes no byte.
+// Tests displaying znode data as text and as hex. A round trip must preserve every byte.
 #include <QTest>
 
 #include "app/model/store/znode_text.h"

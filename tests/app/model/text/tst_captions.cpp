@@ -1,5 +1,5 @@
-// Tests captions over hand-made records: what each kind must and must not say, and how many events of one kind share
-// one caption.
+// Tests captions with hand-written records: what each kind must and must not say, and how events of the same kind are
+// merged into one caption.
 #include <QTest>
 
 #include "app/model/history/caption_causes.h"
@@ -29,7 +29,7 @@ NodeSet set(std::initializer_list<int> ids) {
 }
 const auto Z1 = Zxid::of(Epoch{1}, 1);
 
-/// A run with three voters. `settled`: node 3 leads epoch 1, the others follow it, and all serve.
+/// A run with three voters. If `settled` is true, node 3 leads epoch 1, the others follow it, and all are serving.
 struct Fixture {
     TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
     RequestTracker requests;
@@ -49,11 +49,11 @@ struct Fixture {
     std::uint64_t add(int node, const trace::Event& event, std::uint64_t cause = 0) {
         return b.add(at, node, event, cause);
     }
-    /// Adds a record of the event `cause`, and one of the search for a leader that this event causes.
+    /// Adds a record for `cause`, followed by the transition to LOOKING that it triggers.
     void startLooking(int node, const trace::Event& cause) {
         add(node, trace::RoleChanged{trace::Role::Looking, trace::Phase::Election, {}, Epoch{1}, {}}, add(node, cause));
     }
-    /// Adds a text to the tables, and returns its reference.
+    /// Adds a text to the tables and returns its reference.
     trace::TextRef addText(const std::string& text) {
         trace::Batch batch = b.take();
         batch.texts.push_back(text);
@@ -100,7 +100,7 @@ private slots:
         f.startLooking(1, trace::TimerFired{trace::TimerKind::LeaderTimeout});
         QCOMPARE(f.kind(), CaptionKind::ElectionStarted);
         QCOMPARE(f.last().summary, u"It received nothing from node 3 for 2 s."_s);
-        // The cause is a message, which tells no reason. The caption must not make one up.
+        // The cause is a message, which does not reveal a reason. The caption must not invent one.
         f.startLooking(2, trace::MessageReceived{1, n(3), trace::MessageKind::Commit, trace::Channel::Quorum});
         QCOMPARE(f.last().summary, u"It no longer follows node 3."_s);
     }
@@ -311,7 +311,7 @@ private slots:
         QCOMPARE(count(CaptionKind::FirstProposal), 1);
         QCOMPARE(count(CaptionKind::Committed), 1);
         QVERIFY(f.last().title.startsWith(u"50 "_s));
-        // The caption covers 50 commits, and stands at the record of the last one.
+        // The caption covers 50 commits and is attached to the record of the last one.
         QCOMPARE(f.captions().back().record.at.us, f.at.us);
         QCOMPARE(f.index.captions().at(f.captions().back().record.seq - 1)->kind, CaptionKind::FirstProposal);
     }
@@ -348,7 +348,7 @@ private slots:
         QCOMPARE(f.last().title, u"Committed without a quorum"_s);
     }
 
-    /// A node that gets the write later is named as soon as the leader knows, however the node gets it.
+    /// A node that receives the write later, by any means, is listed as soon as the leader knows about it.
     void commitListsAllNodesThatHaveWrite_data() {
         QTest::addColumn<bool>("snapshot");
         QTest::newRow("late ACK") << false;
@@ -411,7 +411,7 @@ private slots:
         QVERIFY(!f.last().explanation.contains(u"lost"_s));
     }
 
-    /// The sentence on a refused request may stand while the node finds a leader.
+    /// The caption for a rejected request may still be visible while the node finds a leader.
     void rejectionCaptionStaysAccurate() {
         Fixture f;
         f.add(3, trace::RequestAbandoned{f.addText("ada"), 1, trace::AbandonReason::NoLeader});
@@ -432,7 +432,7 @@ private slots:
         QCOMPARE(captionText(caption, f.index, f.requests).summary, refused);
     }
 
-    /// Not by the command after which the client's timer was armed.
+    /// The cause is not the command that armed the client's timer.
     void rejectionIsCausedByFault() {
         Fixture f;
         const auto refuse = [&f](int node, trace::AbandonReason outcome) {
@@ -567,7 +567,7 @@ private slots:
         QCOMPARE(f.last().title, u"Client 0x77 closed its session"_s);
     }
 
-    /// A lock that is gone has its reason: the client has not left, its node was unreachable.
+    /// The caption explains why a lock was lost: the client did not close its session, but its node was unreachable.
     void distinguishesExpiryFromClose_data() {
         QTest::addColumn<int>("fault");
         QTest::addColumn<QString>("why");
@@ -600,7 +600,7 @@ private slots:
             if (caption.expired) QCOMPARE(causeOf(caption, f.index.captions(), f.index.records()), cause);
     }
 
-    /// The caption of a session that the user has ended names the deed, and leads to it.
+    /// If the user expires a session, the caption names the command and links to it.
     void forcedExpiryIsNotReportedAsTimeout() {
         Fixture f;
         const SessionId session{0x77};
@@ -671,7 +671,7 @@ private slots:
         QVERIFY(!log.before(captions.front().record.seq));
     }
 
-    /// What a scenario says stays true until the user changes something; commands of the scenario itself are its story.
+    /// Narration stays valid until the user changes something. The scenario's own commands do not invalidate it.
     void narrationStaysUntilUserActs() {
         Fixture f;
         f.add(2, trace::Notice{});
@@ -690,7 +690,7 @@ private slots:
         QVERIFY(f.index.captions().isUserInControl(acts));
     }
 
-    /// A text of the scenario gives way to the event that the scenario's next command brings about.
+    /// Narration is replaced by the event that the scenario's next command causes.
     void nextScenarioEventReplacesNarration() {
         Fixture f;
         f.add(2, trace::Notice{});
@@ -705,7 +705,7 @@ private slots:
         QVERIFY(!f.index.captions().narration(killed));
     }
 
-    /// Writes of the program's own clients are told one by one, however close they are in virtual time.
+    /// Writes from built-in clients are never merged, however close together they are in virtual time.
     void eachBuiltInClientWriteGetsCaption() {
         Fixture f;
         f.add(1, trace::ClientConnected{ConnectionId{1}, false});
@@ -739,7 +739,7 @@ private slots:
         QCOMPARE(f.last().title, u"2 client(s) moved to other nodes"_s);
     }
 
-    /// The last sentence after a crash tells of the writes that the crash left without an answer.
+    /// The last caption after a crash mentions the writes that got no response.
     void clientMoveReportsUnknownOutcomes() {
         Fixture f;
         f.add(1, trace::ClientConnected{ConnectionId{1}, false});
@@ -768,10 +768,10 @@ private slots:
         QCOMPARE(f.all(),
                  u"Client amy connected to node 1 | Node 1 serves its reads and forwards its writes to "
                  u"the leader, node 3. | Node 3 is the leader. All 3 nodes accept writes."_s);
-        QCOMPARE(connect(1, put), captionCount);  // it was sent away, and comes again
+        QCOMPARE(connect(1, put), captionCount);  // the client was rejected and reconnects
         const std::uint64_t benPlaced = issue("client ben at 3");
         issue("client ben: get /hello");
-        QCOMPARE(connect(3, benPlaced), captionCount);  // what it asks has a caption of its own
+        QCOMPARE(connect(3, benPlaced), captionCount);  // the request gets its own caption
         QCOMPARE(connect(3, issue("client cleo at 3", trace::CommandSource::Scenario)), captionCount);
         QCOMPARE(connect(3, issue("client dan at 3")), captionCount + 1);
         QCOMPARE(f.last().summary, u"Node 3 is the leader and orders all writes."_s);
@@ -806,7 +806,7 @@ private slots:
         };
         const auto own = read(1);
         QCOMPARE(f.last().summary, u"Node 1 does not have /config."_s);
-        QCOMPARE(read(2), own);  // nobody in the window asked
+        QCOMPARE(read(2), own);  // reads by external clients get no caption
     }
 
     void narrationIsSeparateNavigationStop() {

@@ -1,5 +1,5 @@
-// Tests that translators have the name and the promise of every check. tests/tidy/translations.py finds them in the
-// sources of the checks.
+// Tests that the name and description of every invariant are in the translation file. tests/tidy/translations.py
+// extracts them from the checker sources.
 #include <QFile>
 #include <QSet>
 #include <QTest>
@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The texts of the context "Checks" in the file for translators.
+/// Returns the source texts of the "Checks" context in the translation file.
 QSet<QString> checkerTexts() {
     QFile file(QStringLiteral(QS_SOURCE_DIR "/resources/translations/quorumscope_zh_CN.ts"));
     if (!file.open(QIODevice::ReadOnly)) return {};

@@ -1,4 +1,4 @@
-// Tests that the sentences about faults are true where several faults meet, over the trace of a real Lab.
+// Tests that fault captions are accurate when several faults overlap, using traces from the simulator.
 #include <QRegularExpression>
 #include <QTest>
 
@@ -30,7 +30,7 @@ struct Fixture {
         simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
         index.append(simulator.takeBatch());
     }
-    /// Executes the command, and returns the caption about it.
+    /// Executes the command and returns the resulting caption.
     CaptionText execute(const char* command) {
         const auto done = simulator.execute(command::parse(command).value(), trace::CommandSource::User);
         if (!done) qFatal("%s: %s", command, done.error().message().c_str());
@@ -88,7 +88,7 @@ private slots:
         QCOMPARE(paxos.execute("heal P1<->A1").summary, u"Another fault still blocks or delays messages on P1→A1."_s);
     }
 
-    /// A client that is cut off from some nodes goes on at another one.
+    /// A client that is cut off from some nodes reconnects to another one.
     void clientKeepsSessionWhileServerIsReachable() {
         Fixture b;
         b.execute("client a at 1");
@@ -100,7 +100,7 @@ private slots:
         QVERIFY2(all.explanation.contains(u"expires the session"_s), qPrintable(all.explanation));
     }
 
-    /// Whether the nodes run that the client could reach is another matter.
+    /// Healing a client does not imply that the nodes it can reach are running.
     void healedClientMayHaveNoServer() {
         Fixture b;
         b.execute("client a at 1");
@@ -156,7 +156,7 @@ private slots:
         QCOMPARE(b.title("release 1->3"), u"Hold released"_s);
     }
 
-    /// The others replace a frozen leader only if they are a quorum.
+    /// The other nodes can replace a frozen leader only if they form a quorum.
     void frozenLeaderIsNotReplacedWithoutQuorum() {
         Fixture b;
         QVERIFY(b.simulator.leader() == NodeId{3});

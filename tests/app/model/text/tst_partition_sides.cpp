@@ -1,6 +1,12 @@
-// Tests the sides of a partition and their titles. A row describes each node by its number and a letter: L leads and
-// serves, l leads and does not serve yet, F3 follows node 3 and serves, ? looks, r looks and serves reads, x has
-// crashed, z leads and is frozen. A bar stands between the sides.
+// Tests the sides of a partition and their titles. In a data row, "|" separates the sides, and each node is its ID
+// followed by its state:
+// - L: leading and serving
+// - l: leading but not serving yet
+// - F3: following node 3 and serving
+// - ?: looking
+// - r: looking and serving reads
+// - x: crashed
+// - z: leading and frozen
 #include <QTest>
 
 #include "app/model/history/trace_index.h"
@@ -52,7 +58,7 @@ void addNode(test::Batches& b, int n, const QString& state) {
     }
 }
 
-/// Adds the nodes of `text`, and cuts the links between its sides.
+/// Adds the nodes described by `text` and cuts the links between its sides.
 void addSides(test::Batches& b, const QString& text) {
     std::vector<std::vector<int>> sides;
     for (const QString& side : text.split(u'|')) {
@@ -121,7 +127,7 @@ private slots:
         QTEST(titles, "titles");
     }
 
-    /// Node 3 hears both halves, or one node hears another that does not hear it: nobody stands on a side.
+    /// There are no sides if node 3 reaches both halves, or if a link is cut in only one direction.
     void bridgeAndOneWayCutHaveNoSides_data() {
         QTest::addColumn<QList<QPair<int, int>>>("cuts");
         QTest::newRow("bridge") << QList<QPair<int, int>>{{1, 4}, {4, 1}, {1, 5}, {5, 1},
@@ -156,7 +162,7 @@ private slots:
         QCOMPARE(titles, QStringList({u"2 of 5: no quorum"_s, u"2 of 5: no quorum"_s, u"0 of 5: no quorum"_s}));
     }
 
-    /// Links are cut in both directions, but for those after ">". The nodes after "x" have crashed.
+    /// Links are cut in both directions unless prefixed with ">". Nodes prefixed with "x" have crashed.
     void describesReachabilityWithoutSides_data() {
         QTest::addColumn<QString>("cuts");
         QTest::addColumn<QString>("title");

@@ -1,5 +1,5 @@
-// Tests that the window describes records in the same English words as the engine: a record of each kind in each of its
-// forms, and all records of the scenarios in resources/ and tests/. exceptions() lists the intended differences.
+// Tests that the GUI and the engine describe records with the same English text. Covers every form of every record
+// kind, and all records of the scenarios in resources/ and tests/. exceptions() lists the intended differences.
 #include <QDir>
 #include <QTest>
 #include <QTranslator>
@@ -29,7 +29,7 @@ constexpr ConnectionId Connection{7};
 constexpr SessionId Session{0x100};
 constexpr Zxid At = Zxid::of(Epoch{2}, 5);
 
-/// Intended differences, as pairs of the engine's text and the window's text.
+/// Maps the engine's text to the GUI's text where they differ on purpose.
 const std::map<QString, QString>& exceptions() {
     static const std::map<QString, QString> list{
         {u"disk fault: nofiles"_s, u"is out of file descriptors"_s},
@@ -74,7 +74,7 @@ std::vector<tree::TxnBody> bodies() {
     return out;
 }
 
-/// Events of every kind, in each form that has its own words.
+/// Events of every kind, in every form that has a distinct description.
 class Samples {
 public:
     Samples() {
@@ -318,7 +318,7 @@ private:
     }
 };
 
-/// The text in which a record gives a reason. None: a record of this kind has no such text.
+/// Returns the reason text of a record, or nullopt if this kind of record has none.
 std::optional<trace::TextRef> reasonOf(const trace::Record& r) {
     if (const auto* e = trace::as<trace::Notice>(r)) return e->text;
     if (const auto* e = trace::as<trace::ClientDisconnected>(r)) return e->reason;
@@ -328,7 +328,7 @@ std::optional<trace::TextRef> reasonOf(const trace::Record& r) {
     return std::nullopt;
 }
 
-/// Translates each pattern and phrase into itself, marked with the initial of its context.
+/// Translates each pattern and phrase by marking it with the first letter of its context.
 class MarkingTranslator : public QTranslator {
 public:
     QString translate(const char* context, const char* source, const char*, int) const override {

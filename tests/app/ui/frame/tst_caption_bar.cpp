@@ -1,4 +1,4 @@
-// Tests the sentence bar: its height never changes, and whole sentences stand in it as long as they fit.
+// Tests the caption bar. Its height never changes, and it shows complete sentences as long as they fit.
 #include <QAction>
 #include <QFontMetrics>
 #include <QTest>

@@ -1,4 +1,4 @@
-// Tests the notice bar: a notice changes no size, stands in at most two lines and can be closed.
+// Tests the notice bar. A notice does not change the bar's size, uses at most two lines and can be closed.
 #include <QSignalSpy>
 #include <QTest>
 #include <QToolButton>

@@ -1,4 +1,4 @@
-// Tests the place of a second window on the screen.
+// Tests where a second window is placed on the screen.
 #include <QTest>
 
 #include "app/ui/widgets/window_placement.h"

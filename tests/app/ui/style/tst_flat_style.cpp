@@ -1,5 +1,5 @@
-// Tests the style: the text of a disabled menu entry is drawn once, in the colour for what is disabled; all fields have
-// one height; text and lines keep their contrast.
+// Tests the widget style. Disabled menu text is drawn once in the disabled color, all input fields have the same
+// height, and text and lines have enough contrast.
 #include <QComboBox>
 #include <QDialog>
 #include <QDoubleSpinBox>
@@ -25,7 +25,7 @@ using namespace qs::app;
 
 namespace {
 
-/// Relative luminance by WCAG 2.
+/// Returns the relative luminance as defined by WCAG 2.
 double luminance(const QColor& color) {
     const auto part = [](double c) { return c <= 0.03928 ? c / 12.92 : std::pow((c + 0.055) / 1.055, 2.4); };
     return 0.2126 * part(color.redF()) + 0.7152 * part(color.greenF()) + 0.0722 * part(color.blueF());
@@ -57,7 +57,7 @@ private slots:
         QVERIFY2(lightest <= qGray(theme.down.rgb()) + 4, qPrintable(QString::number(lightest)));
     }
 
-    /// The icon of the chosen entry has the colour of the text beside it.
+    /// The icon of the selected menu item has the same color as its text.
     void selectedMenuIconIsVisible() {
         const Theme theme = lightTheme();
         applyTheme(theme);
@@ -78,7 +78,7 @@ private slots:
         QCOMPARE(dark, 0);
     }
 
-    /// The line around a menu goes round its corners, and no entry covers it.
+    /// The menu border is continuous around the corners, and no item covers it.
     void menuBorderIsContinuous() {
         const Theme theme = lightTheme();
         applyTheme(theme);
@@ -106,7 +106,7 @@ private slots:
             QCOMPARE(field->sizeHint().height(), height);
     }
 
-    /// A page scrolls on when a field comes under the mouse, also the one that was used last.
+    /// A page keeps scrolling when a field moves under the pointer, even if it is the field that was used last.
     void wheelScrollsPageWithoutChangingFields() {
         applyTheme(lightTheme());
         QScrollArea area;
@@ -123,7 +123,7 @@ private slots:
         area.resize(300, 300);
         area.show();
         QVERIFY(QTest::qWaitForWindowActive(&area));
-        // A field leaves the wheel to the page by ignoring its event.
+        // A field passes the wheel event to the page by ignoring it.
         const auto ignoresWheel = [](QWidget* field) {
             const QPointF at = field->rect().center();
             QWheelEvent wheel(at, field->mapToGlobal(at), {}, {0, -120}, Qt::NoButton, Qt::NoModifier,
@@ -159,7 +159,7 @@ private slots:
         }
     }
 
-    /// Qt cuts an entry that has less room than it would need with the ampersand.
+    /// Qt clips an item that is narrower than its text including the ampersand.
     void menuFitsMnemonicsInParentheses() {
         QMenu menu;
         menu.addAction(QStringLiteral("简体中文(&C)"));
@@ -176,7 +176,7 @@ private slots:
         QVERIFY(ours.width() >= plain.width() + metrics.horizontalAdvance(u'&'));
     }
 
-    /// Words want 4.5:1 on every ground that they stand on, and lines that mean something 3:1.
+    /// Text needs a contrast ratio of 4.5:1 on every background it appears on. Meaningful lines need 3:1.
     void textAndLinesHaveEnoughContrast() {
         for (const Theme& t : {lightTheme(), darkTheme()}) {
             for (const QColor& foreground :

@@ -21,7 +21,7 @@ private:
         return out;
     }
 
-    /// Lines "0", "1" ... of a long text.
+    /// Returns a long text with the lines "0", "1" and so on.
     static QString numberedLines(int count = 50'000) {
         QStringList out;
         for (int i = 0; i < count; ++i)
@@ -59,7 +59,7 @@ private slots:
         }
     }
 
-    /// The time for a key grows with the block in which it is pressed.
+    /// The cost of a keystroke grows with the size of the block being edited.
     void splitsPastedTextIntoChunks() {
         LongLineEdit edit;
         edit.setText(u"[]"_s);
@@ -78,7 +78,7 @@ private slots:
         QCOMPARE(edit.text(), u"[]"_s);
     }
 
-    /// The keys work across the end of a piece, and never leave a line break in the text.
+    /// Editing keys work across a chunk boundary and never leave a line break in the text.
     void chunkBoundaryIsTransparent() {
         LongLineEdit edit;
         const QString line(LongLineEdit::ChunkLength * 2, u'x');
@@ -128,7 +128,7 @@ private slots:
         QCOMPARE(edit.tag(), 7);
     }
 
-    /// The time to fill, clear or undo a document grows with its blocks.
+    /// The cost of filling, clearing or undoing a document grows with its block count.
     void linesOfLongTextShareBlocks() {
         LongLineEdit edit;
         edit.show();

@@ -1,5 +1,4 @@
-// Tests the panel of clients: its sessions lead to their server and znodes, and it shows the past of a run that began
-// before it.
+// Tests the Clients panel: navigation from a session to its server and znodes, and a panel that is created mid-run.
 #include <QAction>
 #include <QLabel>
 #include <QPlainTextEdit>
@@ -21,7 +20,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A run with a session that owns an ephemeral znode; the panel is made after that.
+/// A run with a session that owns an ephemeral znode. The panel is created afterwards.
 struct Fixture {
     test::SmallEnsemble ensemble;
     Run run{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
@@ -92,7 +91,7 @@ private slots:
         QCOMPARE(b.ensemble.commands.last(), u"client ada: close"_s);
     }
 
-    /// Server processes have their connections themselves, so that LiveStatus has no list of them.
+    /// In a local cluster, the server processes own the client connections, so LiveStatus does not list them.
     void listsExternalClientOfLocalClusterWithItsFault() {
         Fixture b;
         const auto* none = b.panel->findChild<QLabel*>(u"noClients"_s);
@@ -121,7 +120,7 @@ private slots:
         QCOMPARE(stateAfter(0, 0), u"connected"_s);
     }
 
-    /// Only its program can close the session; the menu says so.
+    /// Only the external client itself can close its session, and the tooltip explains this.
     void breaksConnectionOfExternalClient() {
         Fixture b;
         const SessionId session{0x77};

@@ -1,5 +1,5 @@
-// Tests the connection panel: its connect strings name the open ports, the Copy buttons copy them, and connected
-// clients are listed with node and session.
+// Tests the connection panel: the connect string lists the open ports, the Copy buttons work, and connected clients are
+// listed with their node and session.
 #include <QApplication>
 #include <QClipboard>
 #include <QComboBox>
@@ -55,7 +55,7 @@ private slots:
         QCOMPARE(b.copy->text(), u"Copied"_s);
     }
 
-    /// A program that is started while a node is down needs that node, too, once it is back.
+    /// A client that starts while a node is down must be able to use that node after it restarts.
     void keepsCrashedNodeInConnectString() {
         Fixture b;
         b.listen();
@@ -87,7 +87,7 @@ private slots:
         QCOMPARE(lines.removeDuplicates(), 0);
     }
 
-    /// Each line is broken where the panel ends. No part of it needs scrolling.
+    /// Text wraps at the edge of the panel and never needs scrolling.
     void wrapsTextWithoutScrolling() {
         Fixture b;
         b.panel.resize(280, 600);

@@ -1,4 +1,4 @@
-// Tests the models of sessions and watches over a small ensemble: the life, connection, ephemerals and watches of each
+// Tests the session and watch models on a small ensemble: the state, connection, ephemerals and watches of each
 // session.
 #include <QAbstractItemModelTester>
 #include <QTest>
@@ -85,7 +85,7 @@ private slots:
         QCOMPARE(fired.rowCount(), 0);
     }
 
-    /// A server keeps one watch for each connection and path in its data table, and one in its child table
+    /// A server stores one watch per connection and path in its data watch table, and one in its child watch table
     /// (zookeeper-protocol.md 9.24). A persistent watch is in both.
     void oneTimeWatchReplacesDataHalfOfPersistentWatch() {
         Fixture b;
@@ -113,7 +113,8 @@ private slots:
         QCOMPARE(holders.rowCount(), 0);
     }
 
-    /// A cut holds back an attempt that the client gives up; when it is healed, the server sees it begin and end.
+    /// A cut link delays a connection attempt until the client abandons it. After the link heals, the server sees that
+    /// connection open and close.
     void abandonedAttemptDoesNotCloseCurrentConnection() {
         Fixture b;
         b.ensemble.run("client ada: create /a x");
@@ -180,7 +181,8 @@ private slots:
         QVERIFY(b.model.sessionAt(last) == b.ensemble.sessionOf("c"));
     }
 
-    /// While rows are removed, a view with a selected fact (a row below a session) asks for the session of that fact.
+    /// While rows are being removed, a view with a selected detail row (a child of a session) queries that row's
+    /// session.
     void detailRowKeepsSessionWhileOtherRowsAreRemoved() {
         Fixture b;
         for (const char* line : {"client a: create /a x", "client b: create -e /b x"})

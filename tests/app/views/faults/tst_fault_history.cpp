@@ -1,5 +1,5 @@
-// Tests undo and redo of faults over a real Lab: undo reverses what a command really changed, and redo changes it
-// again.
+// Tests undo and redo of faults on a real simulator. Undo reverts what a command actually changed, and redo reapplies
+// it.
 #include <QSignalSpy>
 #include <QTest>
 
@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A Lab that executes the commands of the history. The history observes the trace of this Lab.
+/// A simulator that executes the history's commands. The history observes the simulator's trace.
 class Fixture : public CommandSink {
 public:
     Fixture() {
@@ -54,7 +54,7 @@ public:
         index.append(batch);
         history.readNewRecords();
     }
-    /// All faults that last, in words.
+    /// Returns all active faults as text.
     QString faults() const {
         QStringList out;
         for (const auto& [id, n] : index.nodes()) {
@@ -95,10 +95,10 @@ public:
     ClientInfo clients{index};
     FaultHistory history{*this, index.records(), clients.requests};
     QStringList lines;
-    std::map<NodeId, bool> noPower;  ///< by node: whether it died last by a power failure
+    std::map<NodeId, bool> noPower;  ///< per node, whether its last crash was a power loss
 };
 
-/// A random command that brings or ends a fault.
+/// Returns a random command that injects or clears a fault.
 command::Command randomFault(Rng& rng) {
     static constexpr const char* Patterns[] = {"kill {n}",
                                                "poweroff {n}",
@@ -254,8 +254,8 @@ private slots:
         QCOMPARE(b.history.undoText(), u"freeze 2"_s);
     }
 
-    /// Each undo restores the faults as they were before a click, and each redo as they were after it. Clicks that
-    /// changed no fault are passed over.
+    /// Undo restores the faults that were active before a click, and redo restores those active after it. Clicks that
+    /// changed no fault are skipped.
     void undoesAndRedoesRandomFaults() {
         for (std::uint64_t seed = 1; seed <= 60; ++seed) {
             Rng rng(seed);
@@ -268,7 +268,7 @@ private slots:
                 b.observe();
                 if (b.faults() != states.last()) states << b.faults();
             }
-            // The faults that are not as they were, and the last commands.
+            // Describes the faults that differ from the expected state, followed by the most recent commands.
             const auto mismatchText = [&](qsizetype at) {
                 QStringList actual = b.faults().split(u'\n');
                 QStringList expected = states[at].split(u'\n');
@@ -302,7 +302,7 @@ private slots:
         QVERIFY(b.simulator.linkCut(NodeId{1}, NodeId{2}));
     }
 
-    /// Nothing brings it back, so that undo takes the fault before it.
+    /// A killed client cannot be restarted, so undo reverts the previous fault instead.
     void skipsKilledClient() {
         Fixture b;
         b.submitAsUser("client x at all");
@@ -314,7 +314,7 @@ private slots:
         QVERIFY(!b.simulator.frozen(NodeId{2}) && !b.history.canUndo());
     }
 
-    /// A disk that is full, or fails, ends the process at its next write. Another fault may come before that.
+    /// A full or failing disk crashes the process on its next write. Another fault may be injected before then.
     void undoOfDiskFaultRestartsCrashedNode_data() {
         QTest::addColumn<QByteArray>("fault");
         QTest::newRow("full") << QByteArray("disk 2 full");
@@ -338,7 +338,7 @@ private slots:
         QVERIFY(!b.simulator.alive(NodeId{2}) && b.index.node(NodeId{2}).disk.any());
     }
 
-    /// A name is no fault, and the faults of a program go with it.
+    /// Renaming a client is not a fault. The client's faults carry over to its new name.
     void renamedClientKeepsFaults() {
         Fixture b;
         b.submitAsUser("conn 51 open 1");
@@ -400,7 +400,7 @@ private slots:
         QVERIFY(b.simulator.alive(NodeId{3}) && b.simulator.frozen(NodeId{3}));
     }
 
-    /// What is left of a clog comes back. A clog that has ended by itself is no entry any more.
+    /// Undo restores a clog with its remaining duration. A clog that has expired is no longer an entry.
     void undoRestoresRemainingClogDuration() {
         Fixture b;
         b.submitAsUser("freeze 2");

@@ -1,5 +1,5 @@
-// Tests the fault palette over a real Lab, with real clicks and keys: each tool submits the command that it shows, and
-// each network shape cuts the links that its name implies.
+// Tests the fault palette on a real simulator with real clicks and keys. Each tool submits the command that it
+// displays, and each network shape cuts the expected links.
 #include <QCheckBox>
 #include <QComboBox>
 #include <QLabel>
@@ -23,8 +23,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 struct Fixture : SimulatorFixture {
-    /// True: disabledReason() refuses what server processes cannot do. Declared before `palette`, whose constructor
-    /// calls disabledReason().
+    /// If true, disabledReason() rejects commands that a local cluster does not support. Declared before `palette`,
+    /// whose constructor calls disabledReason().
     bool local = false;
     FaultPalette palette{index, view, *this};
     QPushButton* apply = palette.findChild<QPushButton*>(u"faultApply"_s);
@@ -44,7 +44,7 @@ struct Fixture : SimulatorFixture {
         line->selectAll();
         QTest::keyClicks(line, input);
     }
-    /// Chooses entry `row` of a combo box with the keyboard.
+    /// Selects entry `row` of a combo box with the keyboard.
     void pick(const QString& name, int row) {
         box(name)->setFocus();
         QTest::keyClick(box(name), Qt::Key_Home);
@@ -74,7 +74,7 @@ class TstFaultPalette : public QObject {
     Q_OBJECT
 
 private slots:
-    /// The Apply button is disabled for a fault that server processes cannot have. The tooltip of the button says why.
+    /// The Apply button is disabled for a fault that a local cluster does not support, and its tooltip explains why.
     void disablesFaultsUnsupportedByBackend() {
         Fixture b;
         b.local = true;
@@ -90,7 +90,7 @@ private slots:
         QCOMPARE(b.clickApply(), u"cut leader<->followers"_s);
     }
 
-    /// An ensemble of Paxos has no leader: its nodes are offered by their roles and names.
+    /// A Paxos ensemble has no leader, so its nodes are offered by role and name.
     void offersPaxosNodesByRoleAndName() {
         sim::SimulatorConfig config;
         config.protocol = Protocol::Paxos;

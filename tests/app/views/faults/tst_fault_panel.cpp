@@ -1,5 +1,5 @@
-// Tests activeFaults() and the commands that end these faults, and the fault panel with real clicks: the button of each
-// row ends its fault, and two more buttons submit `heal all` and `restart all`.
+// Tests activeFaults() and its recovery commands, and the fault panel with real clicks. Each row's button clears that
+// fault, and two more buttons submit `heal all` and `restart all`.
 #include <QLabel>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -42,7 +42,7 @@ class TstFaultPanel : public QObject {
     Q_OBJECT
 
 private slots:
-    /// activeFaults() gives with each fault the command that ends only this fault.
+    /// Each fault comes with a command that clears only that fault.
     void everyNetworkAndClockFaultHasRecoveryCommand() {
         TraceIndex index({Membership::ofSize(3, 0)});
         trace::Batch batch;
@@ -91,7 +91,7 @@ private slots:
         QCOMPARE(activeFaults(index).size(), 1);
     }
 
-    /// However many links it takes, a partition is one fault with one remedy.
+    /// A partition is one fault with one recovery command, regardless of how many links it cuts.
     void partitionIsOneFault() {
         SimulatorFixture b(5);
         b.executeCommand("cut 1,2<->3,4,5");
@@ -106,7 +106,7 @@ private slots:
         QVERIFY(b.rejections.isEmpty());
     }
 
-    /// A shape without sides, such as a bridge, is one fault with one remedy, too.
+    /// A shape without sides, such as a bridge, is also one fault with one recovery command.
     void networkShapeIsOneFault() {
         for (const NetworkShape shape : {NetworkShape::Bridge, NetworkShape::Ring, NetworkShape::Chain}) {
             SimulatorFixture b(5);
@@ -218,7 +218,7 @@ private slots:
         QCOMPARE(b.panel.findChild<QWidget*>(u"fault"_s)->findChild<QLabel*>()->text(), u"clogged: 400 ms left"_s);
     }
 
-    /// Below the panel stands the form with the faults to choose from.
+    /// The fault palette is directly below the panel.
     void firstFaultDoesNotShiftLayout() {
         Fixture b;
         const int before = b.panel.minimumSizeHint().height();

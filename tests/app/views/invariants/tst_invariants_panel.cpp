@@ -1,5 +1,5 @@
-// Tests the panel with a lamp for each check: a check whose premise was never true is "not tested yet", a violation
-// stays, and Show jumps to the record of the first finding.
+// Tests the Invariants panel. An invariant whose premise was never true is "not tested yet", a violation stays visible,
+// and Show jumps to the record of the first violation.
 #include <QLabel>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -81,7 +81,7 @@ private slots:
             QVERIFY((row->state() == InvariantState::Violated) == (y(row) == std::min(y(rows[0]), y(rows[1]))));
     }
 
-    /// A panel that is made late shows the checks and findings so far, and those that follow.
+    /// A panel that is created mid-run shows both existing and later results.
     void followsRunWhenCreatedLate() {
         TraceIndex index{{Membership::ofSize(3, 0)}};
         trace::Batch batch;
@@ -115,7 +115,7 @@ private slots:
         QCOMPARE(shown(), 2);
     }
 
-    /// The panel does not go back in time with the others, and says so.
+    /// Unlike other panels, this panel does not follow the cursor, and its summary says so.
     void showsCountsForEntireRunWhileViewingHistory() {
         Fixture b;
         b.panel.setChecks({status(9, 9, 0)});

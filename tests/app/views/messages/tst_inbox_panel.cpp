@@ -1,5 +1,5 @@
-// Tests the inbox panel over a real Lab, with real clicks and keys: impossible actions are disabled and say why, and a
-// message that is delivered arrives at once.
+// Tests the Messages panel on a real simulator with real clicks and keys. Unavailable actions are disabled with a
+// reason, and a delivered message arrives immediately.
 #include <QAbstractItemModelTester>
 #include <QCheckBox>
 #include <QLabel>
@@ -20,7 +20,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The rows below `parent`, each followed by those that it folds.
+/// Returns all descendants of `parent` in depth-first order.
 QModelIndexList rowsOf(const InboxModel& model, const QModelIndex& parent) {
     QModelIndexList out;
     for (int row = 0; row < model.rowCount(parent); ++row) {
@@ -45,7 +45,7 @@ struct Fixture : SimulatorFixture {
     const InboxModel& model() { return static_cast<const InboxModel&>(*tree->model()); }
     static void click(QCheckBox* box) { QTest::mouseClick(box, Qt::LeftButton, {}, {6, box->height() / 2}); }
 
-    /// Selects the first item for which `wanted` holds, and returns it; null: there is none.
+    /// Selects and returns the first item that satisfies `wanted`. Returns null if there is none.
     template <class Wanted>
     const InboxItem* select(Wanted wanted) {
         panel.refreshNow();
@@ -126,8 +126,7 @@ private slots:
         QVERIFY(b.model().rowCount(b.tree->currentIndex()) > more);
     }
 
-    /// No record says that the timers of the election were cancelled. The inbox leaves them out because of the node's
-    /// role.
+    /// The trace does not record that the election timers were canceled. The panel omits them based on the node's role.
     void listsOnlyTimersOfCurrentRole() {
         Fixture b;
         const NodeId leader = b.index.leader();
@@ -257,7 +256,7 @@ private slots:
         QVERIFY(!b.button(u"inboxDrop"_s)->text().contains(u"outside"_s));
     }
 
-    /// A vote is sent again and again, so the command that drops one names its record.
+    /// Votes are resent repeatedly, so the drop command identifies the vote by its record.
     void dropTargetsSelectedVote() {
         Fixture b;
         b.executeCommand("client x at all");
@@ -299,7 +298,7 @@ private slots:
         QVERIFY(b.button(u"inboxDeliver"_s)->isEnabled());
     }
 
-    /// A message of a hidden kind, such as PING, is listed only while a hold or a cut link keeps it waiting.
+    /// A message of a hidden kind, such as PING, is listed only while it is blocked by a hold or a cut link.
     void listsHiddenKindsWhileBlocked() {
         Fixture b;
         const auto isPing = [](const InboxItem& item) {

@@ -1,5 +1,5 @@
-// Tests Luck over a Lab that the test runs: the arranged commands follow the awaited event immediately, and then the
-// run goes on.
+// Tests FaultTrigger on a simulator that the test drives. The armed commands run immediately after the awaited event,
+// and then the run resumes.
 #include <QSignalSpy>
 #include <QTest>
 #include <QWidget>
@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Runs a Lab, and pauses it at the goal of the transport bar as an ensemble does.
+/// Runs a simulator and pauses it at the playback controller's goal, as a backend does.
 struct Fixture {
     SimulatorFixture bench;
     LiveStatus live;
@@ -112,7 +112,7 @@ private slots:
         QCOMPARE(s.bench.lines.first(), u"hold NOTIFICATION 2->all"_s);
     }
 
-    /// An armed trap can be seen, and taken back. The run then goes on at its pace.
+    /// An armed trigger is visible and can be disarmed. The run then continues at its normal speed.
     void armedTriggerCanBeDisarmed() {
         Fixture s;
         s.trigger.killLeaderAtNextAck();

@@ -1,5 +1,5 @@
-// Tests that every caption is true of the picture at its moment, over all scenarios of resources/ and tests/, and tests
-// the narrator: its words for a moment, and the ways from one to another.
+// Checks that every caption matches the cluster state at its record, for all scenarios in resources/ and tests/. Also
+// tests the narrator's text and its navigation between captions.
 #include <QAction>
 #include <QDir>
 #include <QRegularExpression>
@@ -27,7 +27,7 @@ namespace {
 
 constexpr int TimeoutMs = 60'000;
 
-/// Lets the narrator's refresh timer fire, however long the process is suspended.
+/// Lets the narrator's refresh timer fire, even if the process is suspended for a long time.
 void waitForRefresh() {
     QTest::qWait(600);
     QCoreApplication::processEvents();  // qWait() may end with a sleep during which the timer expired.
@@ -45,7 +45,7 @@ bool all(NodeSet nodes, const ClusterState& state, const std::function<bool(cons
     return std::all_of(ids.begin(), ids.end(), [&](NodeId id) { return holds(state.node(id)); });
 }
 
-/// Whether caption `c` is true of `p`, the picture right after the caption's record.
+/// Returns true if caption `c` matches `p`, the cluster state immediately after the caption's record.
 bool holds(const Caption& c, const ClusterState& p, const Membership& membership) {
     const NodeState* node = c.node ? &p.node(c.node) : nullptr;
     const auto cut = [&](const Link& link) { return p.cuts().contains(link); };
@@ -92,8 +92,8 @@ bool holds(const Caption& c, const ClusterState& p, const Membership& membership
     }
 }
 
-/// The reason that the replica notes in the trace for its new election. StepDownReason::Unknown: the replica notes no
-/// reason, or one for which captions have no words.
+/// Returns the reason that the replica recorded in the trace for starting an election. Returns StepDownReason::Unknown
+/// if it recorded no reason, or one that captions do not describe.
 StepDownReason notedReason(const Caption& c, const TraceIndex& index) {
     static const std::map<Phrase, StepDownReason> Known{
         {Phrase::LeaderTimedOut, StepDownReason::LeaderTimeout},
@@ -114,8 +114,8 @@ StepDownReason notedReason(const Caption& c, const TraceIndex& index) {
     return StepDownReason::Unknown;
 }
 
-/// Whether the caption gives the reason that the replica noted. If the connection broke while the replica handled a
-/// message, the caption may give no reason instead.
+/// Returns true if the caption gives the reason that the replica recorded. The caption may omit the reason if the
+/// connection broke while the replica was handling a message.
 bool reasonHolds(const Caption& c, const TraceIndex& index) {
     const StepDownReason noted = notedReason(c, index);
     if (c.reason == noted) return true;
@@ -204,7 +204,7 @@ private slots:
         QVERIFY(b.captionText().contains(u"restarted"_s));
         QVERIFY(!b.narrator->goToLiveAction()->isEnabled());
         QSignalSpy next(&b.live, &LiveStatus::nextCaptionRequested);
-        b.narrator->forwardAction()->trigger();  // in the present, the run goes on to the next sentence
+        b.narrator->forwardAction()->trigger();  // when live, Forward runs to the next caption
         QCOMPARE(next.size(), 1);
         b.live.setCapabilities({});
         QVERIFY(!b.narrator->forwardAction()->isEnabled());
@@ -247,7 +247,7 @@ private slots:
         b.narrator->forwardAction()->trigger();
         QVERIFY(b.captionText().contains(u"now?"_s));
         b.run.state.setCursor({});
-        // The node freezes by itself: the answer stays, and the event stands below it.
+        // The node freezes without a user command, so the narration stays and the event appears below it.
         b.b.add(VirtualTime::ofMs(40'000), 2, trace::NodeFrozen{});
         b.run.append(b.b.take());
         b.narrator->refreshNow();
@@ -278,7 +278,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(b.captionText().contains(u"frozen"_s), TimeoutMs);
     }
 
-    /// What follows at once is told once the event has stood long enough, or as soon as the user pauses.
+    /// The next caption appears once the current one has been shown long enough, or as soon as the user pauses.
     void captionStaysLongEnoughToRead() {
         Fixture b;
         b.b.add(VirtualTime::ofMs(30'000), 2, trace::NodeFrozen{});
@@ -293,7 +293,7 @@ private slots:
         QVERIFY2(b.captionText().contains(u"crashed"_s), qPrintable(b.captionText()));
     }
 
-    /// Three sentences of which nobody reads the last in three seconds. The reason is read only if it is new.
+    /// These three sentences take more than three seconds to read. The explanation counts only if it has changed.
     void longerCaptionGetsMoreReadingTime() {
         const Narrator::Text forced{
             u"P2 must propose tea."_s, u"A2 accepted it in ballot 1.1 and reported it in its promise."_s,
@@ -304,7 +304,7 @@ private slots:
         QVERIFY(Narrator::readingMs({u"Chosen."_s, {}, {}}, forced) < 1500);
     }
 
-    /// Why a proposer gives up its own value is what Paxos is about: no sentence before it keeps it away.
+    /// Adopting a reported value is the key step in Paxos, so no earlier caption may delay it.
     void showsAdoptedValueImmediately() {
         sim::SimulatorConfig config;
         config.protocol = Protocol::Paxos;
@@ -337,7 +337,7 @@ private slots:
         QCOMPARE(narrator.captionText().title, u"P2 must propose tea."_s);
     }
 
-    /// In Paxos a promise is a message, so no promise is "broken".
+    /// Paxos lessons refer to the invariants as safety rules.
     void reportsPaxosViolationAsSafetyViolation() {
         sim::SimulatorConfig config;
         config.protocol = Protocol::Paxos;
@@ -358,7 +358,7 @@ private slots:
         QVERIFY2(why.startsWith(u"Safety violated: "_s) && why.endsWith(u'.'), qPrintable(why));
     }
 
-    /// A notice can be read even if events follow at once, and gives way to them after that.
+    /// A notice stays long enough to be read even if events follow immediately, and is then dismissed.
     void noticeStaysUntilNextEvent() {
         Fixture b;
         emit b.live.noticePosted(u"Saved: some file"_s);
@@ -389,7 +389,7 @@ private slots:
         QTest::qWait(600);
         b.live.reportResult(u"kill leader"_s, true, u"killed 3"_s);
         QVERIFY(b.narrator->notice().isEmpty());
-        // Of two commands that are given together, one is refused: the other does not hide that.
+        // If one of two commands submitted together is rejected, the other one's success must not hide the notice.
         noticed(b);
         b.live.reportResult(u"heal all"_s, true, u"healed"_s);
         QVERIFY(!b.narrator->notice().isEmpty());
@@ -412,7 +412,7 @@ private slots:
         QVERIFY(!b.narrator->whyAction()->isEnabled());
     }
 
-    /// Each way of causes through a split ends at the command that made it, or at the start of the nodes.
+    /// Every causal chain in a partition ends at the command that caused it, or at node startup.
     void everyPartitionEventTracesBackToCommand() {
         sim::SimulatorConfig config;
         config.voters = 7;
@@ -456,8 +456,7 @@ private slots:
         QVERIFY(ends > 10);
     }
 
-    /// What the user does to a client has a sentence, and so has the deed at which "Why?" ends.
-    /// "Node 3 proposes ...": whoever goes back to that sentence sees the proposal under way.
+    /// Stepping back to the "Node 3 proposes ..." caption shows the proposal in flight.
     void stepBackShowsMessagesSentByEvent() {
         SimulatorFixture bench;
         bench.executeCommand("client ada at 1");

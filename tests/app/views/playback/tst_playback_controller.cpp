@@ -1,5 +1,5 @@
-// Tests the controls of time with real clicks: a click asks for a pace, a step or a goal, or begins or ends a
-// recording. The row shows the time and the pace without changing its width.
+// Tests the playback controls with real clicks: requesting a speed, a step or a goal, and starting or stopping a
+// recording. The row shows the time and speed without changing width.
 #include <QAction>
 #include <QActionGroup>
 #include <QComboBox>
@@ -56,7 +56,7 @@ class TstPlaybackController : public QObject {
     Q_OBJECT
 
 private slots:
-    /// Server processes run in real time: pause and step are grey, in their places.
+    /// A local cluster runs in real time, so Pause and Step are disabled but stay in place.
     void localClusterCannotBePaused() {
         Fixture b;
         const QRect place = b.pause->geometry();
@@ -101,7 +101,8 @@ private slots:
         QCOMPARE(messages.size(), 1);
     }
 
-    /// By hand no time passes: the message that the picture marks arrives, which need not be the first to come.
+    /// With manual delivery, no time passes. Step delivers the message highlighted in the topology view, which need not
+    /// be the earliest.
     void manualStepDeliversHighlightedMessage() {
         sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
@@ -127,7 +128,7 @@ private slots:
         bench.view.selectRecord(last);
         playback.step();
         QVERIFY2(bench.lines.last().endsWith(u"sent=%1"_s.arg(last)), qPrintable(bench.lines.last()));
-        live.setHintedStep(u"propose P2 coffee"_s);  // with a hint, the step is that of the hint
+        live.setHintedStep(u"propose P2 coffee"_s);  // a hint overrides the default step
         playback.step();
         QCOMPARE(bench.lines.last(), u"propose P2 coffee"_s);
     }
@@ -145,7 +146,7 @@ private slots:
         QCOMPARE(b.speeds.size(), 3);
     }
 
-    /// The menu shows them as a choice of one.
+    /// The speed actions are mutually exclusive.
     void exactlyOneSpeedIsChecked() {
         Fixture b;
         for (const QString& text :
@@ -160,7 +161,8 @@ private slots:
         }
     }
 
-    /// By hand is a pause in which messages are delivered. Any other pace, and Continue, let time run again.
+    /// Manual delivery is a pause during which messages can be delivered. Selecting another speed or clicking Resume
+    /// ends it.
     void manualDeliveryPausesUntilSpeedIsSelected() {
         Fixture b;
         for (const QString& other : {u"Slow &motion while messages are in flight"_s, u"&Real time"_s}) {
@@ -188,7 +190,7 @@ private slots:
         bench.pass(1000);
         live.setSpeedSetting({false, true, 1, false, true});
         bench.pass(1000);
-        QVERIFY(!playback.pace().paused);  // nothing new is said
+        QVERIFY(!playback.pace().paused);  // no new caption
         bench.executeCommand("freeze 2");
         QVERIFY(playback.pace().paused);
         playback.setPaused(false);
@@ -196,10 +198,10 @@ private slots:
         QVERIFY(!playback.pace().paused);
         playback.runUntil(RunGoal{});
         bench.executeCommand("thaw 2");
-        QVERIFY(!playback.pace().paused);  // a goal is not given up for a sentence
+        QVERIFY(!playback.pace().paused);  // a caption does not interrupt a run to a goal
     }
 
-    /// Each sentence of a crash can be read before the next one comes.
+    /// This lets the user read each caption of a crash before the next one appears.
     void runsToNextCaption() {
         SimulatorFixture bench;
         LiveStatus live;
@@ -212,13 +214,13 @@ private slots:
         QVERIFY(playback.pace().paused && !playback.pace().pausesAtCaptions);
         playback.setPaused(false);
         bench.executeCommand("freeze 2");
-        QVERIFY(!playback.pace().paused);  // it was one sentence, not each
+        QVERIFY(!playback.pace().paused);  // the request applied to only one caption
         emit live.nextCaptionRequested();
         playback.setPaused(true);
         QVERIFY(!playback.pace().pausesAtCaptions);
     }
 
-    /// Nothing happens behind the back of somebody who looks at the past.
+    /// The user must not miss events while viewing history.
     void pausesWhileViewingHistory() {
         Fixture b;
         connect(&b.state, &ViewState::cursorChanged, &b.index, [&b] {
@@ -239,7 +241,7 @@ private slots:
         b.playback.setPaused(true);
         b.state.setCursor(past);
         b.state.setCursor({});
-        QVERIFY(b.playback.pace().paused);  // as it was
+        QVERIFY(b.playback.pace().paused);  // it was paused before
         b.state.setCursor(past);
         b.click(b.step);
         QVERIFY(b.playback.pace().paused && b.index.isLive());
@@ -249,7 +251,7 @@ private slots:
         QVERIFY2(b.index.isLive() && steps.isEmpty(), "a step while viewing history must only go live");
     }
 
-    /// Somebody who shows a moment again wants to see what came after it.
+    /// A user who goes back in history wants to see what happened next.
     void resumeReplaysHistoryUntilLive() {
         SimulatorFixture bench;
         LiveStatus live;
@@ -272,7 +274,7 @@ private slots:
         past.play();
         QVERIFY(past.isPlaying());
         int wallMs = 0;
-        int inFlightMs = 0;  // time for which a proposal is seen on its way
+        int inFlightMs = 0;  // how long a proposal is shown in flight
         std::uint64_t seq = 0;
         for (; !bench.index.isLive() && wallMs < 60'000; wallMs += 20) {
             QVERIFY(bench.index.shown().seq() >= seq);
@@ -284,13 +286,13 @@ private slots:
             past.advance(20'000);
         }
         QVERIFY2(wallMs > 3000 && wallMs < 10'000,
-                 qPrintable(QString::number(wallMs)));  // the minute after it is folded
+                 qPrintable(QString::number(wallMs)));  // the idle minute afterwards is compressed
         QVERIFY2(inFlightMs > 600 && inFlightMs < 1500, qPrintable(QString::number(inFlightMs)));
         QVERIFY(!past.isPlaying());
         QCOMPARE(bench.index.shown().seq(), end);
-        QVERIFY(!live.speedSetting().paused);  // the run itself goes on
+        QVERIFY(!live.speedSetting().paused);  // the run itself resumes
 
-        live.setSpeedSetting({false, true, 1, false, true});  // stops at each sentence
+        live.setSpeedSetting({false, true, 1, false, true});  // pause at each caption
         bench.view.setCursor(Cursor{written, 0});
         past.play();
         for (int i = 0; i < 1000 && past.isPlaying(); ++i)
@@ -301,7 +303,7 @@ private slots:
         QCOMPARE(bench.index.shown().seq(), bench.index.captions().cursorFor(*caption).record);
     }
 
-    /// The button and the key do it, and say so.
+    /// The button and its shortcut control the replay, and the label and tooltip reflect this.
     void buttonPausesAndResumesReplay() {
         Fixture b;
         connect(&b.state, &ViewState::cursorChanged, &b.index, [&b] {
@@ -328,7 +330,7 @@ private slots:
         QVERIFY(!b.playback.pace().paused);
     }
 
-    /// A program from outside would lose its session while the user looks at the past.
+    /// An external client would lose its session while the user views history.
     void viewingHistoryDoesNotPauseWithExternalClient() {
         Fixture b;
         trace::Batch batch;
@@ -339,7 +341,6 @@ private slots:
         QVERIFY(!b.playback.pace().paused);
     }
 
-    /// A run that ended while the user looked at the past stays where it ended.
     void runThatEndedWhileViewingHistoryStaysPaused() {
         Fixture b;
         trace::Batch batch;
@@ -351,7 +352,7 @@ private slots:
         QVERIFY(b.playback.pace().paused);
     }
 
-    /// While time runs, the text changes at once, and then once a second.
+    /// While running, the text updates immediately and then once per second.
     void updatesTimeOncePerSecondWhileRunning() {
         Fixture b;
         QElapsedTimer time;
@@ -371,7 +372,7 @@ private slots:
     void oneClickSwitchesToRealTimeForWaitingClient() {
         Fixture b;
         b.live.setExternalClientWaiting(true);
-        QCOMPARE(b.speed->text(), u"use real time"_s);  // what a click does, not what is
+        QCOMPARE(b.speed->text(), u"use real time"_s);  // the label shows the action, not the current speed
         b.click(b.speed);
         QCOMPARE(b.playback.pace(), (app::Speed{false, false, 1.0}));
         b.live.setExternalClientWaiting(false);
@@ -428,7 +429,7 @@ private slots:
             what->setCurrentIndex(3);
             auto* moment = dialog->findChild<QLineEdit*>(u"untilMoment"_s);
             moment->clear();
-            QTest::keyClicks(moment, u"0ms"_s);  // the goal must be later than the present moment
+            QTest::keyClicks(moment, u"0ms"_s);  // the goal must be later than the current time
             QVERIFY(!run->isEnabled());
             what->setCurrentIndex(2);
             QTest::keyClick(zxid, Qt::Key_Return);
@@ -452,7 +453,7 @@ private slots:
         QVERIFY(!asked.last().first().toBool());
     }
 
-    /// The speed stands in one place: the pace, with what is behind it in its tooltip.
+    /// The speed appears only on the speed button, with the details in its tooltip.
     void showsActualTimeAndSpeed() {
         Fixture b;
         trace::Batch batch;

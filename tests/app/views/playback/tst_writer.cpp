@@ -1,5 +1,5 @@
-// Tests the writer over a real Lab: each click writes the next value, also at a chosen node, or reads there. A client
-// stays at its node, and withdraws a request that the node does not take.
+// Tests the writer on a real simulator. Each click writes the next value or reads it, optionally at a selected node. A
+// client is pinned to its node, and withdraws a request that the node does not accept.
 #include <QComboBox>
 #include <QDialog>
 #include <QMenu>
@@ -49,7 +49,7 @@ private slots:
         QCOMPARE(b.hello(), std::string("b"));
     }
 
-    /// The server ends, and the client sends a write before it hears of that: no server ever has the request.
+    /// The server crashes, and the client sends a write before it notices. No server ever receives the request.
     void writeToJustCrashedServerHasUnknownOutcome() {
         WriterFixture b;
         b.writer.writeNext();
@@ -67,7 +67,7 @@ private slots:
         QCOMPARE(b.hello(), std::string("c"));
     }
 
-    /// A write at a node goes through a client of that node, which is started once.
+    /// A write at a node uses that node's client, which is started only once.
     void writeAtNodeUsesPinnedClient() {
         WriterFixture b;
         b.writer.writeNextAt(NodeId{2});
@@ -79,7 +79,7 @@ private slots:
         QCOMPARE(b.hello(), std::string("b"));
     }
 
-    /// The next write creates the znode, because the refused one has not.
+    /// The next write creates the znode, because the rejected write did not.
     void withdrawsRejectedWrite() {
         WriterFixture b(5);
         const NodeId node = b.simulator.nodes(command::parseSelection("minority").value()).front();
@@ -127,7 +127,8 @@ private slots:
         QVERIFY(!b.lastAt(leader).canceled);
     }
 
-    /// By its menu alone, a client writes, and its ephemeral znodes go with its session.
+    /// Uses only the client's context menu to write, inject faults and close the session, which deletes its ephemeral
+    /// znodes.
     void clientMenuOffersRequestsAndFaults() {
         WriterFixture b;
         b.writer.addClientAt(NodeId{2});
@@ -184,7 +185,8 @@ private slots:
         QVERIFY(offers("ben", u"Thaw"_s));
     }
 
-    /// A client that was frozen for longer than its timeout learns that, and carries out what it is asked to.
+    /// A client that was frozen for longer than its session timeout discovers the expiry and still executes its next
+    /// request.
     void expiredClientAcceptsRequestImmediately() {
         WriterFixture b;
         b.writer.addClientAt(NodeId{2});
@@ -200,7 +202,7 @@ private slots:
         QVERIFY(last && !last->canceled && last->isOutcomeKnown && last->error == tree::ErrorCode::Ok);
     }
 
-    /// The window goes on writing through another client when the session of its own was closed.
+    /// After the session of the GUI's client is closed, the GUI writes through a new client.
     void replacesGuiClientAfterClose() {
         WriterFixture b;
         b.writer.writeNext();
@@ -214,7 +216,8 @@ private slots:
         QVERIFY(isGuiClient("you-2") && !isGuiClient("you-cleaner") && !isGuiClient("yours"));
     }
 
-    /// A client that lost its session while its node was frozen opens a new one elsewhere. It stands there alone.
+    /// A client that lost its session while its node was frozen opens a new one on another node, and appears only
+    /// there.
     void clientWithNewSessionAppearsOnOneNode() {
         WriterFixture b;
         b.executeCommand("client ada at 1,2");
@@ -234,7 +237,7 @@ private slots:
         QVERIFY(clients.front().node == NodeId{2} && clients.front().last->read);
     }
 
-    /// A node that is cut off goes on answering reads until it notices.
+    /// An isolated node keeps serving reads until it detects the partition.
     void readReportsStaleness() {
         WriterFixture b;
         const NodeId follower{b.simulator.leader() == NodeId{2} ? NodeId{3}
@@ -254,7 +257,7 @@ private slots:
         QCOMPARE(read->missedWrites, 2);
     }
 
-    /// Each further client at a node has a name of its own, and requests go through the newest.
+    /// Each additional client on a node gets a unique name, and requests use the newest client.
     void clientsStayPinnedToTheirNode() {
         WriterFixture b;
         QMenu menu;

@@ -1,4 +1,4 @@
-// Tests the cards of clients: their words, which clients have one, and their places.
+// Tests client cards: their text, which clients get one, and their placement.
 #include <QTest>
 
 #include "app/views/topology/client_cards.h"
@@ -13,7 +13,7 @@ namespace {
 
 constexpr VirtualTime Now = VirtualTime::ofMs(20'000);
 
-/// A client at node 4 that has written /hello, and got its answer at `answered`.
+/// Returns a client on node 4 that wrote /hello and received the response at `respondedAt`.
 PlacedClient client(const std::string& name, VirtualTime respondedAt = Now) {
     RequestOutcome last;
     last.client = name;
@@ -31,7 +31,7 @@ std::vector<ClientCard> cardsOf(std::vector<PlacedClient> clients, NodeId select
     return takeCards(clients, {Now}, selected);
 }
 
-/// Boxes of the nodes, with the room that a label takes beside each.
+/// Returns the bounding boxes of the nodes.
 std::vector<QRectF> boxesOf(const Layout& layout) {
     std::vector<QRectF> out;
     for (const auto& [id, center] : layout.centers) {
@@ -47,7 +47,7 @@ class TstClientCards : public QObject {
     Q_OBJECT
 
 private slots:
-    /// A client without news has a card as long as its link has a fault.
+    /// An idle client has a card as long as its link has a fault.
     void showsCardForFaultyLink() {
         PlacedClient quiet{NodeId{4}, "ada", ConnectionId{2}};
         QVERIFY(cardsOf({quiet}).empty());
@@ -95,7 +95,6 @@ private slots:
         QCOMPARE(cardsOf({quiet}, NodeId{4}).size(), std::size_t{1});
     }
 
-    /// A class needs time to talk about a refusal. Programs outside meet errors every day.
     void labelsWriteCommittedBeforeCut() {
         const VirtualTime cutAt = Now - VirtualTime::ofMs(500);
         std::vector before{client("ada", Now - VirtualTime::ofMs(1000))};
@@ -116,7 +115,7 @@ private slots:
         QVERIFY(cardsOf({amy}).empty());
         amy.last->canceled.reset();
         amy.last->isOutcomeKnown = false;
-        QCOMPARE(cardsOf({amy}).size(), std::size_t{1});  // nothing that happens by itself makes it known
+        QCOMPARE(cardsOf({amy}).size(), std::size_t{1});  // an unknown outcome never resolves by itself
         PlacedClient external = client("python3", VirtualTime::ofMs(2000));
         external.external = true;
         external.last->error = tree::ErrorCode::NoNode;
@@ -189,7 +188,7 @@ private slots:
         QCOMPARE(places.at(NodeId{2}), before.at(NodeId{2}));
     }
 
-    /// Beside node 1 there is room for a narrow card alone, and at the right of the scene for a wide one.
+    /// Only a narrow card fits next to node 1, while a wide one would fit at the right edge of the scene.
     void prefersNarrowCardNearbyToWideCardFarAway() {
         const QSizeF size(1200, 700);
         const Layout layout = layoutOf(Membership::ofSize(3, 0), {}, size);

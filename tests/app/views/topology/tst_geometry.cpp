@@ -48,7 +48,7 @@ private slots:
         }
     }
 
-    /// A link that runs through a third node would seem to belong to it.
+    /// A link that passes through a third node would appear to be connected to it.
     void observerLinksAvoidVoters() {
         for (const int voters : {3, 4, 5}) {
             const Layout layout = layoutOf(Membership::ofSize(voters, 2), {}, QSizeF(1364, 600));
@@ -60,7 +60,7 @@ private slots:
         }
     }
 
-    /// The order of numbers is from the left for three and four voters, and clockwise from the top for more.
+    /// Three or four voters are ordered from left to right. More voters are ordered clockwise from the top.
     void nodesAreOrderedById() {
         const auto at = [](int voters, int node) {
             const Layout layout = layoutOf(Membership::ofSize(voters, 0), {}, QSizeF(1280, 600));

@@ -1,4 +1,4 @@
-// Tests the labels of messages on the topology canvas: they cover nothing, and stand still while their message passes.
+// Tests that message labels in the topology view overlap nothing and do not move while their message is in flight.
 #include <QImage>
 #include <QPainter>
 #include <QTest>
@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A Lab with the layer of its messages, in a picture of a certain size.
+/// A simulator and its message layer, painted into an image of a given size.
 struct Fixture {
     SimulatorFixture simulator;
     Layout layout;
@@ -40,7 +40,7 @@ struct Fixture {
         flights.paint(p, {scene, layout, {}, simulator.index.now(), taken, {}, {}});
         return flights.labels();
     }
-    /// Number of links on which a message with a label is on its way.
+    /// Returns the number of links with a labeled message in flight.
     std::size_t labeledLinkCount() const {
         std::set<DirectedLink> out;
         for (const auto& [sent, flight] : simulator.index.inFlightMessages()) {
@@ -97,7 +97,7 @@ private slots:
             }
         }
         QVERIFY(shown > 100);
-        if (voters == 9) return;  // not all of them have room
+        if (voters == 9) return;  // not all labels fit
         QCOMPARE(missing, 0);
         QVERIFY(moved <= 1);
     }

@@ -1,4 +1,4 @@
-// Tests the picture of a Paxos ensemble: places for any number of nodes, cards of messages, and links.
+// Tests the Paxos topology view: layout for any number of nodes, message cards, and links.
 #include <QAction>
 #include <QContextMenuEvent>
 #include <QMenu>
@@ -67,7 +67,6 @@ private slots:
         }
     }
 
-    /// Each message can be read: its card covers neither another card nor a node.
     void cardsDoNotOverlapNodesOrEachOther() {
         SimulatorFixture bench(paxos());
         bench.executeCommand("propose P1 tea");
@@ -90,7 +89,7 @@ private slots:
         QVERIFY(maxCards >= 6);
     }
 
-    /// The words below a proposer can be read while its messages wait, however many acceptors it writes to.
+    /// The labels below a proposer stay readable while its messages are held, regardless of the number of acceptors.
     void cardsDoNotCoverNodeLabels_data() {
         QTest::addColumn<int>("acceptors");
         QTest::addColumn<QSizeF>("size");
@@ -124,7 +123,7 @@ private slots:
         }
     }
 
-    /// A proposer and a learner talk past the acceptors. The mark of a fault on their line covers none.
+    /// The link between a proposer and a learner passes the acceptors. A fault marker on it must not cover any of them.
     void faultMarkersDoNotCoverAcceptors() {
         SimulatorFixture bench(paxos());
         bench.executeCommand("hold all->all");
@@ -137,8 +136,8 @@ private slots:
                 QVERIFY(!mark.intersects(boxOf(layout, acceptor)));
     }
 
-    /// A crashed acceptor can promise nothing. It shows what its disk holds, which is less where promises are
-    /// forgotten.
+    /// A crashed acceptor cannot promise anything, so it shows what is on its disk. In the forgetful variant, the disk
+    /// has no promise.
     void crashedAcceptorShowsPersistedState() {
         for (const ProtocolVariant variant : {ProtocolVariant::None, ProtocolVariant::Forgetful}) {
             sim::SimulatorConfig config = paxos();
@@ -165,7 +164,7 @@ private slots:
         const Layout layout = paxosLayoutOf(bench.index.setting().paxos, QSizeF(1204, 456), 1);
         MessageCards cards(bench.index, bench.view);
         cards.placeAll(sceneOf(bench.index, bench.view, {}), layout, bench.index.now(), MessageCards::Motion::Moving);
-        QCOMPARE(cards.cards().size(), std::size_t{6});  // PREPARE of each proposer to each acceptor
+        QCOMPARE(cards.cards().size(), std::size_t{6});  // one PREPARE from each proposer to each acceptor
         for (const MessageCards::Card& card : cards.cards()) {
             QVERIFY(card.count > 1);
             const InFlightMessage& flight = bench.index.inFlightMessages().at(card.sent);
@@ -175,11 +174,11 @@ private slots:
         }
     }
 
-    /// The arrow of a card points to the receiver. The marked message stands for those that share its card.
+    /// A card's arrow points to the receiver. The highlighted message represents all messages that share its card.
     void cardsPointToTheReceiver() {
         SimulatorFixture bench(paxos());
         bench.executeCommand("propose P1 tea");
-        bench.pass(12);  // promises are under way
+        bench.pass(12);  // promises are in flight
         bench.executeCommand("hold all->all");
         bench.executeCommand("propose P2 coffee");
         bench.pass(2000);
@@ -198,7 +197,7 @@ private slots:
         QVERIFY(isThere);
     }
 
-    /// Each card stands on the line of its link and on no other, or it names sender and receiver.
+    /// Each card is either on its own link and no other, or labeled with its sender and receiver.
     void cardIsOnOneLinkOrNamesIt_data() {
         QTest::addColumn<int>("acceptors");
         QTest::addColumn<QSizeF>("size");
@@ -212,7 +211,7 @@ private slots:
         QFETCH(bool, isCrowded);
         SimulatorFixture bench(paxos(PaxosRules::withSeparateRoles(2, acceptors, 1)));
         bench.executeCommand("propose P1 tea");
-        bench.pass(12);  // promises of P1's ballot are under way
+        bench.pass(12);  // promises for P1's ballot are in flight
         bench.executeCommand("hold all->all");
         bench.executeCommand("propose P2 coffee");
         bench.pass(100);
@@ -243,7 +242,7 @@ private slots:
         QCOMPARE(named > 0, isCrowded);
     }
 
-    /// "A2 has accepted it, and said so in its promise": whoever goes back to that sentence sees the promise.
+    /// Going back to the caption "A2 accepted it and reported it in its promise" shows that promise.
     void messageOfEarlierCaptionHasCard() {
         SimulatorFixture bench(paxos());
         bench.executeCommand("propose P1 tea");
@@ -277,7 +276,7 @@ private slots:
         QCOMPARE(promiseOf(reporter), 0);
     }
 
-    /// "A1, A2 and A3 promise ballot 1.2": a step back to a sentence shows each message that it tells of.
+    /// Stepping back to a caption such as "A1, A2 and A3 promise ballot 1.2" shows every message that it describes.
     void stepBackShowsAllMessagesOfCaption() {
         SimulatorFixture bench(paxos());
         bench.executeCommand("propose P1 tea");
@@ -303,7 +302,7 @@ private slots:
         QCOMPARE(captionCount, 4);
     }
 
-    /// At "You did this. P2 prepares ballot 1.2" no message has left that the sentence tells of.
+    /// At "Your command. P2 prepares ballot 1.2", none of the messages that the caption describes has been sent yet.
     void commandCaptionHighlightsNoMessages() {
         SimulatorFixture bench(paxos());
         bench.executeCommand("propose P1 tea");
@@ -323,7 +322,6 @@ private slots:
         QCOMPARE(std::ranges::count_if(cards.cards(), [&](const auto& card) { return cards.isHighlighted(card); }), 0);
     }
 
-    /// Whoever delivers one message finds the others where they were.
     void deliveryDoesNotMoveOtherCards() {
         SimulatorFixture bench(paxos());
         bench.executeCommand("hold all->all");
@@ -369,7 +367,6 @@ private slots:
         QCOMPARE(titles({true, false}, 4), u"12"_s);
     }
 
-    /// A double click delivers a message, and only it.
     void doubleClickDeliversOnlyThatMessage() {
         SimulatorFixture bench(paxos());
         TopologyCanvas canvas(bench.index, bench.view, bench);
@@ -394,7 +391,7 @@ private slots:
         QCOMPARE(bench.rejections, QStringList());
         bench.pass(1);
         QVERIFY(!bench.index.inFlightMessages().contains(sent));
-        // A right click offers the same, and to lose the message.
+        // The context menu offers to deliver or drop the message.
         bench.lines.clear();
         canvas.setTime(bench.index.now());
         canvas.grab();

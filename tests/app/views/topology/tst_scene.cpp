@@ -1,5 +1,5 @@
-// Tests which links the topology canvas shows. A link is written as the numbers of its nodes, with "x" if it is cut in
-// both directions and ">" or "<" if it is cut in one.
+// Tests the scene of the topology view. A link is written as its two node IDs, joined by "x" if it is cut in both
+// directions, and by ">" or "<" if it is cut in one.
 #include <QFontMetricsF>
 #include <QTest>
 
@@ -49,7 +49,7 @@ private slots:
         QTEST(links.join(u' '), "links");
     }
 
-    /// A new leader leads from the moment when it serves, as the time band says, too.
+    /// A new leader is shown as LEADING only once it is serving, which matches the time band.
     void leaderIsProspectiveUntilServing() {
         SimulatorFixture bench(3);
         bench.executeCommand("kill leader");
@@ -63,7 +63,7 @@ private slots:
         QCOMPARE(roles, (QStringList{u"Prospective leader"_s, u"LEADING"_s}));
     }
 
-    /// Nobody asked for the write that opens a session. After a refusal it would pass for the refused one.
+    /// Session creation is not a user's write. After a rejected write, it could be mistaken for that write.
     void sessionCreationIsNotShownAsWrite() {
         SimulatorFixture bench(3);
         const auto watch = [&bench](int millis) {
@@ -91,7 +91,7 @@ private slots:
         QCOMPARE(writing.second, std::size_t{1});
     }
 
-    /// A disk that forgets can take an answered write with it. Then the card does not go on saying that it is written.
+    /// A wiped disk can lose an acknowledged write. The card must then stop showing the write as committed.
     void lostWriteIsNotShownAsCommitted() {
         sim::Simulator simulator{sim::SimulatorConfig{}};
         Run run(simulator.setting());
@@ -113,7 +113,7 @@ private slots:
                  u"acknowledged, then lost"_s);
     }
 
-    /// However many faults a link has, each can be read, in a level link as in a steep one.
+    /// Every fault label of a link stays readable, whether the link is horizontal or steep.
     void faultLabelsDoNotOverlap() {
         SimulatorFixture bench(3);
         for (const char* fault : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2", "cut 1<->2",
@@ -128,7 +128,7 @@ private slots:
                 QVERIFY(!boxes[i].intersects(boxes[j]));
     }
 
-    /// Nothing is broken while a film shows one message after the other.
+    /// A demo holds messages only to show them one at a time.
     void demoHoldsAreNotFaults() {
         SimulatorFixture bench(3);
         for (const char* commandText : {"hold PROPOSAL 3->1,2", "hold ACK 1,2->3", "hold COMMIT 3->1,2"})
@@ -137,7 +137,7 @@ private slots:
         QCOMPARE(links().size(), std::size_t{2});
         for (const LinkItem& link : links()) {
             QVERIFY(!link.isFaulty());
-            QCOMPARE(link.faults.size(), std::size_t{1});  // one quiet sign, without words
+            QCOMPARE(link.faults.size(), std::size_t{1});  // one subtle marker without a label
             QVERIFY(link.faults.front().text.isEmpty());
         }
         bench.executeCommand("delay 1->3 5ms");
@@ -161,7 +161,7 @@ private slots:
         }
     }
 
-    /// A class reads the pie chart as a map.
+    /// Students read the pie chart as a map of the ensemble.
     void slicesPointAtTheirVoters() {
         for (const int voters : {3, 5}) {
             const Layout layout = layoutOf(Membership::ofSize(voters, 0), {}, QSizeF(1204, 456));
@@ -186,7 +186,7 @@ private slots:
         }
     }
 
-    /// A long zxid keeps its last digits, which tell it from those beside it.
+    /// An elided zxid keeps its last digits, which distinguish it from its neighbors.
     void proposalTitleFitsBelowPie() {
         const auto fits = [](const QString& text, qreal width) {
             return QFontMetricsF(uiFont(FontSize::Table, true)).horizontalAdvance(text) <= width;
@@ -215,7 +215,7 @@ private slots:
         QCOMPARE(pieTitle(pies.front(), false, alone), u"2:17"_s);
     }
 
-    /// The end of a session is no write that somebody made: after a refusal it would pass for the refused one.
+    /// Closing a session is not a user's write. After a rejected write, it could be mistaken for that write.
     void labelsSessionClose() {
         SimulatorFixture bench(3);
         bench.executeCommand("client ada at 1");
@@ -225,7 +225,7 @@ private slots:
         QCOMPARE(sceneOf(bench.index, bench.view, {}).pies.at(0).title, u"close session"_s);
     }
 
-    /// Beside "cannot commit", an older write would pass for one that was committed there.
+    /// Next to "cannot commit", an older write would appear to have been committed on that side.
     void sideWithoutQuorumShowsNoCommittedWrite() {
         SimulatorFixture bench(3);
         bench.executeCommand("client ada at all");
@@ -239,14 +239,15 @@ private slots:
         QCOMPARE(cut.pies.size(), std::size_t{0});
     }
 
-    /// The picture shows where the button Write writes, before the first request and after it.
+    /// The view shows which node the Write button uses, both before and after the first request.
     void guiClientHasPencilIcon() {
         SimulatorFixture bench(3);
         RequestTracker tracker(bench.index.clientIndex(), bench.index.tables());
         bench.index.attach(tracker);
         for (const char* commandText : {"client ben at 2", "client you at 1,3", "client you: create /a"}) {
             QVERIFY(bench.simulator.execute(command::parse(commandText).value(), trace::CommandSource::User).ok());
-            bench.simulator.runUntil(bench.simulator.now() + VirtualTime::ofMs(10'000));  // by then its card has folded
+            bench.simulator.runUntil(bench.simulator.now() +
+                                     VirtualTime::ofMs(10'000));  // its card has collapsed by then
             bench.observe();
             const NodeId node = nodeOf("you", bench.index.shown(), tracker);
             QCOMPARE(bool(node), commandText != std::string_view("client ben at 2"));
@@ -256,7 +257,7 @@ private slots:
         }
     }
 
-    /// A client is in the picture all the time: with a card or, where there is no room for one, as a symbol.
+    /// A client is always visible, either as a card or, if no card fits, as a symbol.
     void clientStaysVisibleDuringPartition_data() {
         QTest::addColumn<int>("at");
         QTest::newRow("with a follower") << 1;
@@ -298,7 +299,7 @@ private slots:
         }
     }
 
-    /// Each node says for whom it votes. Its votes on their way say it again while time stands, each once.
+    /// Each node already shows its vote, so votes in flight are labeled only while paused.
     void movingVotesHaveNoLabels() {
         SimulatorFixture bench(5);
         TopologyCanvas canvas(bench.index, bench.view, bench);
@@ -329,7 +330,7 @@ private slots:
         QVERIFY(paused > without);
     }
 
-    /// Votes that a looking node sends over a cut arrive nowhere, and are not shown.
+    /// Votes that a LOOKING node sends over a cut link never arrive.
     void hidesVotesOnCutLinks() {
         SimulatorFixture bench(5);
         for (const char* cut : {"cut 1,2,3<->4,5", "heal 3<->4,5"}) {

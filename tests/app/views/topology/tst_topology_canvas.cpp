@@ -27,8 +27,8 @@ public:
     QStringList texts;
 };
 
-/// Whether two pictures are the same except for rounding. In a clipped region Qt rounds the coverage of edge pixels
-/// differently, which changes their colours by a few steps of 255.
+/// Returns true if two images are equal except for rounding. In a clipped region, Qt rounds the coverage of edge pixels
+/// differently, which changes their color channels by a few units.
 bool alike(const QImage& a, const QImage& b) {
     const auto near = [](uchar x, uchar y) { return std::abs(x - y) <= 4; };
     return a.size() == b.size() && std::equal(a.constBits(), a.constBits() + a.sizeInBytes(), b.constBits(), near);
@@ -38,7 +38,7 @@ bool alike(const QImage& a, const QImage& b) {
 class PaintCount : public QObject {
 public:
     explicit PaintCount(QWidget& widget) { widget.installEventFilter(this); }
-    /// Lets all pending paint events happen, and returns the number since the last call.
+    /// Processes pending paint events and returns how many occurred since the last call.
     int take() {
         QCoreApplication::processEvents();
         return std::exchange(m_count, 0);
@@ -137,8 +137,7 @@ private slots:
         QCOMPARE(f.sink.texts.last(), QStringLiteral("cut 2<->all"));
     }
 
-    /// A node selected in another view gets the focus, even if a link that starts at it has the focus.
-    /// Alt+Left goes back in time, and is no reason to show which node the keyboard acts on.
+    /// Alt+Left navigates history, so pressing Alt must not reveal the focus indicator.
     void modifierAloneDoesNotShowFocus() {
         Fixture f;
         const QImage before = f.canvas.grab().toImage();
@@ -158,7 +157,7 @@ private slots:
         QCOMPARE(f.sink.texts, QStringList{QStringLiteral("cut 1<->all")});
     }
 
-    /// The menu of a node offers each fault, or its end while it is active.
+    /// A node's menu offers each fault, or its recovery command while the fault is active.
     void menuOffersOnlyApplicableActions() {
         Fixture f;
         const auto openMenu = [&] {
@@ -263,7 +262,7 @@ private slots:
 
     void messagesDoNotCoverTheProposals() {
         Fixture f;
-        f.canvas.resize(560, 380);  // so small that the message's label could cover the proposal on its way
+        f.canvas.resize(560, 380);  // small enough that the moving message's label could cover the proposal
         f.layout = layoutOf(f.index.membership(), {}, f.canvas.size());
         const auto zxid = Zxid::of(Epoch{1}, 5);
         f.batches.add({}, 3,
@@ -335,7 +334,7 @@ private slots:
         QCOMPARE(count.take(), 1);
         QCOMPARE(f.canvas.grab().toImage(), none);
         f.canvas.setTime(VirtualTime::ofMs(120));
-        QCOMPARE(count.take(), 1);  // of grab()
+        QCOMPARE(count.take(), 1);  // caused by grab()
     }
 
     /// With reduced motion, a batch repaints the canvas only if it changes more than the remaining time of the timers
@@ -364,7 +363,8 @@ private slots:
         QCOMPARE(paintedAfter(300, 3, trace::NodeKilled{}), 1);
     }
 
-    /// While only heartbeats are under way, nothing is painted; during a cut, its age is painted once a second.
+    /// Nothing is painted while only heartbeats are in flight. During a partition, its duration is repainted once per
+    /// second.
     void idleEnsembleIsNotRepainted() {
         SimulatorFixture bench(5, 1);
         TopologyCanvas canvas(bench.index, bench.view, bench);
@@ -395,7 +395,7 @@ private slots:
         QVERIFY(paintsIn(300) > 0);
     }
 
-    /// Nodes glide to the sides of a partition, and with reduced motion they jump there.
+    /// Nodes slide to their sides of a partition, or jump there with reduced motion.
     void partitionMovesNodesOnce() {
         SimulatorFixture bench(5);
         TopologyCanvas canvas(bench.index, bench.view, bench);
@@ -506,7 +506,7 @@ private slots:
         QVERIFY(f.canvas.camera().shift.x() < 60);
     }
 
-    /// The notes beside nodes describe their processes. They are shown only in the present, and only at nodes that run.
+    /// The notes next to nodes describe their processes. They appear only in the live view and only for running nodes.
     void showsNotesOnlyWhileLive() {
         Fixture f;
         f.batches.add(VirtualTime::ofMs(5), 3, trace::NodeKilled{});

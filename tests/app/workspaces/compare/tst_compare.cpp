@@ -1,4 +1,5 @@
-// Tests the workspace Compare: its buttons lead to the figures that the same comparison has without a window.
+// Tests the Compare tab. Driving it with its buttons must produce the same metrics as a headless run of the same
+// comparison.
 #include <QAbstractButton>
 #include <QAction>
 #include <QApplication>
@@ -32,7 +33,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int TimeoutMs = 60'000;  ///< other load may slow the machine down
+constexpr int TimeoutMs = 60'000;  ///< generous, because the machine may be under load
 
 struct Fixture {
     LiveStatus live;
@@ -57,14 +58,14 @@ struct Fixture {
     bool waitUntil(VirtualTime time) {
         return QTest::qWaitFor([&] { return page.displayedState() && page.displayedState()->now >= time; }, TimeoutMs);
     }
-    /// Lets the clients ask until that moment.
+    /// Starts the workload and waits until virtual time reaches `ms`.
     void runTo(int ms) {
         QVERIFY(waitUntil(page.comparison().plan().load.from));
         press("compareStart");
         QVERIFY(waitUntil(VirtualTime::ofMs(ms)));
     }
-    /// Waits until the comparison thread has applied every earlier request. The first new moment may have been in
-    /// progress already, so this waits for a second one.
+    /// Waits until the comparison thread has applied all earlier requests. The first new state may already have been in
+    /// progress, so this waits for a second one.
     void catchUp() {
         for (int i = 0; i < 2; ++i) {
             const ComparisonStatePtr before = page.comparison().latestState();
@@ -72,7 +73,7 @@ struct Fixture {
             QVERIFY(QTest::qWaitFor([&] { return page.comparison().latestState() != before; }, TimeoutMs));
         }
     }
-    /// Stops time, and waits until the page shows the moment at which it stands.
+    /// Pauses, and waits until the page shows the final state.
     void pause() {
         press("comparePause");
         catchUp();
@@ -153,7 +154,7 @@ private slots:
         QVERIFY(!store.values.at(0)->isEmpty() && !store.values.at(1)->isEmpty());
     }
 
-    /// Each entry of the menu makes the cut that it names, in both systems, also after another cut.
+    /// Each menu item creates the partition that it describes in both systems, even if another partition is active.
     void partitionPresetsMatchTheirLabels() {
         Fixture b;
         QVERIFY(b.waitUntil(b.page.comparison().plan().load.from));
@@ -177,7 +178,7 @@ private slots:
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->partitions.empty(); }, TimeoutMs));
     }
 
-    /// The nodes move apart in steps, and both systems tell what each step costs.
+    /// Link delays increase in steps, and both systems report the cost of each step.
     void distanceAddsLatencyWithoutPartition() {
         Fixture b;
         b.runTo(4000);
@@ -194,7 +195,7 @@ private slots:
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->faults.isEmpty(); }, TimeoutMs));
     }
 
-    /// They would hide the names and the numbers of the axes.
+    /// Labels outside the plot would cover the axis titles and tick labels.
     void markerLabelsStayInsidePlot() {
         const QRectF plot(44, 26, 300, 200);
         for (const qreal x : {plot.left(), plot.center().x(), plot.right()}) {
@@ -206,7 +207,7 @@ private slots:
         }
     }
 
-    /// A proof of two to four lines. A click on one of them shows its moment, and time waits there.
+    /// A counterexample has two to four operations. Clicking one jumps to its time and pauses there.
     void counterexampleLinksToHistory() {
         Fixture b;
         b.runTo(5000);
@@ -230,7 +231,7 @@ private slots:
         auto* goToLive = b.page.findChild<QAction*>(u"comparePresent"_s);
         QVERIFY(goToLive->isEnabled());
         goToLive->trigger();
-        QVERIFY(b.waitUntil(newest + VirtualTime::ofMs(1000)));  // time goes on, as before
+        QVERIFY(b.waitUntil(newest + VirtualTime::ofMs(1000)));  // the run resumes, because it was running before
 
         b.pause();
         const VirtualTime end = b.page.displayedState()->now;
@@ -240,11 +241,11 @@ private slots:
         goToLive->trigger();
         QVERIFY(QTest::qWaitFor([&] { return !b.page.displayedState()->isViewingHistory(); }, TimeoutMs));
         QTest::qWait(200);
-        QVERIFY(b.page.displayedState()->now == end);  // the user had stopped it
+        QVERIFY(b.page.displayedState()->now == end);  // stays paused, because the user had paused it
     }
 
-    /// The side of a leader that was cut off shows a write that nobody confirmed. Why? ends with such an answer, and
-    /// not with one of the side that goes on.
+    /// The side of an isolated leader returns an unacknowledged write. The counterexample must end with such a read,
+    /// not with a read on the majority side.
     void counterexampleEndsWithStaleRead() {
         SharedComparison shared;
         compare::Plan plan = shared.run().thread.plan();
@@ -279,7 +280,8 @@ private slots:
         QCOMPARE(textFor(1), u"Every node can still reach enough peers to respond."_s);
     }
 
-    /// The clients do not tell whether one order explains the reads, so the window leaves that open.
+    /// The client history does not determine whether a single order explains the reads, so the GUI must not rule that
+    /// out.
     void undecidedConsistencyIsPossiblySequential() {
         ComparisonState state;
         SystemState system;
@@ -288,7 +290,7 @@ private slots:
         QVERIFY(metricRowsOf(system, state).at(1).details.endsWith(u"possibly sequential"_s));
     }
 
-    /// As for another language: the page is made anew, and the run goes on.
+    /// A language change recreates the page while the run continues.
     void recreatedPageShowsSameRun() {
         Fixture b;
         b.runTo(5000);
@@ -305,8 +307,8 @@ private slots:
         QCOMPARE(page.findChild<QAbstractButton*>(u"compareStart"_s)->text(), u"Start over"_s);
     }
 
-    /// Whatever breaks, also a single link: no sentence speaks of the time before it, and a node that still answers
-    /// reads is not called silent.
+    /// After any fault, even a single cut link, the caption ignores requests from before the fault. A node that still
+    /// serves reads is not described as unavailable.
     void captionCoversOnlyItsTimeRange() {
         for (const char* fault : {"cut 1,2<->3,4,5", "cut 1<->5", "cut 1,2<->3,4,5; cut 3,4<->5"}) {
             SharedComparison shared;
@@ -330,7 +332,7 @@ private slots:
         }
     }
 
-    /// After a cut into three, too, one lost write is named beside the number of all.
+    /// The caption gives the total and one example of a lost write, even after a three-way partition.
     void reportsWritesLostToPartition() {
         SharedComparison shared;
         IndexedRun run(shared.run().thread.plan());
@@ -356,12 +358,13 @@ private slots:
                  qPrintable(caption.what));
     }
 
-    /// A node that is alone confirms no write and keeps it all the same, so that it can win when the cut heals.
+    /// An isolated node stores writes that it cannot acknowledge, so they can win when the partition heals.
     void unacknowledgedWriteCanWin() {
         SharedComparison shared;
         compare::Plan plan = shared.run().thread.plan();
         plan.systems[1].config.eventual.rules = {2, 2};
-        plan.load.until = plan.load.from + VirtualTime::ofMs(7000);  // so that no client still waits when the cut heals
+        // No request is pending when the partition heals.
+        plan.load.until = plan.load.from + VirtualTime::ofMs(7000);
         IndexedRun run(plan);
         run.runFor(VirtualTime::ofMs(2000));
         run.execute({{{}, "cut 5<->1,2,3,4"}});
@@ -376,7 +379,7 @@ private slots:
                  qPrintable(lostWriteText(*lostToIsolatedNode)));
     }
 
-    /// At the moment to which a line of Why? leads, the figures and the picture already know of the read.
+    /// At the time that a Why? item jumps to, the metrics and the topology view already include the read.
     void historicalStateIncludesSelectedRead() {
         SharedComparison shared;
         IndexedRun run(shared.run().thread.plan());
@@ -400,7 +403,7 @@ private slots:
         }
     }
 
-    /// After two cuts, more writes are lost than Why? lists. The one that the sentence names is among them.
+    /// After two partitions, more writes are lost than Why? can list. The list must include the caption's example.
     void whyMenuListsCaptionExample() {
         Fixture b;
         b.runTo(4000);
@@ -424,11 +427,11 @@ private slots:
         QVERIFY2(lines.contains(lostWriteText(*example)), qPrintable(lines.join(u'\n')));
     }
 
-    /// Between two breaks nothing is broken, and Heal still takes back the next one.
+    /// No fault is active between two outages, but Heal still cancels the next one.
     void flappingLinkCanBeHealedBetweenOutages() {
         Fixture b;
         b.runTo(4000);
-        b.page.comparison().setSpeed(4);  // so that the window sees each break
+        b.page.comparison().setSpeed(4);  // slow enough for the GUI to show each outage
         b.page.findChild<QMenu*>(u"compareFaults"_s)->actions().at(5)->trigger();
         QVERIFY(QTest::qWaitFor([&] { return !b.page.displayedState()->faults.isEmpty(); }, TimeoutMs));
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->faults.isEmpty(); }, TimeoutMs));
@@ -440,7 +443,7 @@ private slots:
         QCOMPARE(comparisonCaption(*b.page.displayedState(), true).title, u"No faults."_s);
     }
 
-    /// Without a cut, writes give way to others that crossed them. That is told apart from a loss, and nothing is red.
+    /// Without a partition, writes overwritten by concurrent writes are reported separately and are not shown in red.
     void concurrentOverwritesAreNotLosses() {
         SharedComparison shared;
         IndexedRun run(shared.run().thread.plan());
@@ -599,7 +602,8 @@ private slots:
             "CAP, partition 3 | 2: ZAB with sync gave up availability on nodes 1 and 2; the store with siblings gave "
             "up consistency.");
     }
-    /// The conclusion waits for answers, and stands after the healing. The past has the conclusion of its time.
+    /// The conclusion appears once there are enough responses, and remains after healing. History shows the conclusion
+    /// as of the selected time.
     void conclusionMatchesRun() {
         QFETCH(int, preset);
         QFETCH(bool, isOtherPair);
@@ -675,7 +679,7 @@ private slots:
         QVERIFY2(details.endsWith(QString::fromStdString(siblings[0] + " | " + siblings[1])), qPrintable(details));
     }
 
-    /// What a side has read before the cut says nothing about the sides: they would look as if they differed.
+    /// Values read before the partition are hidden, because they would make the sides appear to have diverged.
     void sideShowsOnlyReadsSincePartition() {
         SharedComparison shared;
         compare::Plan plan = shared.run().thread.plan();
@@ -696,7 +700,7 @@ private slots:
         QCOMPARE(state->systems[1].scene.nodes.front().roleText, u"Serves with peers"_s);
     }
 
-    /// A tool tip stays open for as long as the mouse rests, and the numbers in it go on.
+    /// A tooltip stays open while the mouse hovers, and its content keeps updating.
     void openTooltipUpdates() {
         Fixture b;
         b.runTo(5000);
@@ -712,8 +716,8 @@ private slots:
         QToolTip::hideText();
     }
 
-    /// The menu below the name of a system has the others. The new one goes through the same run, so that nothing is
-    /// lost of the other one, and Start begins without the faults.
+    /// The menu under a system's name lists the other systems. The replacement replays the same run, so the other
+    /// pane's results are unchanged. Start over clears the faults.
     void replacesOneSystem() {
         Fixture b;
         b.runTo(5000);
@@ -728,7 +732,7 @@ private slots:
         const QList<QAction*> entries = menu->actions();
         QVERIFY(entries.first()->isChecked() && !entries.at(3)->isEnabled());  // the other pane has the AP store
         entries.at(1)->trigger();
-        QCOMPARE(name->text(), u"ZAB"_s);  // as long as the picture is its own
+        QCOMPARE(name->text(), u"ZAB"_s);  // unchanged until the pane shows the new system
         QVERIFY(QTest::qWaitFor([&] { return b.page.displayedState()->systems[0].plan.syncsReads; }, TimeoutMs));
         QCOMPARE(name->text(), u"ZAB with sync"_s);
         const ComparisonState& after = *b.page.displayedState();

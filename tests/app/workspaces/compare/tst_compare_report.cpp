@@ -1,4 +1,4 @@
-// Tests the report of a comparison: what it says, and that the lines in it repeat the run.
+// Tests the content of the comparison report, and that its embedded plan reproduces the run.
 #include <QFile>
 #include <QTemporaryDir>
 #include <QTest>
@@ -22,7 +22,7 @@ QByteArray contentOf(const QString& name) {
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-/// The text between the last two such tags.
+/// Returns the content of the last `tag` element.
 QString lastIn(const QString& html, const QString& tag) {
     const qsizetype from = html.indexOf(u'>', html.lastIndexOf(u"<%1"_s.arg(tag))) + 1;
     return html.mid(from, html.indexOf(u"</%1>"_s.arg(tag), from) - from);
@@ -45,7 +45,7 @@ private slots:
               u"ZAB lost no acknowledged writes"_s, u"at 8s cut 1,2&lt;-&gt;3,4,5"_s})
             QVERIFY2(html.contains(expected), qPrintable(expected));
         QVERIFY(!html.contains(u"%3"_s));
-        QVERIFY(!html.contains(u"http"_s));  // nothing in the page is somewhere else
+        QVERIFY(!html.contains(u"http"_s));  // the page is self-contained
     }
 
     void reportsWritesAtRiskDuringPartition() {
@@ -97,8 +97,7 @@ private slots:
         const QString html = reportHtml(*run.buildState());
         QString lines = lastIn(html, u"pre"_s);
         lines.replace(u"&lt;"_s, u"<"_s).replace(u"&gt;"_s, u">"_s).replace(u"&quot;"_s, u"\""_s);
-        constexpr int MaxLineLength =
-            125;  // a longer line is wrapped in a PDF, and then no longer a line of the format
+        constexpr int MaxLineLength = 125;  // a longer line wraps in a PDF and no longer parses
         for (const QString& line : lines.split(u'\n'))
             QVERIFY2(line.size() <= MaxLineLength, qPrintable(line));
         const auto plan = compare::parsePlan(lines.toStdString(), "report");

@@ -1,4 +1,4 @@
-// Tests the workspace Debug over a Lab: what it lists, what its buttons do, and that a selection holds everywhere.
+// Tests the Debug tab on a simulator: its lists, its buttons, and that all views share the selection.
 #include <QAbstractButton>
 #include <QAbstractItemModelTester>
 #include <QClipboard>
@@ -30,8 +30,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 struct Fixture : RunFixture {
-    QStringList chosen;  ///< znodes that the page has gone to
-    QStringList locks;   ///< locks whose pictures the page has asked for
+    QStringList chosen;  ///< znodes that the page navigated to
+    QStringList locks;   ///< locks that the page asked to show
     DebugPage page{
         context,
         {u"127.0.0.1"_s, [] { return new QWidget; }, [this](const std::string& p) { chosen << toQString(p); },
@@ -47,7 +47,7 @@ struct Fixture : RunFixture {
         pass(millis);
         emit live.refreshRequested();
     }
-    /// The last request as text: client, request, answer.
+    /// Returns the last row as "client | request | result".
     QString last() const { return rowAt(requests->model()->rowCount() - 1); }
     QString rowAt(int row) const {
         QStringList out;
@@ -128,7 +128,7 @@ private slots:
         for (int row = 0; row < model->rowCount(); ++row)
             results << model->index(row, RequestModel::Result).data().toString();
         QVERIFY2(results.contains(u"connection loss: unknown"_s), qPrintable(results.join(u'\n')));
-        b.run.index.seekToTime(then);  // in the past it waits again, and nothing later is there
+        b.run.index.seekToTime(then);  // in history, the request is pending again and later rows are hidden
         QCOMPARE(b.last(), u"billing | set /a | pending"_s);
         b.run.index.seekToTime(VirtualTime::ofMs(1));
         QCOMPARE(model->rowCount(), 0);
@@ -156,7 +156,7 @@ private slots:
         QVERIFY(!b.button("faultHeal").isEnabled());
     }
 
-    /// Nothing may hit another client than the one that was chosen, even if that one has gone.
+    /// A fault must never hit a client other than the selected one, even after the selected client has exited.
     void selectedClientIsSharedAndStable() {
         Fixture b;
         b.executeCommand("client billing at 1");
@@ -291,7 +291,8 @@ private slots:
                  qPrintable(ends.join(u'\n')));
     }
 
-    /// Without its rows, the keyboard would go on to the search, and Space would be typed instead of pausing the run.
+    /// If the list became empty, focus would move to the search field, and Space would type a character instead of
+    /// pausing.
     void sessionsRemainWhenLeaderCrashes() {
         Fixture b;
         b.executeCommand("client billing at 1,2,3");
@@ -303,7 +304,8 @@ private slots:
         QVERIFY(!b.session("billing", SessionModel::NameColumn).isEmpty());
     }
 
-    /// A program of another user has no name that commands know. Its buttons must not act on the client before it.
+    /// Another user's process has no name that commands can refer to. The buttons must not act on the previously
+    /// selected client.
     void faultsTargetSelectedUnnamedClient() {
         Fixture b;
         b.executeCommand("client billing at 1");
@@ -350,7 +352,7 @@ private slots:
         QTRY_VERIFY(paints.count > 0);
     }
 
-    /// There the requests stand that came before what the user looks into.
+    /// Clearing the search shows the requests that preceded the one being inspected.
     void cursorRowStaysVisibleAfterClearingSearch() {
         Fixture b;
         b.executeCommand("client billing at 1");
@@ -376,7 +378,7 @@ private slots:
         QVERIFY(b.requests->viewport()->rect().intersects(b.requests->visualRect(cursorRow)));
     }
 
-    /// The list holds no text, and a search in it does not block the window.
+    /// The model stores no text, and searching it does not block the GUI.
     void searchesLargeRequestListInBackground() {
         Fixture b;
         b.executeCommand("client billing at 1");
@@ -411,7 +413,8 @@ private slots:
     void copiesConnectString() {
         Fixture b;
         b.live.setEndpoints({{NodeId{1}, 2181}, {NodeId{2}, 2182}});
-        b.live.setEndpoints({{NodeId{1}, 0}, {NodeId{2}, 2182}});  // a crashed node is needed after its return
+        // A crashed node stays listed, because it may restart.
+        b.live.setEndpoints({{NodeId{1}, 0}, {NodeId{2}, 2182}});
         b.page.findChild<QAbstractButton*>(u"debugAddressCopy"_s)->click();
         QCOMPARE(QGuiApplication::clipboard()->text(), u"127.0.0.1:2181,127.0.0.1:2182"_s);
     }

@@ -1,5 +1,5 @@
-// Plays the challenges by hand in a Lab, and reads what their box says: why a try is over, the hint, the way back, and
-// the way to the next try.
+// Plays the challenges with manual delivery and checks the challenge box: why an attempt ended, hints, undo, and
+// starting over.
 #include <QComboBox>
 #include <QLabel>
 #include <QPushButton>
@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A Lab in which no time passes, with the box of a challenge over it.
+/// A paused simulator with a challenge box.
 struct Fixture : CommandSink {
     sim::Simulator lab;
     Run run{lab.setting()};
@@ -51,7 +51,7 @@ struct Fixture : CommandSink {
         run.append(lab.takeBatch());
         emit live.refreshRequested();
     }
-    /// "PREPARE P1->A1" delivers that message; all else is a command.
+    /// A move such as "PREPARE P1->A1" delivers that message. Any other move is parsed as a command.
     void play(std::initializer_list<const char*> texts) {
         for (const std::string move : texts) {
             const InFlightMessage* flight = findInFlight(move);
@@ -120,7 +120,7 @@ private slots:
             ChallengeEvaluator evaluator(fixture.run.index, Challenge::Kind::BreakIt);
             evaluator.update();
             const std::string advised = evaluator.coach().solve().front().command;
-            QCOMPARE(fixture.live.hintedStep().toStdString(), advised);  // the primary button does that step
+            QCOMPARE(fixture.live.hintedStep().toStdString(), advised);  // the primary button performs this step
             fixture.submit(command::parse(advised).value());
             QCOMPARE(fixture.live.hintedStep(), QString());
         }
@@ -131,7 +131,7 @@ private slots:
                      qPrintable(fixture.text(u"challengeSchedule"_s)));
     }
 
-    /// Where an acceptor may still forget its promise, only the search tells whether the try is lost.
+    /// In some states, only the solver can determine whether the attempt can still succeed.
     void undecidedAttemptStaysOpenUntilSolverFails() {
         Fixture fixture(breakChallenge(ProtocolVariant::HalfQuorum));
         fixture.play({"propose P1 tea", "PREPARE P1->A1", "PREPARE P1->A2", "PREPARE P1->A3", "PROMISE A1->P1",
@@ -157,7 +157,7 @@ private slots:
         QCOMPARE(search.result()->size(), std::size_t{14});
     }
 
-    /// Whoever selects another message goes a way of his own.
+    /// Selecting another message means that the user is not following the hint.
     void changingSelectionClearsHint() {
         Fixture fixture(breakChallenge(ProtocolVariant::IgnoreAccepted));
         fixture.play({"propose P1 tea"});
@@ -183,7 +183,7 @@ private slots:
         QCOMPARE(asked.count(), 1);
     }
 
-    /// Half is a quorum of an even number alone, so these rules bring one more acceptor. The choice says so.
+    /// The "half is a quorum" variant needs an even number of acceptors, so it adds one. Its label shows the count.
     void variantLabelShowsAcceptorCount() {
         for (const auto& [acceptors, expected] : {std::pair(3, u"2 of 4 acceptors"_s), {5, u"3 of 6 acceptors"_s}}) {
             Challenge challenge = breakChallenge();
@@ -197,7 +197,8 @@ private slots:
     void hintExplainsWhyPaxosIsSafe() {
         Fixture fixture(breakChallenge());
         fixture.button(u"challengeHelp"_s).click();
-        QVERIFY(fixture.text(u"challengeHint"_s).startsWith(u"Try this:"_s));  // the end is not given away at once
+        // The first hint does not reveal the answer.
+        QVERIFY(fixture.text(u"challengeHint"_s).startsWith(u"Try this:"_s));
         fixture.play({"propose P1 tea"});
         fixture.button(u"challengeHelp"_s).click();
         QVERIFY(fixture.text(u"challengeHint"_s).startsWith(u"This is impossible in correct Paxos."_s));
@@ -222,8 +223,8 @@ private slots:
         QCOMPARE(list.messages().messageCount(), 2);
     }
 
-    /// In a window of 1280x720 the panel has room for six messages beside the game, and for the one that the hint
-    /// names.
+    /// In a 1280x720 window, the panel shows the challenge box and six messages, including the one that the hint refers
+    /// to.
     void sixMessagesAreVisibleDuringChallenge() {
         constexpr int PanelHeight = 416;
         Fixture fixture(breakChallenge(ProtocolVariant::IgnoreAccepted));
@@ -251,7 +252,7 @@ private slots:
                  qPrintable(QString::number(inbox.minimumSizeHint().height())));
     }
 
-    /// Two clicks at one place deliver the last message, and do not fire the timer that then stands there.
+    /// A double-click delivers the last message but does not fire the timer that moves into its row.
     void aSecondClickFiresNoTimer() {
         Fixture fixture(breakChallenge());
         PaxosInbox inbox(fixture.context);
@@ -275,7 +276,7 @@ private slots:
         QCOMPARE(fixture.moves, moves + 1);
     }
 
-    /// The hint takes room from the list, and the message of which it speaks stays in view.
+    /// The hint shrinks the list, but the message that it refers to stays visible.
     void theSelectedMessageStaysInView() {
         Fixture fixture(breakChallenge());
         PaxosInbox inbox(fixture.context);
@@ -290,7 +291,7 @@ private slots:
         QVERIFY(list.viewport()->rect().intersects(list.visualRect(list.model()->index(last, 0))));
     }
 
-    /// Whoever does what the hints say keeps any value from being chosen.
+    /// Following the hints prevents any value from being chosen.
     void hintsSustainLivelock() {
         Challenge stall;
         stall.kind = Challenge::Kind::StallIt;
@@ -312,17 +313,17 @@ private slots:
         Fixture fixture(stall, 5);
         QSignalSpy best(&fixture.box, &ChallengeBox::bestScoreChanged);
         fixture.play(TeaIsChosen);
-        // 2 PREPARE, 2 PROMISE and 2 ACCEPT. What is sent again and never delivered counts for nothing.
+        // 2 PREPARE, 2 PROMISE and 2 ACCEPT. Retransmissions that are never delivered do not count.
         QCOMPARE(fixture.text(u"challengeState"_s),
                  u"A value was chosen after you delivered 6 message(s). Your best: 6."_s);
         QCOMPARE(best.count(), 1);
-        QVERIFY(fixture.text(u"challengeHint"_s).contains(u"preempt each other forever"_s));  // what it means
+        QVERIFY(fixture.text(u"challengeHint"_s).contains(u"preempt each other forever"_s));  // explains livelock
         Fixture broken(stall);
         broken.play({"kill A1", "kill A2"});
         QVERIFY(broken.text(u"challengeState"_s).contains(u"does not count"_s));
     }
 
-    /// Both would make the number grow without any skill.
+    /// Either would increase the score without any skill.
     void hintsAndDroppedMessagesSetNoRecord() {
         Challenge stall;
         stall.kind = Challenge::Kind::StallIt;

@@ -1,5 +1,5 @@
-// Tests what the picture and the large buttons of Explore say while a Lab runs: the cards of clients, the counter of a
-// write, and the words at the end of the row of buttons.
+// Tests the text on the Explore tab while the simulator runs: client cards, the ACK counter of a write, and the status
+// text next to the main buttons.
 #include <QLabel>
 #include <QTest>
 #include <algorithm>
@@ -26,7 +26,7 @@ struct Fixture : WriterFixture {
         focus.isPaused = isPaused;
         return sceneOf(run.index, run.state, focus, run.clients.requests);
     }
-    /// The cards, each as its client and its answer.
+    /// Returns each card as "client: response".
     QStringList cards(bool isPaused = false) const {
         QStringList out;
         for (const ClientCard& card : scene(isPaused).cards)
@@ -42,7 +42,7 @@ class TstExplore : public QObject {
     Q_OBJECT
 
 private slots:
-    /// A click in a pause is seen before any time has passed.
+    /// The write appears before any virtual time has passed.
     void writeWhilePausedAppearsImmediately() {
         Fixture b;
         b.writer.writeNext();
@@ -58,7 +58,8 @@ private slots:
         QCOMPARE(b.cards(), QStringList{u"you, on node 1: pending"_s});
     }
 
-    /// The refusal stands for as long as the class talks about it. After healing, its card folds like any other.
+    /// The card stays for as long as the partition lasts, so that a class can discuss it. After healing, it disappears
+    /// like any other card.
     void refusalStaysUntilClientIsServedAgain() {
         Fixture b(5);
         const QString where = u"client %1, on node %2: "_s;
@@ -78,8 +79,7 @@ private slots:
         QCOMPARE(b.cards(), QStringList());
     }
 
-    /// The client of a crashed node has its card while it looks for another one. Only a look tells what became of the
-    /// write.
+    /// The client of a crashed node keeps its card while it reconnects. The outcome of the write remains unknown.
     void unknownOutcomeStaysUntilNextRequest() {
         Fixture b;
         b.writer.writeNext();
@@ -98,7 +98,7 @@ private slots:
         QVERIFY2(b.cards().first().endsWith(u": committed"_s), qPrintable(b.cards().first()));
     }
 
-    /// A frozen node keeps its connections, while the client goes on at another node.
+    /// A frozen node keeps its connections open while the client fails over to another node.
     void clientOfFrozenNodeHasOneCard() {
         Fixture b;
         b.writer.writeNext();
@@ -115,12 +115,13 @@ private slots:
         QVERIFY(b.writer.nextNode() != NodeId{1});
     }
 
-    /// The point of the program: two of three are enough. In an ensemble of equal nodes the third ack follows at once.
+    /// The key lesson is that two of three nodes suffice. With identical nodes, the third ACK would follow too quickly
+    /// to see that.
     void quorumOfFirstWriteIsVisible() {
         Fixture b;
         test::SlowMotionPlayer play{b.simulator};
         b.writer.writeNext();
-        std::map<QString, qint64> since;  // wall time at which the picture began to say this
+        std::map<QString, qint64> since;  // wall-clock time at which each text first appeared
         const auto observe = [&] {
             const Scene scene = b.scene();
             if (!scene.pies.empty())
@@ -134,7 +135,7 @@ private slots:
         QVERIFY2(seen >= 1'000'000, qPrintable(QString::number(seen)));
     }
 
-    /// The number says how many acks the leader has, before the commit as after it, and so does the sentence.
+    /// The counter shows how many ACKs the leader has received, both before and after the commit.
     void writeCounterAlwaysCountsAcks() {
         Fixture b(5);
         b.writer.writeNext();
@@ -152,7 +153,6 @@ private slots:
         QCOMPARE(counters.last(), u"5 of 5 ACKs"_s);
     }
 
-    /// Only the picture says that the ensemble is split. Other faults have their words in the row.
     void statusDescribesActiveFaults() {
         Fixture b(5);
         ZabButtonRow row(b.context, b.writer);
@@ -170,7 +170,7 @@ private slots:
         b.executeCommand("cut 1,2<->3,4,5");
         b.pass(10);
         QCOMPARE(status(), u"Active: Partition 3 | 2"_s);
-        b.executeCommand("heal 1<->3");  // no sides are left
+        b.executeCommand("heal 1<->3");  // no longer a clean partition
         b.pass(10);
         QCOMPARE(status(), u"2 active fault(s)"_s);
     }
@@ -182,7 +182,8 @@ private slots:
         const auto* status = row.findChild<QLabel*>();
         QVERIFY(status);
         b.run.index.seekToTime(VirtualTime::ofMs(1000));
-        QVERIFY2(status->text().isEmpty(), qPrintable(status->text()));  // this sink takes commands in the past, too
+        // This sink accepts commands even while viewing history.
+        QVERIFY2(status->text().isEmpty(), qPrintable(status->text()));
         ZabButtonRow real(Context{b.run, sink, b.live}, b.writer);
         const auto* realStatus = real.findChild<QLabel*>();
         QCOMPARE(realStatus->text(), u"Viewing history. The simulation is still running."_s);

@@ -1,4 +1,4 @@
-// Tests the column of a lesson: what waits for what, and the answer to each guess.
+// Tests the lesson panel: when each control is enabled, and the feedback for each answer.
 #include <QLabel>
 #include <QSettings>
 #include <QSignalSpy>
@@ -57,7 +57,7 @@ private slots:
         QVERIFY(!d.button("lessonNext").isEnabled());
         QVERIFY(!d.button("lessonDoIt").isVisible());
         d.click("lessonChoice1");
-        d.click("lessonChoice2");  // may be changed until the task is done
+        d.click("lessonChoice2");  // the answer can be changed until the task is done
         QCOMPARE(d.advanced.count(), 1);
         QVERIFY(!d.button("lessonNext").isEnabled());
         d.state.setPosition({1, Stage::Task, {"kill 3"}});
@@ -73,11 +73,11 @@ private slots:
         d.state.setPosition({1, Stage::Explanation});
         QVERIFY(d.button("lessonNext").isEnabled());
         d.click("lessonNext");
-        d.click("lessonNext");  // a double click leaves one place, not two
+        d.click("lessonNext");  // a double-click advances only once
         QCOMPARE(d.advanced.count(), 2);
     }
 
-    /// A presentation remote has no other key than Page Down.
+    /// A presentation remote can only advance with Page Down.
     void stepCanBeCompletedWithKeyboard() {
         Fixture d;
         d.column.activateWindow();
@@ -160,7 +160,7 @@ private slots:
         const auto* task = d.column.findChild<QWidget*>(u"lessonTask"_s);
         QVERIFY(task->isVisible());
         d.state.setPosition({1, Stage::Failed});
-        QVERIFY(!task->isVisible());  // it can be done once the step is played again
+        QVERIFY(!task->isVisible());  // the task returns when the step is replayed
         d.state.setPosition({2, Stage::Question});
         d.click("lessonBack");
         QCOMPARE(back.takeFirst().first().toInt(), 1);
@@ -169,7 +169,7 @@ private slots:
         QCOMPARE(back.takeFirst().first().toInt(), 2);
     }
 
-    /// In the words of the node's menu.
+    /// The hint uses the labels of the node's context menu.
     void hintNamesNodeAndMenuItem() {
         const auto hintText = [](const std::vector<std::string>& task) { return hintFor(task, trace::Tables()).text; };
         QCOMPARE(hintText({"cut 3<->1,2,3"}), u"Right-click, then Isolate"_s);

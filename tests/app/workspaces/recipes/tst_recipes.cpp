@@ -1,4 +1,4 @@
-// Tests the workspace Recipes over a Lab: what the picture of the lock shows, and what its buttons do.
+// Tests the Recipes tab on a simulator: what each recipe's diagram shows, and what the buttons do.
 #include <QAbstractButton>
 #include <QComboBox>
 #include <QLabel>
@@ -21,7 +21,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 struct Fixture : RunFixture {
-    QStringList started;  ///< commands by which the page has begun recipes
+    QStringList started;  ///< commands with which the page started recipes
     int explored = 0;
     std::shared_ptr<RecipeSelection> shown = std::make_shared<RecipeSelection>();
     int resumed = 0;
@@ -37,7 +37,7 @@ struct Fixture : RunFixture {
         page.show();
         QCoreApplication::processEvents();
     }
-    /// The cards and arrows, after that much virtual time.
+    /// Advances virtual time by `millis` and returns the scene.
     const RecipeScene& after(int millis) {
         pass(millis);
         emit live.refreshRequested();
@@ -66,7 +66,7 @@ class TstRecipes : public QObject {
     Q_OBJECT
 
 private slots:
-    /// A page makes its first scene after it is shown, and a paint event may come in between.
+    /// The page builds its first scene after it is shown, so a paint event can arrive before that.
     void paintsCanvasWithoutScene() {
         RecipeCanvas canvas(nullptr);
         QVERIFY(!canvas.grab().isNull());
@@ -111,14 +111,15 @@ private slots:
         QVERIFY(!titles.contains(u"bob holds the lock"_s));
     }
 
-    /// A look at the recipes writes nothing into a run that the user works with.
+    /// Merely viewing a recipe must not write to a run that the user is working with.
     void asksBeforeStartingRecipeInModifiedRun() {
         Fixture b;
         b.executeCommand("client eve at 1");
         b.executeCommand("client eve: create /a");
         b.pass(1000);
         b.press("recipe-registry");
-        QCOMPARE(b.started, QStringList{u"recipe lock /lock"_s});  // by itself, when nobody had done anything
+        // Started automatically while the run was unmodified.
+        QCOMPARE(b.started, QStringList{u"recipe lock /lock"_s});
         const RecipeScene offered = b.after(0);
         QVERIFY2(offered.showsStartButton && offered.placeholder.contains(u"/services"_s),
                  qPrintable(offered.placeholder));
@@ -130,11 +131,11 @@ private slots:
         QCOMPARE(b.lines, QStringList{u"recipe registry /services"_s});
         QVERIFY(!b.after(2000).showsStartButton);
         QCOMPARE(b.page.focusWidget(), b.page.findChild<RecipeCanvas*>());
-        b.press("recipe-names");  // recipes are wanted by now
+        b.press("recipe-names");  // the user has already opted in to recipes
         QCOMPARE(b.started.last(), u"recipe names /names"_s);
     }
 
-    /// The story of the mock: the holder is frozen, loses the lock, wakes up, and is refused.
+    /// The holder freezes, loses the lock and thaws. Its write is then rejected by fencing.
     void fencingRejectsThawedHolder() {
         Fixture b;
         b.executeCommand("recipe lock /lock clients=3");
@@ -152,7 +153,7 @@ private slots:
         QCOMPARE(Fixture::count(b.after(30'000), RecipeArrow::Style::Rejected), 0);
     }
 
-    /// The old holder runs again before the next one has heard that the lock is free.
+    /// The old holder thaws before the next client has been notified that the lock is free.
     void staleWriteBeforeNewHolderGoesUndetected() {
         Fixture b;
         b.executeCommand("recipe lock /lock clients=3");
@@ -186,7 +187,7 @@ private slots:
         QCOMPARE(b.lines.last(), u"recipe lock /lock fence=on"_s);
     }
 
-    /// Until its znode is gone, the client that releases the lock looks like the holder.
+    /// A client that releases the lock or crashes is drawn as the holder until its znode is deleted.
     void releasingOrCrashedHolderKeepsHolderStyle() {
         Fixture b;
         b.executeCommand("recipe lock /lock clients=3");
@@ -200,7 +201,7 @@ private slots:
         QCOMPARE(b.after(0).cards.front().style, RecipeCard::Style::Holder);
     }
 
-    /// The lock of clients that tell nothing of what they take for true, as those of other programs do.
+    /// Like external clients, these clients do not report whether they believe they hold the lock.
     void externalClientStaysVisibleAfterLosingLock() {
         Fixture b;
         b.executeCommand("client zoe at 1");
@@ -218,7 +219,7 @@ private slots:
         QCOMPARE(lost.cards.back().title, u"zoe"_s);
         QCOMPARE(lost.subtitle, u"yan acquired the lock because zoe's session expired"_s);
         QVERIFY2(lost.cards.back().state.contains(u"has not been notified"_s), qPrintable(lost.cards.back().state));
-        b.press("lockAdd");  // joins the queue that is shown
+        b.press("lockAdd");  // joins the displayed queue
         QCOMPARE(b.lines.last(), u"recipe lock /jobs clients=1"_s);
         QVERIFY(b.after(2000).cards.at(1).title == u"ada"_s);
         QVERIFY(b.after(600'000).cards.back().style != RecipeCard::Style::Stale);
@@ -274,7 +275,7 @@ private slots:
         QVERIFY2(b.after(2000).subtitle.startsWith(u"49 "_s), qPrintable(b.after(0).subtitle));
     }
 
-    /// A long queue has no card for everybody, but one for the program that the user runs.
+    /// A long queue omits some cards, but never the card of the user's own client.
     void longQueueKeepsUserClientVisible() {
         Fixture b;
         b.executeCommand("recipe lock /lock clients=12");
@@ -288,7 +289,7 @@ private slots:
         QCOMPARE(scene.cards.back().badge, u"position 13"_s);
     }
 
-    /// No card lies over another one or leaves the picture, in any size of the window.
+    /// At every window size, cards stay inside the canvas and do not overlap.
     void cardsFitWithoutOverlap_data() {
         QTest::addColumn<QSize>("size");
         QTest::addColumn<QByteArray>("recipe");
@@ -341,7 +342,7 @@ private slots:
         QCOMPARE(Fixture::cards(b.after(0)).first(), u"ada: holds the lock"_s);
     }
 
-    /// ada and bob look services up.
+    /// web-1 and web-2 are the consumers.
     void crashedInstanceStaysRegisteredUntilExpiry() {
         Fixture b;
         b.press("recipe-registry");
@@ -361,7 +362,7 @@ private slots:
         QCOMPARE(Fixture::cards(b.after(2000)).last(), u"web-2: Up to date with 2 instance(s)."_s);
     }
 
-    /// The registry of clients that are not told to run a recipe.
+    /// These clients use a registry without running a built-in recipe.
     void detectsExternalRegistry() {
         Fixture b;
         b.press("recipe-registry");
@@ -429,7 +430,7 @@ private slots:
         QCOMPARE(Fixture::cards(b.after(1000)).last(), u"bob: still has (empty)"_s);
     }
 
-    /// The panel beside the picture, too, speaks of what is shown.
+    /// The herd effect panel also uses the terms of the displayed recipe.
     void electionUsesLeaderTerminology() {
         Fixture b;
         b.press("recipe-election");
@@ -446,7 +447,7 @@ private slots:
                  qPrintable(texts.join(u'\n')));
     }
 
-    /// While time stands still, new clients cannot arrive.
+    /// New clients cannot connect while the simulation is paused.
     void showsPauseAndOffersResume() {
         Fixture b;
         b.live.setSpeedSetting({true});
@@ -475,7 +476,7 @@ private slots:
         QCOMPARE(Fixture::cards(scene).last(), u"zoe: holds the lock"_s);
     }
 
-    /// Where programs can connect, the code has their addresses. Elsewhere the panel says that nobody listens.
+    /// The sample code contains the client addresses. If no client port is open, the panel shows a note.
     void sampleCodeUsesOpenPorts() {
         Fixture b;
         b.press("showCode");

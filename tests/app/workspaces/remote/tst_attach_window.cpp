@@ -1,4 +1,5 @@
-// Tests the window into an ensemble that others run, with the ports of a Lab in place of theirs.
+// Tests the window that connects to an external ZooKeeper ensemble. A simulator with open client ports plays that
+// ensemble.
 #include <QAction>
 #include <QApplication>
 #include <QCheckBox>
@@ -128,7 +129,7 @@ private slots:
     void aNewWindowStaysInFrontAfterADoubleClick() {
         const auto restore =
             qScopeGuard([usual = QApplication::doubleClickInterval()] { QApplication::setDoubleClickInterval(usual); });
-        QApplication::setDoubleClickInterval(3000);  // a slow machine clicks in time
+        QApplication::setDoubleClickInterval(3000);  // long enough for a slow machine
         showConnectDialog(m_window);
         auto* dialog = m_window->findChild<ConnectDialog*>();
         dialog->setConnection(Connection{u"127.0.0.1:%1"_s.arg(m_endpoints[0].port)});
@@ -138,7 +139,7 @@ private slots:
             all, [this](QWidget* each) { return each != m_window && each->objectName() == u"attachWindow"_s; });
         QVERIFY(other != all.end());
         const std::unique_ptr<QWidget> window(*other);
-        m_window->activateWindow();  // as the second click does
+        m_window->activateWindow();  // simulates the second click
         QVERIFY(QTest::qWaitForWindowActive(m_window));
         QTRY_VERIFY_WITH_TIMEOUT(window->isActiveWindow(), WaitTimeoutMs);
     }
@@ -205,7 +206,7 @@ private slots:
         QCOMPARE(test::textsOf(*hits->model()), QStringList{u"/app/child"_s});
     }
 
-    /// The request that ends the session comes after all others, so the count is final then.
+    /// The request that closes the session is sent last, so the count is final once it arrives.
     void searchStartsOnEnterAndLimitsRequestsInFlight_data() {
         QTest::addColumn<bool>("isAsked");
         QTest::newRow("typed without Enter") << false;
@@ -306,7 +307,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(qApp->findChildren<QThread*>().isEmpty(), WaitTimeoutMs);
     }
 
-    /// The end of the program goes on only if the window closes at the first request.
+    /// The application quits only if this window accepts the first close request.
     void discardedTextLetsTheWindowCloseAtOnce() {
         allowChanges();
         selectZnode("/app");
@@ -320,7 +321,7 @@ private slots:
         QVERIFY(m_window->close());
     }
 
-    /// A znode that was created again can have the version of the old one.
+    /// A recreated znode can have the same version as the deleted one.
     void saveDoesNotOverwriteRecreatedZnode() {
         allowChanges();
         selectZnode("/app");
@@ -353,12 +354,12 @@ private slots:
         selectZnode("/app");
         m_window->findChild<QAction*>(u"attachDelete"_s)->trigger();
         QVERIFY(m_window->findChild<SubtreeWalk*>());
-        allowChanges();  // takes it back
+        allowChanges();  // toggles it off again
         QTRY_VERIFY_WITH_TIMEOUT(!m_window->findChild<SubtreeWalk*>(), WaitTimeoutMs);
         QVERIFY(!m_window->findChild<DeleteDialog*>());
     }
 
-    /// What was asked meanwhile is withdrawn after ten seconds.
+    /// Requests that are queued in the meantime are canceled after ten seconds.
     void loadsEnsembleThatStartsLate() {
         SimulatorBackendOptions options = simulatorOptions();
         options.clientPort = 21'720;
@@ -376,7 +377,7 @@ private slots:
             prompt = window.findChild<QMessageBox*>()->text();
             window.findChild<QMessageBox*>()->close();
         });
-        QVERIFY(!window.close());  // the new znode still waits
+        QVERIFY(!window.close());  // the create request is still pending
         QVERIFY(prompt.contains(u"/new"_s));
         const QModelIndex top = tree.index(0, 1);
         QTRY_VERIFY_WITH_TIMEOUT(top.data().toString().contains(u"no server"_s), WaitTimeoutMs);
@@ -389,8 +390,8 @@ private slots:
     void deletesRecursivelyAndShowsCount() {
         execute("client ada: create /app/child/leaf \"\"");
         execute("client ada: create /later \"\"");
-        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"later"_s),
-                                 WaitTimeoutMs);  // so the window's server has the leaf
+        // Ensures that the connected server has the leaf.
+        QTRY_VERIFY_WITH_TIMEOUT(childNamesOf("/").contains(u"later"_s), WaitTimeoutMs);
         allowChanges();
         selectZnode("/app");
         m_window->findChild<QAction*>(u"attachDelete"_s)->trigger();
@@ -467,7 +468,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("attachAcl")->text(), u"world:anyone:r"_s, WaitTimeoutMs);
     }
 
-    /// A znode with an ACL opens to its user, and closes once he has signed out.
+    /// A protected znode is readable only while its user is signed in.
     void aUserSignsInAndOut() {
         execute("client ada: create /closed \"hidden\"");
         execute("client ada: setacl /closed digest:bob:fyVmFCwVbTJYrznoSu1koqYEYF0=:cdrwa");  // bob:secret
@@ -501,7 +502,7 @@ private slots:
 
 private:
     void execute(const char* text) { m_simulator->execute(command::parse(text).value(), trace::CommandSource::User); }
-    /// Replaces the window by one into `server`, whose folder gets the children 1000 to 1999.
+    /// Reopens the window on `server`, whose /folder gets the children 1000 to 1999.
     void openFolder(test::FakeZooKeeperServer& server) {
         std::vector<std::string> names;
         for (int i = 1000; i < 2000; ++i)

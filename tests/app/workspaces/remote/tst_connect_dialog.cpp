@@ -1,4 +1,4 @@
-// Tests the dialog that asks for an ensemble.
+// Tests the Connect to ZooKeeper dialog.
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -26,7 +26,7 @@ private slots:
         QVERIFY(connect->isEnabled() && problem(dialog).isEmpty());
     }
 
-    /// The dialog stays open with all that was typed, and nothing is saved.
+    /// The dialog stays open and keeps the input. Nothing is saved.
     void rejectsMissingTlsFile() {
         ConnectDialog dialog;
         dialog.open();

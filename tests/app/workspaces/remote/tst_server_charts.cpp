@@ -1,4 +1,4 @@
-// Tests the charts of what the servers tell.
+// Tests the charts of the metrics that servers report.
 #include <QTest>
 
 #include "app/views/history/charts/time_chart.h"
@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 class TstServerCharts : public QObject {
     Q_OBJECT
 private slots:
-    /// A server that was away has one place in the legend, and its newest value stands there.
+    /// A server that was temporarily unreachable appears once in the legend, with its latest value.
     void seriesWithGapHasOneLegendEntry() {
         ServerCharts charts({u"a:1"_s, u"b:1"_s});
         charts.resize(800, 500);

@@ -1,5 +1,5 @@
-// Tests the dialog that starts an ensemble of server processes: the options that its fields give, and the fields that
-// an existing folder determines.
+// Tests the local cluster dialog: the options that its fields produce, and the fields that are fixed by an existing
+// folder.
 #include <QCheckBox>
 #include <QDir>
 #include <QFile>
@@ -27,7 +27,7 @@ class TestLocalClusterDialog : public QObject {
 private slots:
     void init() {
         m_home = std::make_unique<QTemporaryDir>();
-        // Other processes may run this test at the same time, so each begins its search elsewhere.
+        // Other processes may be running this test concurrently, so each starts searching at a different port.
         m_firstPort = findFreeBlock(20000 + static_cast<int>(QCoreApplication::applicationPid() % 10000), 9);
         build({});
     }
@@ -67,7 +67,7 @@ private slots:
         QVERIFY(!box->isChecked());
     }
 
-    /// The members of an existing ensemble cannot be changed, so their fields are disabled.
+    /// The membership of an existing cluster cannot be changed, so its fields are disabled.
     void loadsExistingCluster() {
         const QString folder = m_home->filePath(u"old"_s);
         {
@@ -88,7 +88,8 @@ private slots:
         QVERIFY(find<QSpinBox>(u"localVoters"_s)->isEnabled());
     }
 
-    /// The dialog refuses ports that another program holds, and accepts those that the present run is about to close.
+    /// The dialog rejects ports that another process is using, but accepts ports that the current run is about to
+    /// close.
     void rejectsPortsInUse() {
         QTcpServer other;
         QVERIFY(other.listen(QHostAddress::LocalHost));
@@ -100,7 +101,7 @@ private slots:
         other.close();
         type(u"localPort"_s, QString::number(m_firstPort));
         QVERIFY(start->isEnabled());
-        // The other program may take a port after the last change, too.
+        // Another process can also take a port after the last edit.
         QVERIFY(other.listen(QHostAddress::LocalHost, m_firstPort));
         QTest::mouseClick(find<QPushButton>(u"localStart"_s), Qt::LeftButton);
         QVERIFY(m_dialog->isVisible());
@@ -141,7 +142,7 @@ private slots:
         QCOMPARE(chosen.servers.at(NodeId{1}).config, config.fileName());
     }
 
-    /// Enter may be pressed while the folder is still being read. The dialog then closes at the end of the reading.
+    /// If Enter is pressed during the folder scan, the dialog closes when the scan finishes.
     void enterWaitsForFolderScan() {
         auto* line = find<QLineEdit>(u"localFolder"_s);
         line->setText(m_home->filePath(u"another"_s));
@@ -162,7 +163,7 @@ private slots:
         QVERIFY(!find<QPushButton>(u"localStart"_s)->isEnabled());
     }
 
-    /// The present run ends when the dialog closes, so the dialog makes the folder before.
+    /// The current run ends when the dialog closes, so the dialog creates the folder first.
     void rejectsFolderThatCannotBeCreated() {
         QFile plain(m_home->filePath(u"plain"_s));
         QVERIFY(plain.open(QIODevice::WriteOnly));
@@ -198,7 +199,7 @@ private slots:
         type(u"localPort"_s, u"65534"_s);
         QVERIFY(!start->isEnabled());
         QVERIFY(find<QLabel>(u"localSays"_s)->text().contains(u"65536"_s));
-        type(u"localPort"_s, u"65528"_s);  // room for the clients' ports, not for those between the servers
+        type(u"localPort"_s, u"65528"_s);  // the client ports fit, but the peer ports do not
         QVERIFY(!start->isEnabled());
         type(u"localPort"_s, QString::number(m_firstPort));
         QVERIFY(start->isEnabled());

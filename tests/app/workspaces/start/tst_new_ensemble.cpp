@@ -53,8 +53,7 @@ private slots:
         QVERIFY(shell().isEmpty());  // no command line option sets the tick
     }
 
-    /// Each field reaches the ensemble: the scenario parser reads the same configuration from the line that the dialog
-    /// shows.
+    /// Parsing the scenario line that the dialog shows must yield the dialog's configuration.
     void appliesEverySetting() {
         const std::initializer_list<std::pair<QString, QString>> values{
             {u"newVoters"_s, u"5"_s},
@@ -87,7 +86,6 @@ private slots:
         QCOMPARE(scenario::formatEnsembleLine(*read), scenario::formatEnsembleLine(m_dialog->options().simulator));
     }
 
-    /// The page of Paxos makes an ensemble of Paxos.
     void appliesPaxosSettings() {
         auto* tabs = m_dialog->findChild<QTabWidget*>();
         tabs->setCurrentIndex(tabs->count() - 2);
@@ -274,7 +272,7 @@ private slots:
         QCOMPARE(lastEnsemble(settings).simulator.voters, 3);
     }
 
-    /// Every field has a name for screen readers, and the Tab key reaches it.
+    /// Every field has an accessible name and is reachable with the Tab key.
     void everyFieldHasAName() {
         for (const QWidget* each : m_dialog->findChildren<QWidget*>()) {
             if (!each->objectName().startsWith(u"new"_s) || each->focusPolicy() == Qt::NoFocus) continue;

@@ -50,8 +50,8 @@ private slots:
         QVERIFY(!Profiles().read(u"none"_s).ok());
     }
 
-    /// If this program did not write the zoo.cfg files, the profile contains only the path of their folder. The files
-    /// are read again when the profile is opened, because they may have changed.
+    /// For zoo.cfg files that Quorumscope does not manage, the profile stores only the folder path. The files are
+    /// reread when the profile is opened, because they may have changed.
     void rereadsExternalConfig() {
         QVERIFY(exportServers(m_home->filePath(u"e"_s), EnsembleOptions{}).ok());
         const auto set = openServerSet(m_home->filePath(u"e"_s));

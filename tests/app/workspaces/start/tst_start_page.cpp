@@ -1,4 +1,5 @@
-// Tests the start page by mouse and keyboard: what each part asks for, the search, and its size with long names.
+// Tests the Start tab with mouse and keyboard: the signals that its controls emit, search, and its size with long
+// names.
 #include <QApplication>
 #include <QLabel>
 #include <QLineEdit>
@@ -18,7 +19,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Chinese lines are higher than English ones.
+/// Translates everything into Chinese, whose lines are taller than English ones.
 class Chinese : public QTranslator {
 public:
     using QTranslator::QTranslator;
@@ -50,7 +51,7 @@ private slots:
         QCOMPARE(chosen.first().first().toString(), u"/s/write"_s);
     }
 
-    /// A trainer before the class wants what plays, a pupil what asks.
+    /// Instructors want demos, and students want interactive lessons.
     void listsLessonsAndDemosSeparately() {
         const auto icon = [this](int at) { return static_cast<Icon>(row(at).data(EntryList::IconRole).toInt()); };
         QCOMPARE(shown().size(), 3);
@@ -60,7 +61,7 @@ private slots:
         QCOMPARE(shown(), QStringList{u"What if a disk is full?"_s});
         QCOMPARE(icon(0), Icon::Resume);
         auto* line = m_page->findChild<QLineEdit*>();
-        line->setText(u"disk"_s);  // a search finds both, and files
+        line->setText(u"disk"_s);  // search covers lessons, demos and recent files
         QCOMPARE(shown(), QStringList({u"What if a disk is full?"_s, u"Disk of ada"_s, u"Can a write get lost?"_s}));
         QCOMPARE(row(0).data(EntryList::NoteRole).toString(), u"demo"_s);
         QVERIFY(!demos->isVisible());
@@ -70,7 +71,7 @@ private slots:
         QCOMPARE(shown().size(), 3);
     }
 
-    /// Words of the question count more than those of its scenario's name, which is hardly read.
+    /// Matches in the question rank above matches in the less prominent scenario name.
     void searchRanksQuestionMatchesFirst() {
         m_page->findChild<QLineEdit*>()->setText(u"lo"_s);
         QCOMPARE(shown(),
@@ -140,7 +141,7 @@ private slots:
         connect(m_page.get(), &StartPage::customClusterRequested, this, note(u"other servers"_s));
         connect(m_page.get(), &StartPage::openRequested, this, note(u"open"_s));
         connect(m_page.get(), &StartPage::fileSelected, this, [&](const QString& path) { requests << path; });
-        // From the list on, Tab reaches every button, and Enter presses it.
+        // Starting from the list, Tab reaches every button, and Enter activates it.
         QTest::keyClick(m_list, Qt::Key_Tab);
         for (auto* button = focusedButton(); button; button = focusedButton()) {
             QVERIFY(!button->plainText().isEmpty());
@@ -161,7 +162,7 @@ private slots:
         QCOMPARE(row(1).data(EntryList::IconRole).toInt(), static_cast<int>(Icon::Checkmark));
     }
 
-    /// The buttons that begin an ensemble keep the room for their pictures, from a window of 720 pixels on.
+    /// The ensemble buttons keep enough space for their illustrations in windows that are at least 720 pixels high.
     void ensembleButtonsFitIllustrationsInChinese() {
         Chinese chinese;
         QCoreApplication::installTranslator(&chinese);
@@ -186,7 +187,7 @@ private slots:
         const auto* file = m_page->findChild<PageButton*>(u"startFile1"_s);
         QVERIFY(file->isElided());
         const int other = m_page->findChild<PageButton*>(u"startFile2"_s)->width();
-        QVERIFY(std::abs(file->width() - other) <= 1);  // they share an odd number of pixels
+        QVERIFY(std::abs(file->width() - other) <= 1);  // the total width may be odd
     }
 
 private:

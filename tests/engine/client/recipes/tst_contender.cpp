@@ -1,4 +1,4 @@
-// Tests which znodes stand in the queue of a lock, and where, by the names that lock recipes give.
+// Tests parsing of the znode names that lock recipes create: which znodes are in the lock queue, and at what position.
 #include <QTest>
 
 #include "engine/client/recipes/contender.h"

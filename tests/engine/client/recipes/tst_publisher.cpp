@@ -1,4 +1,4 @@
-// Tests that a client publishes its newest value, whatever becomes of its answers.
+// Tests that a publisher eventually writes its latest value, even if responses are lost.
 #include <QTest>
 
 #include "engine/client/recipes/publisher.h"
@@ -10,7 +10,7 @@ using namespace qs::recipe;
 
 namespace {
 
-/// A publisher with the answers to its requests, in the order of the requests.
+/// A publisher whose requests are completed in order.
 struct Fixture {
     Publisher publisher{"ada", "/config"};
     Actions actions;
@@ -39,19 +39,19 @@ class TestPublisher : public QObject {
     Q_OBJECT
 
 private slots:
-    /// The answer is lost, and the value was written: it is not written again.
+    /// The write succeeded but its response was lost.
     void doesNotRepeatAppliedWriteAfterConnectionLoss() {
         Fixture b;
         b.respond("v0", 1);
         b.publisher.publish("v1", b.actions);
         b.loseResponse();
-        b.respond();  // to the sync
+        b.respond();  // response to the sync
         const std::size_t sent = b.actions.size();
         b.respond("v1", 2);
         QCOMPARE(b.actions.size(), sent);
     }
 
-    /// The client counts the version from a leader that has been deposed, and then sees its own earlier value there.
+    /// The client reads the version from a deposed leader, and later finds its own earlier value in the znode.
     void overwritesItsOwnEarlierValue() {
         Fixture b;
         b.respond("v0", 1);
@@ -59,7 +59,7 @@ private slots:
         b.loseResponse();
         b.respond();
         b.publisher.publish("v2", b.actions);
-        b.respond("v0", 1);  // from the server that is behind
+        b.respond("v0", 1);  // from the lagging server
         QCOMPARE(b.last().data, std::string("v2"));
         b.loseResponse();
         b.respond();

@@ -1,5 +1,5 @@
-// Drives a client::Client in tests and plays the server for it. Each function that gives the client an input returns
-// the effects as one line of text.
+// Drives a client::Client against a scripted server. Each function that feeds the client an input returns the resulting
+// effects as one line of text.
 #pragma once
 
 #include <QTest>
@@ -122,7 +122,7 @@ public:
     std::string notified(tree::WatchEventType type, const std::string& path) {
         return received(codec::encodeWatcherEvent({type, path}));
     }
-    /// Starts the client, connects it to server 1 and grants it a session.
+    /// Starts the client, connects it to server 1 and establishes a session.
     void bringUp() {
         start();
         connected();

@@ -1,6 +1,6 @@
-// Tests of client::Client against a scripted server: each STEP gives one input and the expected effects. With three
-// servers, an attempt to connect may take a third of the session timeout, and the first ping also follows after a third
-// of the session timeout. So a client that connects at the instant at which it dials does not set its timer again.
+// Tests client::Client against a scripted server. Each STEP gives one input and the expected effects. With three
+// servers, both the connect timeout and the delay before the first ping are a third of the session timeout. A client
+// that connects at the instant it dials therefore does not reset its timer.
 #include <QTest>
 
 #include "tests/engine/client/session/script.h"
@@ -111,7 +111,7 @@ private slots:
     void disconnectsAfterTwoThirdsOfTimeout() {
         Script s;
         s.bringUp();
-        s.timerAt(2000);  // a ping that nobody answers
+        s.timerAt(2000);  // sends a ping that gets no reply
         STEP(s.timerAt(4000), "close; timer 4100");
         STEP(s.timerAt(4100), "dial 2; timer 6100");
     }

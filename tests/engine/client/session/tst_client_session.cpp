@@ -1,5 +1,4 @@
-// Tests what the client keeps when a connection is lost: its session, its watches, and the requests that it has not
-// sent yet. Also tests how a session ends.
+// Tests what survives a connection loss (the session, watches and unsent requests), and how a session ends.
 #include <QTest>
 
 #include "tests/engine/client/session/script.h"
@@ -74,7 +73,7 @@ private slots:
         STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000");
     }
 
-    // --- Patience
+    // --- Send timeout
 
     void cancelsUnsentRequestsAfterSendTimeout() {
         Script s(withSendTimeout());
@@ -117,7 +116,7 @@ private slots:
         Script s;
         s.bringUp();
         s.submit(get("/a"));
-        client::Client machine = s.machine();  // steps of the copy do not change the original
+        client::Client machine = s.machine();  // stepping the copy does not affect the original
         client::Effects out;
         machine.step(client::Disconnected{}, {}, out);
         const auto& response = std::get<client::Response>(out.at(0));
@@ -157,7 +156,7 @@ private slots:
         STEP(s.submit(get("/b")), "");
         STEP(s.timerAt(200), "dial 3; timer 2200");
         STEP(s.connected(), "send connect 0x0 seen 0:0 timeout 6000");
-        // The new session has no watch and no request of the old one.
+        // The new session inherits no watches or requests from the old one.
         STEP(s.granted(SessionId{0x77}), "session 0x77 new at 3 timeout 6000; send #2 get /b");
     }
 

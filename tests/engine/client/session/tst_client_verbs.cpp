@@ -1,4 +1,4 @@
-// Tests of the client's requests beyond plain reads and writes, of chroots, and of connect strings.
+// Tests the client's requests other than plain reads and writes, as well as chroots and connect strings.
 #include <QTest>
 
 #include "engine/client/session/connect_string.h"
@@ -94,7 +94,7 @@ private slots:
         s.connected();
         STEP(s.granted(), "session 0x1234 resumed at 2 timeout 6000; send #-4 auth digest u:p");
         STEP(s.submit(get("/a")), "send #1 get /a");
-        STEP(s.replied(codec::XidAuth, 0, Opcode::Auth), "");  // reply to the auth that the client repeated
+        STEP(s.replied(codec::XidAuth, 0, Opcode::Auth), "");  // reply to the automatically resent auth request
         STEP(s.replied(1, 7, Opcode::GetData), "response 2 ok 0:7");
     }
 
@@ -107,7 +107,7 @@ private slots:
         STEP(s.submit(recursive), "send #2 addWatch /r mode 1");
         s.replied(1, 5, Opcode::AddWatch);
         s.replied(2, 5, Opcode::AddWatch);
-        s.notified(tree::WatchEventType::NodeDataChanged, "/p");  // the watch stays
+        s.notified(tree::WatchEventType::NodeDataChanged, "/p");  // does not consume the watch
         s.disconnected();
         s.timerAt(100);
         s.connected();

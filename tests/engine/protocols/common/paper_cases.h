@@ -1,5 +1,5 @@
-// Cases in a text file, for tests of one state machine: each has a title, input and the exact effects of its last line
-// of input, below ----. The difference that a rewrite makes is to be reviewed before it is committed.
+// File-driven tests for a single state machine. Each case has a title, input lines and, below "----", the exact effects
+// of the last input line. After regenerating a file, review the diff before committing it.
 #pragma once
 
 #include <QFile>
@@ -9,7 +9,7 @@
 
 namespace qs {
 
-/// Comments, input and effects of one case, each with its line ends.
+/// One test case. `given` and `effects` include their line endings.
 struct PaperCase {
     std::string title;  ///< the first line, without "# "
     std::string given;  ///< all lines above "----"
@@ -37,8 +37,8 @@ inline std::vector<PaperCase> readPaperCases(const char* path) {
     return out;
 }
 
-/// Gives each line of input to a machine. The first line says which: `Machine` is made from its words. Returns the
-/// effects of the last line.
+/// Constructs a `Machine` from the first input line and feeds it the remaining lines. Returns the effects of the last
+/// line.
 template <class Machine>
 std::string play(const PaperCase& c) {
     std::istringstream lines(c.given);
@@ -56,7 +56,7 @@ std::string play(const PaperCase& c) {
     return effects;
 }
 
-/// Writes the file anew, with the effects that the machines have. Returns false if that fails.
+/// Regenerates the file with the actual effects. Returns false on failure.
 template <class Machine>
 bool rewritePaperCases(const char* path) {
     std::string text;

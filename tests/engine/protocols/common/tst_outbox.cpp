@@ -1,4 +1,4 @@
-// Tests which messages wait for a persist, and in which order they leave.
+// Tests which messages wait for a persist, and the order in which they are sent.
 #include <QTest>
 
 #include "engine/protocols/common/outbox.h"

@@ -1,6 +1,6 @@
-// Servers of the AP store on a small network, disk and clock of this test: whatever is lost, repeated or late, and
-// whichever server starts again, they hold the same data once they can talk, and lose no write that was answered,
-// except to a later one.
+// Tests AP store servers on a minimal simulated network, disk and clock. Despite lost, duplicated or delayed messages
+// and restarts, the servers must converge once they can communicate. An acknowledged write may be lost only by being
+// overwritten.
 #include <QTest>
 #include <algorithm>
 #include <map>
@@ -41,18 +41,18 @@ public:
         step(node, ClientReceived{Client, codec::encodeConnectRequest({{}, 6000, {}, {}, false, true})});
     }
 
-    /// The server starts again with another disk.
+    /// Restarts the server with a different disk.
     void start(NodeId node, const Durable& disk) {
         m_servers[node].disk = disk;
         start(node);
     }
 
-    /// A client of this server asks; the answer comes with the next sync().
+    /// Sends a client request to the server. The response follows the next sync().
     void sendRequest(NodeId node, const codec::Request& request) {
         step(node, ClientReceived{Client, codec::encodeRequest(++m_servers[node].xid, request)});
     }
 
-    /// Everything that the server has ordered to disk is durable from here on.
+    /// Makes all of the server's pending disk writes durable.
     void sync(NodeId node) {
         Server& server = m_servers[node];
         if (server.saving.empty()) return;
@@ -75,7 +75,7 @@ public:
     }
     void drop(std::size_t which) { m_flights.erase(m_flights.begin() + static_cast<std::ptrdiff_t>(which)); }
 
-    /// Time passes, and nothing disturbs the servers.
+    /// Advances time without injecting faults.
     void settle(VirtualTime span) {
         const VirtualTime end = m_now + span;
         while (m_now < end) {
@@ -99,9 +99,9 @@ public:
     }
 
     const Store& store(NodeId node) { return *m_servers[node].store; }
-    /// Number of writes that were answered ok, and were not on the disk of their server.
+    /// Returns the number of writes that were acknowledged before they were durable.
     int unwritten() const { return m_unwritten; }
-    /// Greatest stamp of a write of the path that a client was told is done.
+    /// Returns the highest timestamp of any acknowledged write to the path.
     Timestamp acknowledged(const std::string& path) { return m_acknowledged[path]; }
 
 private:
@@ -143,7 +143,7 @@ private:
                        effect);
         }
     }
-    /// An answered write is on the disk of its server, with its stamp or a later one.
+    /// Checks that an acknowledged write is on its server's disk, with its own timestamp or a later one.
     void observe(NodeId node, const trace::EmittedEvent& event) {
         const auto* response = std::get_if<trace::ClientReturn>(&event.event);
         const bool isWrite =
@@ -163,7 +163,8 @@ private:
     std::map<NodeId, Server> m_servers;
     std::vector<InFlightMessage> m_flights;
     std::map<std::string, Timestamp> m_acknowledged;
-    std::set<std::tuple<NodeId, SessionId, std::int32_t>> m_written;  ///< writes on disk without an answer
+    /// Durable writes that are not acknowledged yet.
+    std::set<std::tuple<NodeId, SessionId, std::int32_t>> m_written;
     int m_unwritten = 0;
 };
 
@@ -203,7 +204,7 @@ private slots:
             QCOMPARE(dataAt(ensemble, n, "/a"), std::string("x"));
     }
 
-    /// The own disk is not enough where two servers take part in each write.
+    /// With a write quorum of two, the local disk is not sufficient.
     void writeWaitsForQuorum() {
         Config config;
         config.rules = {2, 2};
@@ -216,8 +217,8 @@ private slots:
         QVERIFY(ensemble.acknowledged("/a").node);
     }
 
-    /// The latest stamp need not have the greatest counter. A server that starts again goes on behind both, so that no
-    /// zxid names two writes.
+    /// The latest timestamp need not have the highest counter. A restarted server must continue after both, so that no
+    /// two writes share a zxid.
     void neverReusesZxid() {
         Config config;
         config.self = NodeId{1};
@@ -244,7 +245,8 @@ private slots:
         QVERIFY(version.timeMs >= 2000);
     }
 
-    /// One server still has many deletions that the others have forgotten, and lacks a znode with a name behind them.
+    /// One server still has many tombstones that the others have purged, and it lacks a znode whose path sorts after
+    /// them.
     void purgedTombstonesDoNotBlockAntiEntropy() {
         Durable old;
         for (std::uint32_t i = 1; i <= 200; ++i)
@@ -309,7 +311,7 @@ private slots:
                 QVERIFY2(own.digest() == first.digest(), qPrintable(QString::number(seed)));
                 QVERIFY2(!own.oldestTombstone().node, "tombstones that every server has should be purged");
             }
-            if (siblings) continue;  // an older write may outlive a later one that did not know of it
+            if (siblings) continue;  // an older write may outlive a later concurrent one
             for (const char* path : {"/a", "/b", "/c"}) {
                 const Timestamp last = first.timestampAt(path);
                 QVERIFY2(!last.node || last >= ensemble.acknowledged(path), qPrintable(QString::number(seed)));

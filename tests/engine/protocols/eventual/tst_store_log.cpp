@@ -1,5 +1,5 @@
-// The log of a server of the AP store: what is written is read back. A log that a crash has cut short ends at a whole
-// write, and one that has rotted is refused.
+// Tests that the AP store's log round-trips. A log truncated by a crash ends at the last complete write, and a corrupt
+// log is rejected.
 #include <QTest>
 
 #include "engine/protocols/eventual/log_file.h"
@@ -66,7 +66,7 @@ private slots:
         QCOMPARE(again->state.counter, 9U);
     }
 
-    /// Cut off at any byte, the log gives the writes that are whole.
+    /// A log truncated at any byte yields its complete writes.
     void recoversToLastCompleteWrite() {
         const std::string whole = encodeState(state());
         const std::string log = whole + encodeWrite(encodeRecord(SaveVersions{write(3, "/c", "w")}) +
@@ -80,7 +80,7 @@ private slots:
         QVERIFY(!decodeLog({}).ok());
     }
 
-    /// A changed bit in the last write looks like a write that was cut short. Before it, the file is refused.
+    /// A flipped bit in the last write looks like a torn write. Anywhere earlier, it makes the file invalid.
     void detectsEveryBitFlip() {
         const std::string first =
             encodeState(state()) + encodeWrite(encodeRecord(SaveVersions{write(3, "/c", std::string(300, 'w'))}));
@@ -92,7 +92,7 @@ private slots:
             QCOMPARE(read.ok(), i >= first.size());
             if (read) QCOMPARE(read->size, first.size());
         }
-        QVERIFY(!decodeLog(encodeState(state()).substr(0, 40)).ok());  // the first write is never cut short
+        QVERIFY(!decodeLog(encodeState(state()).substr(0, 40)).ok());  // the first write is never torn
     }
 };
 

@@ -1,5 +1,5 @@
-// The data of a server of the AP store: the newest version wins, in whatever order versions come, and the tree and the
-// digests follow from the versions alone.
+// Tests the data of an AP store server. The newest version wins regardless of arrival order, and the tree and the
+// digests depend only on the versions.
 #include <QTest>
 #include <algorithm>
 #include <array>
@@ -27,7 +27,7 @@ Timestamp at(std::int64_t ms, std::uint32_t counter = 1, std::uint16_t node = 1)
     return {ms, counter, NodeId{node}};
 }
 
-/// Paths and data of all znodes that a new tree does not have.
+/// Returns the path and data of every znode outside /zookeeper.
 std::map<std::string, std::string> contentOf(const Versions& versions) {
     std::map<std::string, std::string> out;
     versions.tree().forEach([&](std::string_view path, const tree::Znode& znode) {
@@ -39,7 +39,7 @@ std::map<std::string, std::string> contentOf(const Versions& versions) {
 class TestVersions : public QObject {
     Q_OBJECT
 
-    /// Few paths and times, so that versions meet.
+    /// Uses few paths and timestamps, so that versions conflict.
     static tree::TxnPtr anyVersion(Rng& rng, std::uint32_t counter) {
         static constexpr const char* Paths[] = {"/a", "/b", "/b/x", "/b/x/y", "/c"};
         const std::string path = Paths[rng.below(5)];
@@ -72,8 +72,8 @@ private slots:
         QCOMPARE(contentOf(v).size(), 1U);  // the root
     }
 
-    /// Merging is commutative, associative and idempotent: the order and the number of times in which versions
-    /// come make no difference, neither to the data nor to the digests of any part.
+    /// Merging is commutative, associative and idempotent. Reordering or duplicating versions changes neither
+    /// the data nor the digest of any subtree.
     void mergeIsOrderIndependent() {
         Rng rng(3);
         for (int run = 0; run < 20'000; ++run) {
@@ -97,8 +97,8 @@ private slots:
         }
     }
 
-    /// Two clients of one server have read the same, and both write: neither write knows of the other, so both stay.
-    /// Who has read both replaces both.
+    /// Two clients of one server read the same version and then write. The writes are concurrent, so both are kept as
+    /// siblings. A client that has read both replaces both.
     void keepsConcurrentWritesAsSiblings() {
         const auto first = set(at(1, 1), "/a", "first");
         const eventual::VersionSet read = eventual::afterWrite(nullptr, first, {});
@@ -114,8 +114,8 @@ private slots:
         QVERIFY(!v.merge(both));
     }
 
-    /// The same of siblings, and the marks tell how much is known: servers that have all the writes have the
-    /// same.
+    /// The same properties hold for siblings. Marks grow with the set of known writes, so servers that have all
+    /// writes have equal marks.
     void siblingsMergeInAnyOrder() {
         Rng rng(5);
         for (int run = 0; run < 20'000; ++run) {

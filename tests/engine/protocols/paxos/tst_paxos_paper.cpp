@@ -1,5 +1,5 @@
-// Tests one proposer, acceptor or learner against paper.txt, which has a case for each numbered claim of the paper.
-// QS_UPDATE_GOLDEN=1 rewrites the effects in that file; review the difference before you commit it.
+// Tests a single proposer, acceptor or learner against paper.txt, which has a case for each numbered claim in the
+// paper. QS_UPDATE_GOLDEN=1 regenerates the effects in that file. Review the diff before committing it.
 #include <QTest>
 
 #include "engine/base/overload.h"
@@ -20,8 +20,8 @@ const char* const Path = QS_SOURCE_DIR "/tests/engine/protocols/paxos/paper.txt"
 /// One node of an ensemble with the proposers P1 and P2, the acceptors A1 to A3, and the learner L1.
 class Machine {
 public:
-    /// `words`: the node; then what its disk holds: "round N", "promised BALLOT", "accepted BALLOT VALUE", "faulty";
-    /// then "again" if it ran before.
+    /// `words` holds the node name, then its disk state ("round N", "promised BALLOT", "accepted BALLOT VALUE",
+    /// "faulty"), then "again" if this is a restart.
     explicit Machine(std::istream& words) {
         Config config;
         Durable disk;
@@ -41,7 +41,7 @@ public:
         m_node->start(again, m_out);
     }
 
-    /// Executes a line of input, and returns the effects, one a line.
+    /// Executes one input line and returns the effects, one per line.
     std::string take(const std::string& line) {
         std::istringstream words(line);
         const Input input = readInput(words);

@@ -1,4 +1,4 @@
-// Tests the file of a Paxos node: what is written is read again, and rot in any byte is noticed.
+// Tests that a Paxos node's state file round-trips and that corruption of any byte is detected.
 #include <QTest>
 
 #include "engine/protocols/paxos/state_file.h"
@@ -37,7 +37,7 @@ private slots:
         }
     }
 
-    /// No wrong bit may turn into another vote, or into none.
+    /// A flipped bit must never silently change or erase a vote.
     void detectsEveryBitFlip() {
         const std::string good = encodeState(state());
         for (std::size_t bit = 0; bit < good.size() * 8; ++bit) {

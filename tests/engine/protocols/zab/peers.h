@@ -1,6 +1,6 @@
-// A small simulated network of peers, with crashes, cut links, slow disks and reconfigurations, for random tests of
-// engine/protocols/zab. It checks that every committed transaction is in the log of every later leader, and that no two
-// ids are agreed for one ensemble.
+// A small simulated network of peers with crashes, cut links, slow disks and reconfigurations, for randomized tests of
+// engine/protocols/zab. It checks that every committed transaction is in the log of every later leader, and that an
+// ensemble never agrees on two IDs.
 #pragma once
 
 #include <deque>
@@ -18,7 +18,7 @@ namespace qs::zab {
 
 inline constexpr int Servers = 5;
 
-/// A configuration with these voters and observers.
+/// Returns a configuration with the given voters and observers.
 inline EnsemblePtr ensembleOf(const NodeSet& voters, const NodeSet& observers, std::uint64_t version) {
     config::ServerList list;
     for (const NodeId n : voters.unite(observers).nodes()) {
@@ -36,15 +36,16 @@ inline NodeSet setOf(std::initializer_list<std::uint8_t> ids) {
     return out;
 }
 
-/// Times between the faults of a storm, in ms.
+/// Settings for the fault phase. Times are in ms.
 struct Faults {
     std::int64_t firstFaultMs = 1000;
     std::int64_t maxIntervalMs = 1500;
-    /// Some servers run for a while without taking part in agreeing on an id, as Apache's servers do.
+    /// Some servers temporarily do not take part in ensemble ID agreement, like Apache ZooKeeper servers.
     bool mixed = false;
-    /// This server loses its leader as soon as it serves. All servers have the pauses and the tick of server processes.
+    /// This server loses its leader as soon as it starts serving. If set, all servers use the backoff and tick of real
+    /// server processes.
     NodeId flapping{};
-    /// A vote for a server that is down is answered with Unreachable, subject to host::StartupWait as in a real server.
+    /// A vote sent to a server that is down yields Unreachable, subject to host::StartupWait as in a real server.
     bool reportsUnreachable = false;
 };
 
@@ -54,16 +55,16 @@ public:
         for (std::uint8_t id = 1; id <= Servers; ++id) {
             Machine& m = m_machines[NodeId{id}];
             m.id = NodeId{id};
-            // The first voters are servers 1 to 3. A server that joins later starts with a configuration of these three
-            // and itself.
+            // The initial voters are servers 1 to 3. A server that joins later starts with a configuration of those
+            // three and itself.
             NodeSet known = setOf({1, 2, 3});
             known.insert(m.id);
             m.savedConfig = ensembleOf(known, {}, 0);
         }
     }
 
-    /// Runs with faults and reconfigurations for the duration `storm`, then without for `calm`. Returns true if no
-    /// check failed and a leader serves in the end. Otherwise problem() says what went wrong.
+    /// Runs with faults and reconfigurations for `faultPhase`, then without them for `recoveryPhase`. Returns true if
+    /// no check failed and a leader is serving at the end. Otherwise, problem() describes the failure.
     bool run(VirtualTime faultPhase, VirtualTime recoveryPhase) {
         m_faultPhase = true;
         m_reconfigures = !m_faults.mixed;
@@ -85,7 +86,8 @@ public:
         return m_problem.empty();
     }
 
-    /// Starts servers, and runs them without faults and reconfigurations. The leader writes all the time, or never.
+    /// Starts the servers and runs them without faults or reconfigurations. If `writes` is set, the leader writes
+    /// continuously.
     void runHealthy(const std::vector<NodeId>& servers, VirtualTime duration, bool writes = true) {
         if (m_events.empty()) write();
         for (const NodeId id : servers)
@@ -96,7 +98,7 @@ public:
     }
     /// Kills one server.
     void kill(NodeId id) { crash(m_machines.at(id)); }
-    /// Ends all servers. Everything that they have ordered reaches their disks.
+    /// Flushes all pending disk writes and stops all servers.
     void stopAll() {
         for (auto& [id, m] : m_machines) {
             for (const Persist& each : m.pendingWrites)
@@ -106,14 +108,14 @@ public:
         }
     }
     DurableState& disk(NodeId id) { return m_machines.at(id).disk; }
-    /// Gives the server a disk of another ensemble, whose id the others may take, too.
+    /// Gives the server a disk from another ensemble. The other servers may adopt its ID.
     void importDisk(NodeId id, const DurableState& disk) {
         m_machines.at(id).disk = disk;
         m_importedId = disk.id.value;
     }
-    /// The peer of a server that runs.
+    /// Returns the peer of a running server.
     const Peer& peer(NodeId id) const { return *m_machines.at(id).peer; }
-    /// The leader that serves; no node: there is none.
+    /// Returns the serving leader, or an empty ID if there is none.
     NodeId leader() {
         const Machine* m = leading();
         return m ? m->id : NodeId{};
@@ -121,16 +123,16 @@ public:
 
     const std::string& problem() const { return m_problem; }
     std::size_t committed() const { return m_committed.size(); }
-    /// How often a server has begun to serve.
+    /// Returns how many times a server has started serving.
     int servingStarts() const { return m_servingStarts; }
-    /// Returns how often an election has waited for the whole finalizeWait.
+    /// Returns how many times an election has waited for the full finalizeWait.
     int finalizeWaits() const { return m_finalizeWaits; }
 
 private:
     struct Machine {
         NodeId id;
         DurableState disk;
-        EnsemblePtr savedConfig;  ///< configuration in the files of this server
+        EnsemblePtr savedConfig;  ///< the configuration in this server's files
         std::unique_ptr<Peer> peer;
         std::uint32_t incarnation = 0;
         VirtualTime startedAt;
@@ -144,7 +146,7 @@ private:
         NodeId dialer;
         NodeId acceptor;
         bool open = true;
-        std::map<NodeId, VirtualTime> busy;  ///< by receiver: arrival time of the last message
+        std::map<NodeId, VirtualTime> busy;  ///< arrival time of the last message, by receiver
     };
 
     bool fail(const std::string& what) {
@@ -243,7 +245,7 @@ private:
                            },
                            [](ServiceDown&) {},
                            [&](RestartReplica&) { fail("unexpected restart with a different history"); },
-                           // The files may miss a change: the logs alone must be enough for safety.
+                           // The configuration files may miss a change, because safety must depend only on the logs.
                            [&](EnsembleChanged& e) {
                                if (m_rng.chance(2, 3)) m.savedConfig = e.active;
                            },
@@ -322,7 +324,7 @@ private:
             feed(m, ConnectionUp{to, number});
         });
     }
-    /// Closes the connection for the node `by`. The node at the other end learns of it later.
+    /// Closes the connection on behalf of node `by`. The other end notices after a delay.
     void close(std::uint32_t number, NodeId by) {
         Connection& c = m_connections.at(number);
         if (!std::exchange(c.open, false)) return;
@@ -340,9 +342,8 @@ private:
     }
     void checkHasAllCommitted(const History& history) {
         for (const auto& [zxid, txn] : m_committed) {
-            // Transactions up to the base snapshot are no longer in the log. The tree of the snapshot shows whether a
-            // CreateSessionTxn was lost, because its session is then missing. A lost ReconfigTxn cannot be noticed
-            // there.
+            // Transactions up to the base snapshot are no longer in the log. A lost CreateSessionTxn shows up as a
+            // session missing from the snapshot's tree. A lost ReconfigTxn cannot be detected there.
             if (zxid <= history.base().zxid()) {
                 const bool opens = std::holds_alternative<tree::CreateSessionTxn>(txn->body);
                 if (opens && !history.base().tree.sessions().find(txn->session)) fail("lost: " + toString(zxid));
@@ -383,8 +384,8 @@ private:
         }
         feed(*m, Propose{std::make_shared<const tree::Txn>(std::move(txn))});
     }
-    /// Draws the next configuration. Null: the drawn configuration has no voters, or the leader and its synchronised
-    /// followers are no quorum of it.
+    /// Picks a random next configuration. Returns null if it has no voters, or if the leader and its synced followers
+    /// do not form a quorum in it.
     EnsemblePtr randomConfig(const Machine& leader, Zxid version) {
         NodeSet voters;
         NodeSet observers;
@@ -419,7 +420,7 @@ private:
         }
     }
 
-    /// May let a server crash that saves an id, so that the ensemble agrees on it only half way.
+    /// Randomly crashes a server that is saving an ensemble ID, to interrupt the agreement.
     void maybeCrashSoon(Machine& m) {
         if (!m_faultPhase || !m_faults.mixed || !m_rng.chance(2, 3)) return;
         schedule(randomDelay(30), [this, &m] {
@@ -429,8 +430,8 @@ private:
 
     Rng m_rng;
     const Faults m_faults;
-    std::uint64_t m_lastId;          ///< the last id that was drawn for a peer
-    std::uint64_t m_agreedId = 0;    ///< the id that a disk holds as the agreed one; 0: none does yet
+    std::uint64_t m_lastId;          ///< the last ensemble ID generated for a peer
+    std::uint64_t m_agreedId = 0;    ///< the agreed ID on any disk, or 0 if there is none yet
     std::uint64_t m_importedId = 0;  ///< see importDisk()
     VirtualTime m_now;
     std::uint64_t m_seq = 0;

@@ -1,4 +1,4 @@
-// Tests of zab::Core: which part of the history a peer keeps in memory.
+// Tests which part of the history zab::Core keeps in memory.
 #include <QTest>
 
 #include "engine/protocols/zab/core.h"
@@ -28,7 +28,7 @@ tree::TxnPtr txn(std::uint32_t counter) {
     return out;
 }
 
-/// The tree at `zxid`, built from the history that is kept.
+/// Returns the tree at `zxid`, rebuilt from the retained history.
 tree::Tree treeAt(const Core& core, Zxid zxid) {
     tree::Tree out = core.history().base().tree;
     for (std::size_t i = 0; i < core.history().indexAfter(zxid); ++i)
@@ -54,7 +54,7 @@ private slots:
         }
     }
 
-    /// Each of these transactions takes a mebibyte or more.
+    /// Each of these transactions takes at least 1 MiB.
     void retainsFewLargeTransactions() {
         constexpr std::size_t Long = 1 << 20;
         const std::string text(Long, 'x');
@@ -99,7 +99,7 @@ private slots:
         QVERIFY(core.treeWithLogApplied().find("/50") && !core.treeWithLogApplied().find("/51"));
     }
 
-    /// A leader applies its whole history before a quorum has it. Another leader may still cut it off.
+    /// A leader applies its whole history before a quorum has it, so a later leader may still truncate it.
     void truncatesAppliedButUncommittedTransactions() {
         Core core(configOf(), {});
         Effects out;
@@ -111,8 +111,8 @@ private slots:
         QVERIFY(core.treeWithLogApplied().find("/3") && !core.treeWithLogApplied().find("/4"));
     }
 
-    /// The replica starts with only the end of a long history. Earlier transactions are in the tree of the base
-    /// snapshot, and some of them can be read from the disk again.
+    /// The replica starts with only the tail of a long history. Earlier transactions are part of the base snapshot, and
+    /// some of them can be reread from disk.
     void tracksRangeReadableFromDisk() {
         DurableState found;
         tree::Tree base;
@@ -136,7 +136,7 @@ private slots:
         QVERIFY(!core.canReload(Zxid::of(Epoch{1}, 9)));
     }
 
-    /// A truncation removes applied transactions, so the tree is built anew from the history that is kept.
+    /// The truncation removes applied transactions, so the tree is rebuilt from the retained history.
     void rebuildsTreeAfterTruncation() {
         Core core(configOf(), {});
         Effects out;

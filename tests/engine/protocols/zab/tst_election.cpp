@@ -1,4 +1,4 @@
-// Tests of an election with hand-made votes: when it waits for a better vote, and when it need not.
+// Uses handcrafted votes to test when an election waits for a better vote.
 #include <QTest>
 
 #include "engine/protocols/zab/election.h"
@@ -31,7 +31,7 @@ struct Fixture {
         const Notification n{trace::Role::Looking, Vote{leader, {}, {}}, election.round()};
         election.onNotification(core, from, n, out);
     }
-    /// Number of times that the wait for a better vote has begun since the last call.
+    /// Returns how many times the finalizeWait timer was started since the last call.
     int waitsStarted() {
         int n = 0;
         for (const Effect& e : std::exchange(out, {})) {
@@ -74,7 +74,7 @@ private slots:
         QVERIFY(f.winner() == Three);
     }
 
-    /// Every further vote begins the wait anew, as in ZooKeeper.
+    /// Every further vote restarts the wait, as in ZooKeeper.
     void repeatedVoteRestartsFinalizeWait() {
         Fixture f;
         f.receive(One, NodeId{2});
@@ -93,8 +93,7 @@ private slots:
         QVERIFY(f.election.vote().leader == Three);
     }
 
-    /// Server 1 had a leader when it got our vote, and only answered. It needs our vote again once it looks for a
-    /// leader.
+    /// Server 1 had a leader when it received our vote, so it only replied. It needs our vote again once it is LOOKING.
     void resendsVoteToFormerFollower() {
         Fixture f;
         const Vote own{NodeId{2}, {}, {}};

@@ -1,4 +1,4 @@
-// Tests of the configurations that a restarted peer goes by, when the files of its configuration were never written.
+// Tests which configurations a restarted peer uses if its configuration files were never updated.
 #include <QTest>
 
 #include "engine/protocols/zab/peer.h"
@@ -32,8 +32,8 @@ tree::TxnPtr reconfig(const NodeSet& voters, std::uint32_t counter) {
     return out;
 }
 
-/// A peer whose zoo.cfg still names servers 1 to 3, with these reconfigurations on its disk: the first ones in the
-/// snapshot, the rest in the log.
+/// Returns a peer whose zoo.cfg still lists servers 1 to 3, with the given reconfigurations in its snapshot and its
+/// log.
 Peer restarted(const std::vector<tree::TxnPtr>& inSnapshot, const std::vector<tree::TxnPtr>& inLog) {
     Config c;
     c.self = NodeId{1};
@@ -62,7 +62,8 @@ class TestEnsemble : public QObject {
     Q_OBJECT
 
 private slots:
-    /// Servers 1 to 3 gave way to 3 to 5, and come back by a reconfiguration that is logged and may not be committed.
+    /// Servers 1 to 3 were replaced by 3 to 5. A reconfiguration that brings them back is logged but may not be
+    /// committed.
     void previousReconfigIsActive() {
         const tree::TxnPtr away = reconfig(setOf({3, 4, 5}), 7);
         const tree::TxnPtr back = reconfig(setOf({1, 2, 3}), 9);

@@ -1,5 +1,5 @@
-// Tests of the ids of ensembles: the replicas of an ensemble agree on one id, whatever crashes, and a disk of another
-// ensemble neither wins an election nor is overwritten.
+// Tests for ensemble IDs. Replicas agree on a single ID despite crashes, and a disk from another ensemble neither wins
+// an election nor is overwritten.
 #include <QTest>
 
 #include "tests/engine/protocols/zab/peers.h"
@@ -14,7 +14,7 @@ namespace {
 const std::vector<NodeId> All{NodeId{1}, NodeId{2}, NodeId{3}};
 constexpr VirtualTime Long = VirtualTime::ofMs(10'000);
 
-/// Lets an ensemble of three live, with an election at each of its `starts`.
+/// Starts and stops a three-server ensemble `starts` times, with an election each time.
 void runWithRestarts(Peers& peers, int starts) {
     for (int i = 0; i < starts; ++i) {
         peers.runHealthy(All, Long);
@@ -40,8 +40,8 @@ private slots:
         }
     }
 
-    /// Servers die between the proposal of an id and its agreement, and some take no part in it for a while.
-    /// Peers::run() fails if two ids are agreed, or if nobody leads in the end.
+    /// Servers crash between the proposal of an ID and its agreement, and some temporarily do not take part.
+    /// Peers::run() fails if two IDs are agreed or if there is no leader at the end.
     void agreesOnOneIdDespiteCrashes() {
         const int first = qEnvironmentVariableIntValue("QS_SEED");
         const int seeds = qEnvironmentVariableIsSet("QS_SEEDS") ? qEnvironmentVariableIntValue("QS_SEEDS") : 1000;
@@ -62,7 +62,7 @@ private slots:
         QTest::newRow("earlier epochs, it starts last") << 1 << std::vector{NodeId{1}, NodeId{2}};
         QTest::newRow("earlier epochs, it starts first") << 1 << std::vector{NodeId{3}, NodeId{1}};
     }
-    /// Server 3 gets the disk of another ensemble while nobody serves. Later it gets its own disk back.
+    /// While the ensemble is down, server 3 gets a disk from another ensemble. Later it gets its own disk back.
     void excludesForeignPeer() {
         QFETCH(const int, itsStarts);
         QFETCH(const std::vector<NodeId>, first);
@@ -96,8 +96,8 @@ private slots:
         QVERIFY(ours.peer(NodeId{3}).serving());
     }
 
-    /// Servers 1 and 2 have lost their disks, or are new. They found an ensemble before server 3 is up, which holds the
-    /// data. `written`: there are writes by then, so that the two ensembles cannot become one.
+    /// Servers 1 and 2 are new or have lost their disks. They form an ensemble before server 3, which has the data, is
+    /// up. If `written` is set, they have accepted writes by then, so the two ensembles cannot merge.
     void emptyEnsembleJoinsServerWithData_data() {
         QTest::addColumn<int>("itsStarts");
         QTest::addColumn<bool>("hasId");
@@ -132,7 +132,7 @@ private slots:
         }
     }
 
-    /// A disk without an id, such as one that an Apache server has used, fits every ensemble.
+    /// A disk without an ID, such as one written by Apache ZooKeeper, can join any ensemble.
     void diskWithoutIdJoins() {
         Peers ours(2);
         runWithRestarts(ours, 2);

@@ -1,5 +1,5 @@
-// Tests of the leader with hand-made packets: which acks it needs before it acts, and which disk operations
-// (zab::Persist) its messages wait for.
+// Uses handcrafted packets to test which ACKs the leader needs before it acts, and which disk operations (zab::Persist)
+// its messages wait for.
 #include <QTest>
 
 #include "engine/protocols/zab/leader.h"
@@ -39,13 +39,13 @@ struct Fixture {
         core.onPersisted(core.lastPersist());
         leader.onPersisted(core, {}, out);
     }
-    /// Brings F1 through discovery and synchronisation.
+    /// Takes F1 through discovery and synchronization.
     void establishWithF1(std::optional<EnsembleId> id = {}) {
         join(F1, id);
         syncDisk();
         from(F1, Ack{Zxid::of(leader.epoch(), 0)});
     }
-    /// Lets a follower introduce itself and promise the epoch.
+    /// Sends FOLLOWERINFO and ACKEPOCH from a follower.
     void join(NodeId node, std::optional<EnsembleId> id = {}) {
         LearnerInfo info{Epoch{0}, false, 0, Epoch{0}};
         info.id = id;
@@ -62,7 +62,7 @@ struct Fixture {
         }
         return n;
     }
-    /// The last packet of that kind to the node; a default one if there is none.
+    /// Returns the last packet of this type sent to the node, or a default packet if there is none.
     template <class Packet>
     Packet last(NodeId to) const {
         Packet found;
@@ -134,7 +134,8 @@ private slots:
         QCOMPARE(f.sent<NewLeader>(F1), 1);
         QVERIFY(f.waitsFor<NewLeader>(F1) > 0);
         f.from(F1, Ack{Zxid::of(f.leader.epoch(), 0)});
-        QVERIFY(!f.leader.serving());  // the leader's own disk is not ready: one ack of three
+        // The leader's own write is not durable yet, so there is only one ACK of three.
+        QVERIFY(!f.leader.serving());
         f.syncDisk();
         QVERIFY(f.leader.serving());
         QCOMPARE(f.sent<UpToDate>(F1), 1);
@@ -147,7 +148,7 @@ private slots:
         QVERIFY(f.leader.failure());
     }
 
-    /// F1 was a voter once, and logged what was never committed. The voters elect their leader without it.
+    /// F1 is a former voter that logged uncommitted transactions. The voters elect a leader without it.
     void nonVotingLearnerMayBeAhead() {
         Config config = Fixture::configOf();
         config.membership.voters.erase(F1);
@@ -160,8 +161,8 @@ private slots:
         QCOMPARE(f.sent<NewLeader>(F1), 1);
     }
 
-    /// The leader, server 3, is the only voter in force. It has logged a configuration of all three as 1:1, and 1 and 2
-    /// may have followed that to 1:2. If both did, they may have committed it.
+    /// The leader, server 3, is the only voter in the active configuration. It has logged a three-voter configuration
+    /// as 1:1, and servers 1 and 2 may have continued to 1:2. If both did, they may have committed it.
     void stepsDownIfNextConfigQuorumIsAhead_data() {
         QTest::addColumn<quint32>("first");
         QTest::addColumn<quint32>("second");
@@ -221,7 +222,7 @@ private slots:
         QCOMPARE(f.sent<UpToDate>(F2), 1);
     }
 
-    /// F1 acknowledges a proposal, and its disk falls back before that proposal. The DIFF brings it anew.
+    /// F1 acknowledges a proposal and then loses it from its disk. The DIFF resends it.
     void discardsAckWhenFollowerLosesProposal() {
         Fixture f;
         f.establishWithF1();
@@ -240,7 +241,7 @@ private slots:
         QCOMPARE(f.sent<Commit>(F1), before);  // the leader's copy is the only one
     }
 
-    /// F2 has the disk of another ensemble. F1 and the leader go on serving.
+    /// F2 has a disk from another ensemble. F1 and the leader keep serving.
     void doesNotStepDownForForeignPeer() {
         Fixture f;
         f.establishWithF1();
@@ -248,7 +249,7 @@ private slots:
         QVERIFY(!f.leader.failure());
     }
 
-    /// F1 and the leader had blank disks. A TRUNC would remove the data of F2, which is older than their ensemble.
+    /// F1 and the leader started with empty disks. A TRUNC would delete F2's data, which predates their ensemble.
     void emptyLeaderDoesNotTruncateData() {
         Fixture f;
         f.establishWithF1();
@@ -258,7 +259,7 @@ private slots:
         QVERIFY(f.leader.failure());
         QCOMPARE(f.sent<Trunc>(F2), 0);
     }
-    /// F2 has promised epoch 9 to a leader that never was established.
+    /// F2 has accepted epoch 9 from a leader that was never established.
     void stepsDownForHigherAcceptedEpoch() {
         Fixture f;
         f.establishWithF1();
@@ -275,7 +276,7 @@ private slots:
         f.join(F2, EnsembleId{});
         QVERIFY(f.last<Diff>(F2).id.agreed);
     }
-    /// A leader that died may have proposed 55 to a quorum.
+    /// A leader that crashed may have proposed 55 to a quorum.
     void proposesLatestId() {
         DurableState disk;
         disk.acceptedEpoch = disk.currentEpoch = Epoch{3};
@@ -284,7 +285,7 @@ private slots:
         f.establishWithF1(EnsembleId{55, Epoch{2}, false});
         QCOMPARE(f.core.id().value, std::uint64_t{55});
     }
-    /// F1 is an Apache server, which may have promised the epoch in the place of one that knows an id.
+    /// F1 is an Apache ZooKeeper server. It may have accepted the epoch instead of a server that knows an ID.
     void proposesNoIdUnlessQuorumReportsIds() {
         Fixture f({}, Fixture::configOf(77));
         f.establishWithF1();
@@ -292,7 +293,7 @@ private slots:
         QCOMPARE(f.last<Diff>(F2).id.value, std::uint64_t{0});
         QCOMPARE(f.core.id().value, std::uint64_t{0});
     }
-    /// F2 tells its id, but the epoch is established with F1, an Apache server.
+    /// F2 reports its ID, but the epoch is established with F1, an Apache ZooKeeper server.
     void idAgreementCountsOnlyServersThatPersistIt() {
         Fixture f({}, Fixture::configOf(77));
         f.from(F1, LearnerInfo{Epoch{0}, false});
@@ -316,7 +317,8 @@ private slots:
         QVERIFY(f.last<Diff>(F1).id == disk.id);
     }
 
-    /// The leader wrote 1:1 to 1:3 alone, after 0:2 as a member. Its followers decide whether that stays.
+    /// The leader wrote up to 0:2 as a member, then 1:1 to 1:3 in standalone mode. Its followers' logs determine
+    /// whether those writes survive.
     void keepsStandaloneWritesUnlessOthersWrote_data() {
         QTest::addColumn<quint64>("last");
         QTest::addColumn<bool>("survives");
@@ -343,7 +345,7 @@ private slots:
         const auto isRestart = [](const Effect& e) { return std::holds_alternative<RestartReplica>(e); };
         QCOMPARE(std::ranges::any_of(f.out, isRestart), !survives);
         QCOMPARE(f.sent<NewLeader>(F1), survives ? 1 : 0);
-        // Another server that ran alone can have another 1:2. So the learners get all of it, with a zxid of their own.
+        // Another standalone server may have a different 1:2, so learners get a full snapshot with a new zxid.
         QCOMPARE(f.sent<Snap>(F1), survives ? 1 : 0);
         if (survives) QVERIFY(f.core.history().lastZxid() == Zxid::of(f.leader.epoch(), 1));
     }
@@ -359,7 +361,7 @@ private slots:
         f.from(F1, AckEpoch{txn->zxid, std::nullopt});
         QCOMPARE(f.sent<Trunc>(F1) + f.sent<Snap>(F1), 1);
         f.syncDisk();
-        QCOMPARE(f.sent<Commit>(F1), 0);  // one durable copy is left, however many acks there were
+        QCOMPARE(f.sent<Commit>(F1), 0);  // only one durable copy is left, regardless of earlier ACKs
     }
 };
 

@@ -1,4 +1,4 @@
-// Tests of the learner with hand-made packets of its leader.
+// Tests the learner with handcrafted packets from its leader.
 #include <QTest>
 
 #include "engine/protocols/zab/learner.h"
@@ -31,14 +31,14 @@ struct Fixture {
         learner.onConnection(core, {TheLeader, Connection}, out);
     }
     void receive(const QuorumPacket& packet) { learner.onPacket(core, Connection, packet, out); }
-    /// Finds the same leader, or another one, again.
+    /// Reconnects to the same leader or a new one.
     void reconnect() {
         learner = Learner(TheLeader);
         out.clear();
         learner.start(core, out);
         learner.onConnection(core, {TheLeader, Connection}, out);
     }
-    /// The last packet of that kind that was sent.
+    /// Returns the last sent packet of this type.
     template <class Packet>
     Packet sent() const {
         Packet found;
@@ -77,8 +77,8 @@ SnapshotPtr snapshotAt(Zxid zxid) {
 class TestLearner : public QObject {
     Q_OBJECT
 private slots:
-    /// Apache's leader sends PINGs as soon as it has sent NEWLEADER. A learner that saves a large snapshot gets them
-    /// before it has acknowledged NEWLEADER. An answer would make the leader drop the learner.
+    /// Apache ZooKeeper's leader sends PINGs right after NEWLEADER. A learner that is saving a large snapshot receives
+    /// them before it has acknowledged NEWLEADER. A reply would make the leader drop the learner.
     void ignoresPingBeforeUpToDate() {
         Fixture f;
         f.receive(LeaderInfo{First});
@@ -94,7 +94,7 @@ private slots:
         QCOMPARE(f.count<PacketForReplica>(), 1);
     }
 
-    /// The leader heard of its id only after this learner had introduced itself.
+    /// The leader learned its ensemble ID only after this learner had sent FOLLOWERINFO.
     void foreignLeaderCannotModifyDisk() {
         DurableState disk;
         disk.id = {77, Epoch{0}, true};
@@ -107,7 +107,7 @@ private slots:
         QCOMPARE(f.core.lastPersist(), persists);
     }
 
-    /// A crash between the two operations must not leave data of one ensemble with the id of another.
+    /// A crash between the two operations must not leave one ensemble's data with another ensemble's ID.
     void emptyDiskSavesIdBeforeData() {
         DurableState disk;
         disk.id = {77, Epoch{0}, true};
@@ -125,7 +125,7 @@ private slots:
         QVERIFY((f.core.id() == EnsembleId{55, First, true}));
     }
 
-    /// Another program has written to the disk, so the same zxids stand for other transactions.
+    /// Another program has written to the disk, so the same zxids refer to different transactions.
     void replacesDivergedData_data() {
         QTest::addColumn<bool>("sameEpoch");
         QTest::newRow("the leader keeps serving") << true;
@@ -147,7 +147,7 @@ private slots:
         const std::uint64_t own = f.core.tree().digest();
         for (int i = 0; i < 9; ++i)
             write(own + 1);
-        write(own);  // one that agrees, after a few wrong digests
+        write(own);  // one match after several digest mismatches
         for (int i = 0; i < 9; ++i)
             write(own + 1);
         QVERIFY(!f.learner.failure());
@@ -158,7 +158,7 @@ private slots:
         const Epoch next{sameEpoch ? 1U : 2U};
         f.reconnect();
         f.receive(LeaderInfo{next});
-        // An ack that counts for the quorum of the epoch has to tell what the log holds.
+        // An ACKEPOCH that counts toward the epoch's quorum must report the real log.
         QVERIFY(f.sent<AckEpoch>().currentEpoch.has_value() != sameEpoch);
         QVERIFY(f.sent<AckEpoch>().lastZxid == (sameEpoch ? Zxid{} : last));
         if (sameEpoch) {
@@ -178,11 +178,11 @@ private slots:
         f.receive(UpToDate{});
         for (int i = 0; i < 30 && !sameEpoch; ++i)
             write(own + 1);
-        QVERIFY(!f.learner.failure());  // it leaves once only
+        QVERIFY(!f.learner.failure());  // the learner leaves only once
         QCOMPARE(f.core.historyMatch.hasDiverged(), !sameEpoch);
     }
 
-    /// A leader sent its snapshot up to 1:5 and died before it served. The next one has only 1:3, and a quorum.
+    /// A leader sent a snapshot up to 1:5 and crashed before serving. The next leader has a quorum but only has 1:3.
     void replacesSnapshotFromLeaderThatNeverServed() {
         const Epoch next{3};
         Fixture f;
@@ -213,7 +213,7 @@ private slots:
         QVERIFY(f.sent<AckEpoch>().lastZxid == Zxid::of(First, 3));
     }
 
-    /// A quorum must know the agreed id before a client hears of a write.
+    /// A quorum must know the agreed ID before any write is acknowledged to a client.
     void savesAgreedIdBeforeFirstAck() {
         Fixture f;
         f.receive(LeaderInfo{First});

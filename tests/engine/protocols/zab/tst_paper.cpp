@@ -1,5 +1,5 @@
-// Tests one leader or one follower against paper.txt, which has a case for each numbered step of the Zab paper.
-// QS_UPDATE_GOLDEN=1 rewrites the effects in that file; review the difference before you commit it.
+// Tests a single leader or follower against paper.txt, which has a case for each numbered step in the Zab paper.
+// QS_UPDATE_GOLDEN=1 regenerates the effects in that file. Review the diff before committing it.
 #include <QTest>
 #include <map>
 
@@ -31,7 +31,8 @@ tree::TxnPtr session(Zxid zxid) {
 /// Node 3 as the leader, or node 1 as a follower of node 3, in an ensemble of three.
 class Machine {
 public:
-    /// `words`: "leader" or "follower", "epoch E" for acceptedEpoch and currentEpoch, then the zxids in the log.
+    /// `words` holds "leader" or "follower", then "epoch E" for acceptedEpoch and currentEpoch, then the zxids in the
+    /// log.
     explicit Machine(std::istream& words) : Machine(next(words) == "leader", words) {}
     Machine(bool leads, std::istream& disk) : m_core(configOf(leads), read(disk)) {
         if (leads) m_leader.emplace().start(m_core, m_out);
@@ -39,7 +40,7 @@ public:
         if (!leads) m_learner->onConnection(m_core, {TheLeader, 1}, m_out);
     }
 
-    /// Executes a line of input, and returns the effects, one a line.
+    /// Executes one input line and returns the effects, one per line.
     std::string take(const std::string& line) {
         m_out.clear();
         std::istringstream words(line);

@@ -1,4 +1,4 @@
-// Tests of the rounds that a peer goes through: election, service, and the next election.
+// Tests a peer's cycle of election, serving and re-election.
 #include <QTest>
 
 #include "tests/engine/protocols/zab/peers.h"
@@ -12,7 +12,7 @@ class TestPeer : public QObject {
     Q_OBJECT
 
 private slots:
-    /// One server loses its leader again and again. Without pauses it would try hundreds of times in these 30 s.
+    /// One server repeatedly loses its leader. Without backoff, it would retry hundreds of times in these 30 s.
     void backsOffWhenServingEndsImmediately() {
         Faults faults;
         faults.flapping = NodeId{1};
@@ -42,7 +42,7 @@ private slots:
         }
     }
 
-    /// The late server may have the only copy of the data. Here it wins because it has the highest id.
+    /// The late server may have the only copy of the data. Here it wins because it has the highest ID.
     void firstElectionWaitsForAServerThatStartsLate() {
         for (std::uint64_t seed = 1; seed <= 20; ++seed) {
             Peers peers(seed, {.reportsUnreachable = true});

@@ -1,4 +1,4 @@
-// Tests the choice of the leader between DIFF, TRUNC and SNAP (zookeeper-protocol.md 3.3).
+// Tests how the leader chooses between DIFF, TRUNC and SNAP (zookeeper-protocol.md 3.3).
 #include <QTest>
 
 #include "engine/protocols/zab/election.h"

@@ -1,5 +1,5 @@
-// Tests of ChannelReader, which reads a replica's control channel: it returns statuses, counts of orders and trace
-// sections in order, wherever the stream is cut, and refuses anything else.
+// Tests for ChannelReader, which parses a replica's control channel. It returns statuses, command counts and trace
+// sections in order, however the stream is split, and rejects anything else.
 #include <QTest>
 
 #include "engine/server/control/channel.h"

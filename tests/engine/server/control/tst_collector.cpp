@@ -1,5 +1,5 @@
-// Tests of the Collector, which merges the traces of several processes: the order of the records, their causes, the
-// names of messages and connections, disks whose content is known already, and messages lost when a process ends.
+// Tests for Collector, which merges the traces of several processes. They cover record order, causes, message and
+// connection IDs, disk content that is already known, and messages lost when a process exits.
 #include <QTest>
 
 #include "engine/server/control/collector.h"
@@ -25,7 +25,7 @@ VirtualTime at(std::int64_t ms) {
     return Origin + VirtualTime::ofMs(ms);
 }
 
-/// The trace that one process writes of itself. Times are milliseconds after Origin.
+/// The trace that one process writes. Times are in milliseconds after Origin.
 class Process {
 public:
     explicit Process(NodeId self) : m_self(self), m_writer(m_out, trace::EnsembleSettings{Membership::ofSize(3, 0)}) {}
@@ -59,8 +59,8 @@ public:
                   Channel channel = Channel::Quorum) {
         emits(ms, Event{trace::MessageReceived{MessageName{link, number}.value(), from, kind, channel}});
     }
-    /// Reports the disk content: transactions 1 to `count`, the first `begin` of them in a snapshot. `begin` 0: there
-    /// is no snapshot.
+    /// Reports a disk with transactions 1 to `count`, of which the first `begin` are in a snapshot. If `begin` is 0,
+    /// there is no snapshot.
     void recovers(std::int64_t ms, std::uint32_t begin, std::uint32_t count);
     std::string bytes() {
         m_writer.write(journal.takeBatch());
@@ -112,7 +112,7 @@ const LinkName Link = LinkName::of(One, 40'000);
 class TstCollector : public QObject {
     Q_OBJECT
 private slots:
-    /// The collector gets the receiver's trace before the sender's. The merged trace must have the sending first.
+    /// The collector gets the receiver's trace before the sender's. The merged trace must still have the send first.
     void ordersReceiveAfterSend() {
         Collector collector(Origin);
         collector.take(at(0));
@@ -168,7 +168,7 @@ private slots:
             QVERIFY(batch.records[i - 1].at <= batch.records[i].at);
     }
 
-    /// A vote that waits for a connection is lost when its process ends.
+    /// A vote that is waiting for a connection is lost when its process exits.
     void dropsUnsentMessagesOfDeadProcess() {
         Collector collector(Origin);
         Process one(One);
@@ -182,7 +182,8 @@ private slots:
         QCOMPARE(trace::as<trace::MessageDropped>(batch.records[3])->sent, batch.records[1].seq);
     }
 
-    /// A process that is told to end may still write. Its end follows its last record, and precedes what others notice.
+    /// A process may still write after it is asked to exit. Its exit follows its last record and precedes its effects
+    /// on other processes.
     void ordersExitAfterLastRecord() {
         Collector collector(Origin);
         Process one(One);
@@ -199,7 +200,7 @@ private slots:
                               u"2 ServingStopped"_qs}));
     }
 
-    /// Messages under way on a link that is cut are held, and arrive after the cut has ended.
+    /// Messages in flight on a cut link are held and arrive after the link heals.
     void cutHoldsInFlightMessages() {
         Collector collector(Origin);
         Process one(One);
@@ -227,7 +228,7 @@ private slots:
         QCOMPARE(all<trace::MessageReceived>(batch).size(), std::size_t{2});
     }
 
-    /// The collector waits for a sender neither for ever nor after its process has ended.
+    /// The collector stops waiting for a sender after a timeout, or when its process exits.
     void givesUpOnSilentSender() {
         Collector collector(Origin);
         Process one(One);
@@ -251,8 +252,8 @@ private slots:
         QCOMPARE(names(batch), (QStringList{u"2 ServingStopped"_qs, u"1 NodeKilled"_qs}));
     }
 
-    /// The collector gives up a silent sender after many calls of take(). It counts only those in which a record waits
-    /// for that sender.
+    /// The collector gives up on a silent sender after many calls to take(). It counts only the calls in which a record
+    /// is waiting for that sender.
     void idleTimeDoesNotCountAgainstSender() {
         Collector collector(Origin);
         Process one(One);
@@ -273,8 +274,8 @@ private slots:
         QCOMPARE(names(collector.take(at(100))), (QStringList{u"1 MessageSent"_qs, u"2 MessageReceived"_qs}));
     }
 
-    /// A process has started, but not reported yet. The collector holds back later records of the other processes,
-    /// because they may depend on records of this process.
+    /// A process has started but has not reported yet. The collector holds back later records from other processes,
+    /// because they may depend on its records.
     void waitsForStartingProcess() {
         Collector collector(Origin);
         Process one(One);
@@ -323,7 +324,8 @@ private slots:
         QCOMPARE(names(collector.take(at(50))), QStringList{u"1 ServingStopped"_qs});
     }
 
-    /// The sender moves to a new vote connection first. Votes on the old one may arrive until the receiver moves, too.
+    /// The sender switches to a new election connection first. Votes on the old one may arrive until the receiver also
+    /// switches.
     void deliversVotesOnOldConnection() {
         Collector collector(Origin);
         Process one(One);
@@ -359,7 +361,7 @@ private slots:
         QCOMPARE(dropped.size(), std::size_t{1});
         QCOMPARE(trace::as<trace::MessageDropped>(*dropped[0])->sent, seqOfSent(1));
     }
-    /// The receiver moves to a new vote connection first. Votes sent later on the old one are lost.
+    /// The receiver switches to a new election connection first. Votes sent on the old one after that are lost.
     void dropsVotesOnAbandonedConnection() {
         Collector collector(Origin);
         Process one(One);
@@ -435,7 +437,8 @@ private slots:
                  static_cast<int>(trace::DropReason::ConnectionBroken));
     }
 
-    /// Connections are named by ports, and a port can be used again. The merged trace numbers the connections apart.
+    /// Connections are identified by port, and ports can be reused. The merged trace gives each connection a distinct
+    /// number.
     void reusedPortIsNewConnection() {
         Collector collector(Origin);
         Process one(One);
@@ -479,7 +482,7 @@ private slots:
         QVERIFY(all<trace::ConnectionOpened>(batch).empty());
     }
 
-    /// A restarted process reports its disk again. The merged trace leaves out what it already contains.
+    /// A restarted process reports its disk again. The merged trace omits what it already contains.
     void omitsKnownDiskContent() {
         Collector collector(Origin);
         Process before(One);
@@ -517,7 +520,7 @@ private slots:
         QCOMPARE(all<trace::DiskLost>(batch).size(), std::size_t{1});
     }
 
-    /// The ensemble is older than the trace, so the first transaction of the trace carries the tree at that point.
+    /// The ensemble predates the trace, so the first transaction in the trace carries the tree at that point.
     void includesTreeOfPreexistingEnsemble() {
         Collector collector(Origin);
         Process one(One);
@@ -531,7 +534,7 @@ private slots:
         QVERIFY(!batch.txns[1].state);
     }
 
-    /// Server 1 has the first two transactions only in a snapshot. Server 2 reports later, and has them in its log.
+    /// Server 1 has the first two transactions only in a snapshot. Server 2 reports later and has them in its log.
     void fillsHistoryFromAnotherServer() {
         Collector collector(Origin);
         collector.onProcessStarting(at(0), One, 0);
@@ -552,7 +555,7 @@ private slots:
         QVERIFY(collector.tables().zxid(collector.tables().previous({3})) == Zxid::of(Epoch{1}, 2));
     }
 
-    /// The merged trace begins after some time even if a process never reports its disk.
+    /// The merged trace starts after a timeout even if a process never reports its disk.
     void startsTraceWithoutSilentProcess() {
         Collector collector(Origin);
         collector.onProcessStarting(at(0), One, 0);
@@ -566,7 +569,7 @@ private slots:
         QVERIFY(polls > 100);
     }
 
-    /// The ensemble ends before the merged trace has begun. The records that were fed must not be lost.
+    /// The ensemble stops before the merged trace has started. The records received so far must not be lost.
     void keepsRecordsOnEarlyShutdown() {
         Collector collector(Origin);
         collector.onProcessStarting(at(0), One, 0);
@@ -597,7 +600,7 @@ private slots:
         }
     }
 
-    /// The collector knows the program's own clients by server and port. Only the last connection of a client counts.
+    /// The collector identifies internal clients by server and port. Only a client's latest connection counts.
     void recognizesInternalClients() {
         Collector collector(Origin);
         Process process(One);
@@ -615,7 +618,8 @@ private slots:
         QCOMPARE(external, (std::vector{true, false, true}));
     }
 
-    /// The cause of an own client's request is the newest command given to it before; other clients have no such cause.
+    /// The cause of an internal client's request is the latest preceding command to that client. External clients have
+    /// no such cause.
     void commandsCauseInternalClientRequests() {
         Collector collector(Origin);
         Process process(One);
@@ -643,7 +647,8 @@ private slots:
         QCOMPARE(causes, (std::vector<std::uint64_t>{commands[0]->seq, 0, commands[1]->seq, commands[2]->seq}));
     }
 
-    /// A client that runs a recipe asks, and learns, because of what it heard; first of all of the command.
+    /// A recipe client's requests and state changes are caused by the last thing it received, starting with the
+    /// command.
     void responsesAndEventsCauseRecipeSteps() {
         Collector collector(Origin);
         Process process(One);
@@ -658,7 +663,7 @@ private slots:
         collector.addEvent(at(6), Event{trace::ClientLockChanged{}}, {"ada", {}});
         process.emits(7, Event{trace::WatchFired{ada, SessionId{7}, tree::WatchEventType::NodeDeleted, {}}});
         process.emits(8, Event{trace::ClientCall{ada, SessionId{7}, 2, 5, {}}});
-        collector.addEvent(at(9), Event{trace::ClientLockChanged{}}, {"eve", {}});  // nobody whom this program runs
+        collector.addEvent(at(9), Event{trace::ClientLockChanged{}}, {"eve", {}});  // not an internal client
         collector.expectClientStep(
             "ada", collector.addEvent(at(10), {}, {Event{trace::CommandIssued{}}, nullptr, "release lock"}));
         process.emits(11, Event{trace::ClientCall{ada, SessionId{7}, 3, 2, {}}});
@@ -673,7 +678,7 @@ private slots:
         QCOMPARE(calls[2]->cause, all<trace::CommandIssued>(batch)[1]->seq);
     }
 
-    /// A command is the cause of the expiry that it orders, but not of one by a timer.
+    /// A command causes the expiry that it requests, but not an expiry triggered by a timer.
     void commandsCauseRequestedExpiries() {
         Collector collector(Origin);
         Process process(One);
@@ -696,7 +701,6 @@ private slots:
         QCOMPARE(causes, (std::vector<std::uint64_t>{all<trace::CommandIssued>(batch).front()->seq, timer, 0}));
     }
 
-    /// Impossible input from a process gives an error, or is left out.
     void rejectsOrSkipsInvalidInput() {
         Collector collector(Origin);
         QVERIFY(collector.feed(One, "R"));

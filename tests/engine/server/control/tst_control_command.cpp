@@ -1,4 +1,4 @@
-// Tests of the orders that a replica's process takes: formatting, parsing, and the errors for invalid lines.
+// Tests for formatting and parsing a replica's control commands, including the errors for invalid lines.
 #include <QTest>
 
 #include "engine/server/control/control_command.h"

@@ -1,4 +1,4 @@
-// Tests of the status line that a replica reports: formatting, parsing, and the errors for invalid lines.
+// Tests for formatting and parsing a replica's status line, including the errors for invalid lines.
 #include <QTest>
 
 #include "engine/server/control/status.h"

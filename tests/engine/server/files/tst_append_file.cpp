@@ -1,5 +1,5 @@
-// Tests of AppendFile with and without the page cache: the file holds what was written. Zeros may follow the content
-// while the file is open, but not once it is closed.
+// Tests AppendFile with buffered and direct I/O. Zero padding may follow the content while the file is open, but not
+// after it is closed.
 #include <fcntl.h>
 #include <sys/stat.h>
 
@@ -25,7 +25,7 @@ QByteArray bytesOf(const QString& path) {
     return file.readAll();
 }
 
-/// `count` bytes that differ from place to place; none of them is 0.
+/// Returns `count` varying, nonzero bytes.
 std::string someBytes(std::size_t count, std::size_t seed) {
     std::string out(count, '\0');
     for (std::size_t i = 0; i < count; ++i)
@@ -74,7 +74,7 @@ private slots:
             QVERIFY(actual.startsWith(QByteArray::fromStdString(all)));
             QCOMPARE(actual.mid(static_cast<qsizetype>(all.size())).count('\0'), actual.size() - all.size());
             if (count != 100 && count != 300'000) continue;
-            file.close();  // the next round opens it again
+            file.close();  // the next iteration reopens it
             QCOMPARE(bytesOf(path).size(), static_cast<qsizetype>(all.size()));
         }
         file.close();

@@ -1,5 +1,5 @@
-// Tests of DataDirectory on a real file system: it carries out file operations, reserves disk space for logs, and
-// admits one server at a time.
+// Tests DataDirectory on a real file system. It executes file operations, preallocates space for logs, and admits one
+// server at a time.
 #include <fcntl.h>
 #include <linux/magic.h>
 #include <sys/stat.h>
@@ -21,10 +21,10 @@
 #include "tests/support/page_cache.h"
 
 namespace {
-std::set<std::string> synced;  ///< files and directories that fsync() was called for
+std::set<std::string> synced;  ///< files and directories passed to fsync()
 }
 
-/// Stands before the function of the system, and notes the file.
+/// Interposes the libc function to record which files are synced.
 extern "C" int fsync(int fd) {
     synced.insert(std::filesystem::read_symlink("/proc/self/fd/" + std::to_string(fd)).string());
     return static_cast<int>(::syscall(SYS_fsync, fd));
@@ -45,7 +45,7 @@ DataDirectory opened(const std::string& data, const std::string& logs = {}, std:
 
 struct Space {
     std::int64_t size = 0;    ///< bytes
-    std::int64_t onDisk = 0;  ///< bytes allocated on the disk, reserved ones included
+    std::int64_t onDisk = 0;  ///< bytes allocated on disk, including preallocated space
 };
 Space spaceOf(const QString& path) {
     struct stat status {};
@@ -122,7 +122,7 @@ private slots:
         QVERIFY(mixed.error().message().ends_with("log.1: unexpected transaction log in the snapshot directory"));
     }
 
-    /// A directory whose name is not synced is gone after a loss of power, with all files in it.
+    /// If a directory's entry is not synced, a power failure loses the directory and all its files.
     void syncsParentOfNewDirectory() {
         const QTemporaryDir folder;
         synced.clear();
@@ -132,7 +132,7 @@ private slots:
             QVERIFY2(synced.contains(each), each.c_str());
     }
 
-    /// A disk that is not mounted leaves an empty folder. Without the logs the server would vote for an old history.
+    /// An unmounted disk leaves an empty mount point. Without its logs, the server would vote with a stale history.
     void detectsUnmountedLogDisk() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
@@ -146,7 +146,7 @@ private slots:
         QVERIFY(!QFile::exists(folder.filePath("logs/version-2")));
     }
 
-    /// A zoo.cfg made anew may lack the line dataLogDir.
+    /// A rewritten zoo.cfg may lack the dataLogDir line.
     void detectsMissingDataLogDirSetting() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
@@ -171,7 +171,7 @@ private slots:
         QVERIFY(DataDirectory::open(data, {}, true).ok());
     }
 
-    /// Apache's server takes no lock.
+    /// Apache ZooKeeper does not lock the directory.
     void rejectsFileOpenInAnotherProcess() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
@@ -193,7 +193,7 @@ private slots:
             for (const std::string later : {"log.8", "snapshot.2", "log.2", "currentEpoch"})
                 QTest::addRow("%s, %s", mark.c_str(), later.c_str()) << mark << later;
     }
-    /// log.2 grows: the other server has made it anew.
+    /// log.2 grows because the other server has recreated it.
     void ignoresMarkerAfterAnotherServerUsedDisk() {
         QFETCH(const std::string, mark);
         QFETCH(const std::string, later);
@@ -222,7 +222,7 @@ private slots:
         QVERIFY(!QFile::exists(folder.filePath("data/version-2/") + QString::fromStdString(mark)));
     }
 
-    /// The mount point of a disk may hold the logs of an earlier start, which are seen when the disk is not mounted.
+    /// A mount point may contain logs from an earlier run, which become visible when the disk is not mounted.
     void rejectsStaleLogsUnderMountPoint() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
@@ -242,7 +242,7 @@ private slots:
         QCOMPARE(start(), std::string());
     }
 
-    /// After a sync that failed, the page cache may hold what never reached the disk, and the next sync succeeds.
+    /// After a failed fsync, the page cache may hold data that never reached the disk, and the next fsync succeeds.
     void dropsPageCacheBeforeReadingLogs() {
         const QTemporaryDir folder;
         const std::string data = folder.filePath("data").toStdString();
@@ -291,8 +291,8 @@ private slots:
             QVERIFY(spaceOf(second).onDisk >= Prealloc);
         }
         QVERIFY(spaceOf(second).onDisk < Prealloc);
-        // A killed process leaves its reserved space allocated. The next start frees it, but not before it is sure that
-        // no other server uses the disk.
+        // A killed process leaves its preallocated space behind. The next start frees it, but only after confirming
+        // that no other server is using the disk.
         QVERIFY(canPreallocate(first, 3 * Prealloc));
         DataDirectory next = opened(data);
         QVERIFY(spaceOf(first).onDisk >= 2 * Prealloc);
@@ -301,8 +301,8 @@ private slots:
         QVERIFY(spaceOf(first).onDisk < 2 * Prealloc);
     }
 
-    /// The log that comes with a leader's snapshot is written whole under a temporary name, so no space is reserved for
-    /// it.
+    /// The log that accompanies a leader's snapshot is written in full under a temporary name, so it needs no
+    /// preallocation.
     void doesNotPreallocateInstalledLog() {
         const QTemporaryDir folder;
         {

@@ -1,5 +1,5 @@
-// Tests of the files that a reconfiguration leaves: what is written to zoo.cfg and beside it, and what the next start
-// reads there.
+// Tests what a reconfiguration writes to zoo.cfg and its dynamic configuration files, and what the next start reads
+// from them.
 #include <sys/resource.h>
 
 #include <QTemporaryDir>
@@ -61,7 +61,7 @@ private slots:
         QCOMPARE(textOf(m_file + ".bak"), first);
     }
 
-    /// zoo.cfg loses clientPort only if the new server list has a client port for this server.
+    /// clientPort is removed from zoo.cfg only if the new server list has a client port for this server.
     void keepsClientPortIfServerListHasNone() {
         write("dataDir=/d\nclientPort=2181\nserver.1=a:1:2\n");
         const zab::EnsemblePtr one =
@@ -92,11 +92,11 @@ private slots:
         QCOMPARE(loadEnsembleFallback(parsed())->text, one->text);
         write("# more\n" + settings + "server.1=a:1:2\n");
         QVERIFY(loadEnsembleFallback(parsed()));
-        write(settings + "server.1=b:1:2\n");  // the operator knows better
+        write(settings + "server.1=b:1:2\n");  // an operator's edit takes precedence
         QVERIFY(!loadEnsembleFallback(parsed()));
     }
 
-    /// The disk is full while zoo.cfg is copied, and has room again later.
+    /// The disk is full while zoo.cfg is being backed up, and has free space again later.
     void zooCfgBackupIsComplete() {
         const std::string first = "dataDir=/d\nserver.1=a:1:2\n" + std::string(4000, '#') + "\n";
         write(first);

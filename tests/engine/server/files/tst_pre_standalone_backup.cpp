@@ -1,4 +1,4 @@
-// Tests of PreStandaloneBackup with real files, also after crashes between its steps.
+// Tests PreStandaloneBackup with real files, including crashes between its steps.
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -14,7 +14,8 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// What recovery finds on a disk whose newest transaction is the first of an epoch; epoch 0: there is none.
+/// Returns the recovered state of a disk whose newest transaction is the first one of epoch `logged`. If `logged` is 0,
+/// the log is empty.
 zab::DurableState disk(std::uint32_t accepted, std::uint32_t logged) {
     zab::DurableState out;
     out.acceptedEpoch = Epoch{accepted};
@@ -51,12 +52,12 @@ private slots:
         putEpochs("3");
     }
 
-    /// Epochs 1 to 3 are those of the ensemble. The standalone server begins 4 and 5.
+    /// Epochs 1 to 3 belong to the ensemble. The standalone server starts epochs 4 and 5.
     void remembersHistoryBeforeStandaloneMode() {
         const PreStandaloneBackup backup = make();
         QVERIFY(!backup.historyEnd(disk(3, 3)).value());
         QVERIFY(backup.create(disk(3, 3)).empty());
-        QVERIFY(!backup.historyEnd(disk(3, 3)).value());  // nothing was written alone
+        QVERIFY(!backup.historyEnd(disk(3, 3)).value());  // nothing was written in standalone mode
         put(m_logs / "version-2" / "log.400000001", "alone");
         put(m_data / "version-2" / "snapshot.400000001", "alone");
         QVERIFY(backup.create(disk(4, 4)).empty());
@@ -85,7 +86,7 @@ private slots:
         QTest::newRow("with a snapshot of the same epoch") << "snapshot.300000009"
                                                            << "x";
     }
-    /// Apache's server does not remove the mark.
+    /// Apache ZooKeeper does not remove the marker.
     void ignoresBackupAfterApacheRejoinedEnsemble() {
         QFETCH(const QString, file);
         QFETCH(const QString, text);
@@ -96,7 +97,7 @@ private slots:
         QVERIFY(!backup.historyEnd(disk(4, 4)).value());
     }
 
-    /// Apache's standalone server writes no epochs.
+    /// A standalone Apache ZooKeeper server writes no epoch files.
     void treatsAllDataAsStandaloneIfNeverMember() {
         for (const char* name : {"acceptedEpoch", "currentEpoch"})
             fs::remove(m_data / "version-2" / name);
@@ -144,7 +145,7 @@ private slots:
         QCOMPARE(readFileOrEmpty(m_data / "version-2" / "snapshot.0"), std::string("member"));
     }
 
-    /// Apache's server does not know that the files are about to be exchanged.
+    /// Apache ZooKeeper does not know that a restore is in progress.
     void abandonsRestoreIfApacheUsedDisk_data() {
         QTest::addColumn<int>("steps");
         for (const int steps : {0, 1})
@@ -165,7 +166,7 @@ private slots:
         QVERIFY(!fs::exists(m_logs / "version-2.next"));
     }
 
-    /// The crash fell between the two renames, so that Apache's server began with an empty disk.
+    /// The crash occurred between the two renames, so Apache ZooKeeper started with an empty disk.
     void keepsDirectoryRecreatedByApache() {
         const PreStandaloneBackup backup = make();
         put(m_data / "version-2.next" / "snapshot.0", "member");

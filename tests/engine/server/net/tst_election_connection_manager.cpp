@@ -1,4 +1,4 @@
-// Tests of ElectionConnectionManager over real sockets: two servers that dial each other must settle on one connection.
+// Tests ElectionConnectionManager over real sockets. Two servers that dial each other must settle on one connection.
 #include <QDeadlineTimer>
 #include <QTest>
 #include <asio/io_context.hpp>
@@ -14,8 +14,8 @@ using namespace qs::host;
 
 namespace {
 
-/// Highest number of connections that two servers may open before they settle on one. One or two are usual; a busy
-/// machine may need more.
+/// The maximum number of connections that two servers may open before settling on one. One or two is typical, but a
+/// busy machine may need more.
 constexpr int MaxConnections = 4;
 
 std::uint16_t freePort(asio::io_context& loop, const std::string& address) {
@@ -27,7 +27,7 @@ config::ZooConfig twoServers(asio::io_context& loop) {
     for (const NodeId server : {NodeId{1}, NodeId{2}}) {
         config::ServerLine line;
         line.id = server;
-        // An address of its own, so that neither the other server nor any client on this machine takes the port first.
+        // Use a separate address, so that neither the other server nor a client on this machine takes the port first.
         const std::string address = "127.0.0." + std::to_string(server.value + 1);
         line.election = {address, freePort(loop, address)};
         out.ensemble.servers[server] = line;
@@ -35,7 +35,7 @@ config::ZooConfig twoServers(asio::io_context& loop) {
     return out;
 }
 
-/// A server that has a leader already, and answers each vote of a LOOKING peer.
+/// A server that already has a leader and replies to every vote from a LOOKING peer.
 class Voter {
 public:
     Voter(asio::io_context& loop, NodeId self, const config::ZooConfig& config)
@@ -80,7 +80,7 @@ private:
 class TstElectionConnectionManager : public QObject {
     Q_OBJECT
 private slots:
-    /// The smaller server is an observer, to which the other one never says anything first.
+    /// The server with the lower ID is an observer, which the other server never contacts first.
     void repliesToObserverWithLowerId() {
         asio::io_context loop;
         const config::ZooConfig config = twoServers(loop);
@@ -95,7 +95,7 @@ private slots:
         QVERIFY2(observer.received > 0, "the observer received no reply");
     }
 
-    /// A vote that is sent again on a new connection names the configuration in force by then.
+    /// A vote that is resent on a new connection carries the currently active configuration.
     void resentVoteCarriesCurrentConfig() {
         asio::io_context loop;
         const config::ZooConfig config = twoServers(loop);
@@ -110,7 +110,7 @@ private slots:
         const auto before = std::make_shared<const zab::Ensemble>(config.ensemble);
         const auto after = std::make_shared<const zab::Ensemble>(before->withVersion(7));
         {
-            asio::io_context first;  // its end closes the connection
+            asio::io_context first;  // destroying it closes the connection
             Voter small(first, NodeId{1}, config);
             QVERIFY(small.links->listen().empty());
             zab::Notification vote = Voter::settled();
@@ -118,7 +118,7 @@ private slots:
             large.links->send(NodeId{1}, vote);
             QVERIFY(until(first, [&] { return small.lastConfig == before->text; }));
         }
-        loop.run_for(std::chrono::milliseconds(150));  // a younger connection is not replaced
+        loop.run_for(std::chrono::milliseconds(150));  // a more recent connection would not be replaced
         large.links->updateEnsemble(after);
         asio::io_context second;
         Voter restarted(second, NodeId{1}, config);

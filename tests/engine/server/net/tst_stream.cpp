@@ -1,5 +1,5 @@
-// Tests of Stream, Dialer and Listener. Bytes leave when they are flushed, not before. Simulated faults delay or hold
-// the incoming bytes, but never change their order.
+// Tests for Stream, Dialer and Listener. Bytes are sent only when flushed. Injected faults delay or hold incoming bytes
+// but never reorder them.
 #include <QTest>
 #include <array>
 #include <asio/executor_work_guard.hpp>
@@ -65,7 +65,7 @@ struct Pair {
     }
 
     void sendFromPeer(const std::string& bytes) { asio::write(other, asio::buffer(bytes)); }
-    /// Reads `count` bytes that the stream sends. Returns fewer if they do not come within ten seconds.
+    /// Reads `count` bytes sent by the stream. Returns fewer if they do not arrive within ten seconds.
     std::string readAtPeer(std::size_t count) {
         std::string out(count, '\0');
         std::size_t taken = 0;
@@ -106,7 +106,7 @@ private slots:
         QVERIFY(chosen({six}) == six);
     }
 
-    /// A new leader may begin to listen a moment after its followers have dialled it.
+    /// A new leader may start listening shortly after its followers have dialed it.
     void retriesRefusedConnection_data() {
         QTest::addColumn<int>("again");
         QTest::addColumn<bool>("connects");
@@ -138,7 +138,7 @@ private slots:
         QCOMPARE(connected, std::optional(connects));
     }
 
-    /// A listener at the unspecified address of either family accepts both IPv4 and IPv6, as in ZooKeeper.
+    /// A listener on the wildcard address of either family accepts both IPv4 and IPv6, as in ZooKeeper.
     void wildcardAddressIsDualStack_data() {
         QTest::addColumn<QString>("any");
         QTest::newRow("0.0.0.0") << "0.0.0.0";
@@ -174,7 +174,7 @@ private slots:
         QCOMPARE(addresses, (std::vector<std::string>{"127.0.0.1", "0:0:0:0:0:0:0:1"}));
     }
 
-    /// Unflushed bytes stay even while flushed ones are still being written.
+    /// Unflushed bytes are held back even while flushed bytes are still being written.
     void sendsNothingBeforeFlush() {
         Pair pair;
         const std::string large(std::size_t{16} << 20U, 'm');
@@ -202,8 +202,8 @@ private slots:
         QVERIFY(std::chrono::steady_clock::now() - begin >= 30ms);
     }
 
-    /// The end of the connection is delayed, too. A delay that is lifted frees the bytes that wait, and later ones do
-    /// not overtake them.
+    /// End of stream is also delayed. Removing the delay releases the queued bytes, and later bytes do not overtake
+    /// them.
     void delayPreservesOrder() {
         Pair pair;
         pair.stream->delay(1h);
@@ -247,7 +247,7 @@ private slots:
         QCOMPARE(pair.readAtPeer(2), std::string("bc"));
     }
 
-    /// Both directions wait, and so does the end of the connection.
+    /// A cut holds data in both directions, as well as end of stream.
     void cutIsSilent() {
         Pair pair;
         pair.stream->cut(true);
@@ -269,8 +269,8 @@ private slots:
         QCOMPARE(pair.readAtPeer(1), std::string("b"));
     }
 
-    /// hold(false) hands out nothing itself, because its caller may be iterating over its connections. The event loop
-    /// hands out the bytes and the end of the connection later.
+    /// hold(false) delivers nothing itself, because its caller may be iterating over its connections. The event loop
+    /// delivers the bytes and end of stream later.
     void eventLoopDeliversHeldBytes() {
         Pair pair;
         pair.stream->delay(20ms);
@@ -286,7 +286,7 @@ private slots:
         QCOMPARE(pair.received, std::string("a"));
     }
 
-    /// The callbacks of a stream may own it. A closed stream frees them, and so itself.
+    /// A stream's callbacks may own the stream. Closing it destroys the callbacks, which breaks the cycle.
     void freesClosedConnection_data() {
         QTest::addColumn<QString>("end");
         for (const char* end : {"closed", "finished", "closed by the peer", "ended late"})

@@ -1,4 +1,4 @@
-// Tests of the time for which the chores hold back packets, on a clock that only the work moves.
+// Tests how long deferred work holds back packets, using a fake clock that only the work advances.
 #include <QTest>
 #include <asio/io_context.hpp>
 
@@ -11,17 +11,17 @@ using namespace std::chrono_literals;
 
 namespace {
 
-/// A server with a packet that waits behind 100 chores of 1 ms each.
+/// A server with a packet queued behind 100 deferred tasks of 1 ms each.
 struct Held {
     asio::io_context loop;
     TimeSlicer::Clock::time_point now;
     int tasksLeft = 100;
-    int maxInARow = 0;  ///< chores between two rounds of the clients
+    int maxInARow = 0;  ///< the most tasks run between two client rounds
     int inARow = 0;
-    std::optional<TimeSlicer::Clock::duration> waited;  ///< by the packet
+    std::optional<TimeSlicer::Clock::duration> waited;  ///< how long the packet waited
     TimeSlicer slicer;
 
-    /// `round`: time that the clients take between two turns.
+    /// `round` is the time that clients take between two time slices.
     Held(TimeSlicer::Clock::duration round, TimeSlicer::Clock::duration maxHold)
         : slicer(loop, maxHold,
                  {[this, round] {

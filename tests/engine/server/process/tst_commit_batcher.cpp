@@ -1,4 +1,4 @@
-// Tests of how the reports of the disk are divided.
+// Tests how disk completions are split into batches.
 #include <QTest>
 
 #include "engine/server/process/commit_batcher.h"
@@ -11,8 +11,8 @@ using Numbers = std::vector<std::uint64_t>;
 
 namespace {
 
-/// The ends of the reports, if transactions with these numbers of changes become durable together. Their ids count
-/// from 1, and more than 512 changes make a long one.
+/// Returns the last ID of each batch when transactions with the given numbers of changes become durable together. IDs
+/// start at 1. A transaction with more than 512 changes counts as large.
 Numbers batchEnds(const Numbers& changes) {
     node::ReplicaConfig config = node::standalone();
     config.sliceBudget = 128 * 1024;

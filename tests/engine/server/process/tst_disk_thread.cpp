@@ -1,5 +1,5 @@
-// Tests of DiskThread: operations are reported durable in their order and are on the disk afterwards, whether the disk
-// thread or the ordering thread wrote them.
+// Tests that DiskThread reports operations as durable in order and that they are then on disk, whether the disk thread
+// or the submitting thread wrote them.
 #include <sys/resource.h>
 
 #include <QTemporaryDir>
@@ -38,7 +38,7 @@ Zxid zxidOf(std::uint64_t id) {
     return Zxid::of(Epoch{1}, static_cast<std::uint32_t>(id));
 }
 
-/// A disk thread with its directory, and the reports that it has made.
+/// A disk thread with its directory and the reports that it has made.
 class Disk {
 public:
     Disk(const QTemporaryDir& folder, bool forceSync) {
@@ -85,7 +85,7 @@ public:
         const std::lock_guard lock(m_mutex);
         return m_bySubmitter;
     }
-    /// Waits until the disk thread has written and reported everything that was ordered, then ends it.
+    /// Waits until the disk thread has written and reported everything submitted, then stops it.
     void end() { m_thread.reset(); }
     std::vector<std::uint64_t> durable() const { return m_durable; }
     std::size_t failures() const { return m_failures.size(); }
@@ -108,7 +108,7 @@ private:
     std::unique_ptr<DiskThread> m_thread;
 };
 
-/// Limits the size of the files that this process writes, for the life of the object.
+/// Limits the size of files written by this process for the lifetime of the object.
 class Limit {
 public:
     explicit Limit(rlim_t bytes) {
@@ -184,8 +184,8 @@ private slots:
         QVERIFY(state.currentEpoch == Epoch{1});
     }
 
-    /// Many transactions come together. Then comes a single one, an operation that is no transaction, or the end of the
-    /// thread: none of these may wait for further transactions.
+    /// A burst of transactions is followed by a single transaction, another kind of operation, or shutdown. None of
+    /// these may wait for more transactions.
     void flushesSingleWriteAfterBurst() {
         constexpr int Many = 20;
         const QTemporaryDir folder;

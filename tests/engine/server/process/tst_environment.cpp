@@ -1,5 +1,5 @@
-// Tests of the facts that a server's process reports of itself: sizes and paths of its directories, its ports, and its
-// open descriptors.
+// Tests the information that a server process reports about itself: directory sizes and paths, ports, and open file
+// descriptors.
 #include <QDir>
 #include <QFile>
 #include <QTemporaryDir>

@@ -1,5 +1,5 @@
-// Tests of the Recorder. A collector makes a trace from the recorder's output. The trace must tell what the server's
-// driver reported, and must lose or repeat nothing when a new stream begins.
+// Tests for Recorder. A collector builds a trace from the recorder's output. The trace must match what the server's
+// driver reported, and must not lose or repeat anything when a new stream starts.
 #include <QTest>
 
 #include "engine/server/control/collector.h"
@@ -32,8 +32,7 @@ private slots:
         QTest::newRow("single stream") << 1'000'000'000;
         QTest::newRow("new stream each time") << 1;
     }
-    /// The merged trace is the same however many streams there are, except that causes in an earlier stream are
-    /// missing.
+    /// The merged trace does not depend on the number of streams, except that causes in an earlier stream are missing.
     void streamRolloverPreservesTrace() {
         QFETCH(int, longest);
         Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)}, static_cast<std::size_t>(longest));
@@ -47,7 +46,7 @@ private slots:
         for (std::uint32_t i = 1; i <= 3; ++i) {
             recorder.updateClock();
             recorder.submitted({i, zab::AppendTxn{txn(i)}});
-            pass(recorder, collector);  // no new stream begins while a persist is under way
+            pass(recorder, collector);  // no new stream starts while a persist is in flight
             recorder.updateClock();
             recorder.durable(i);
             recorder.emitted({trace::Committed{{}, txn(i)->zxid, 2}, txn(i)});
@@ -56,7 +55,7 @@ private slots:
         recorder.updateClock();
         recorder.submitted({4, zab::TruncateLog{txn(1)->zxid}});
         recorder.durable(4);
-        recorder.timerSet({TimerKind::LeaderTimeout, VirtualTime::ofMs(10)});  // the timer runs already: no new record
+        recorder.timerSet({TimerKind::LeaderTimeout, VirtualTime::ofMs(10)});  // already running, so no new record
         recorder.timerFired(TimerKind::LeaderTimeout);
         recorder.emitted(
             {trace::ClientDisconnected{ConnectionId{7}, {}, {}}, nullptr, "the client closed the connection"});
@@ -83,7 +82,7 @@ private slots:
         QTest::newRow("all but the last three") << std::uint32_t{57};
         QTest::newRow("nothing") << std::uint32_t{0};
     }
-    /// The transactions together are far longer than a stream may be. Those that are not committed can be truncated.
+    /// Together, the transactions far exceed the stream size limit. The uncommitted ones can still be truncated.
     void newStreamRepeatsLittleData() {
         QFETCH(std::uint32_t, committed);
         constexpr std::size_t Size = 512 * 1024;
@@ -113,8 +112,7 @@ private slots:
         QCOMPARE(trace::as<trace::Persisted>(*all<trace::Persisted>(batch).back())->txn.index, std::uint32_t{57});
     }
 
-    /// Later records refer to a waiting vote by its seq in the stream. So no new stream begins before the vote has been
-    /// sent.
+    /// Later records refer to a queued vote by its seq in the stream, so no new stream starts until the vote is sent.
     void queuedVoteDefersRollover() {
         Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)}, 1);
         control::Collector collector({});
@@ -133,8 +131,7 @@ private slots:
         QCOMPARE(trace::as<trace::MessageReleased>(*released[0])->sent, sent[0]->seq);
     }
 
-    /// What a server does for a client has the client's request as its cause. Requests that arrive together cause
-    /// nothing of each other.
+    /// A client's request is the cause of the work done for it. Requests that arrive together do not cause each other.
     void requestCausesItsEffects() {
         Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)});
         control::Collector collector({});
@@ -154,7 +151,7 @@ private slots:
         }
     }
 
-    /// All pieces of a snapshot count as one message, because they arrive as one.
+    /// All chunks of a snapshot count as one message, because they are delivered as one.
     void snapshotsAreSentOnce() {
         Recorder recorder(Self, trace::EnsembleSettings{Membership::ofSize(3, 0)});
         control::Collector collector({});

@@ -1,5 +1,4 @@
-// Tests of reserveTreeMemory(): the memory that the program allocates afterwards is usable, whether or not the system
-// provides large pages.
+// Tests that memory allocated after reserveTreeMemory() is usable, whether or not the system provides huge pages.
 #include <QTest>
 #include <algorithm>
 #include <cstring>

@@ -1,6 +1,5 @@
-// Tests of input logs: a replica that gets the logged inputs again does the same at each step, and every kind of input
-// survives encoding. The replay reports damage, and the first step at which the replica does something else than the
-// log says.
+// Tests for input logs. A replica that replays the logged inputs behaves identically at every step, and every input
+// type round-trips. Replay reports corruption and the first step at which the replica diverges from the log.
 #include <QTest>
 
 #include "engine/server/replay/input_log.h"
@@ -38,7 +37,7 @@ public:
         execute(effects);
     }
     void send(const std::string& bytes) { feed(node::ClientReceived{Client, bytes}); }
-    /// Plays a client that opens a session, writes and reads.
+    /// Simulates a client that opens a session, writes and reads.
     void serve() {
         QVERIFY(m_replica.serving());
         feed(node::ClientOpened{Client, true, "127.0.0.1", 4000});
@@ -63,7 +62,7 @@ private:
         out.config.standalone = true;
         return out;
     }
-    /// Completes each persist at once, and fires each timer that has no delay.
+    /// Immediately completes each persist and fires each timer that has no delay.
     void execute(const node::Effects& effects) {
         for (const node::Effect& effect : effects) {
             if (const auto* persist = std::get_if<zab::Persist>(&effect)) feed(zab::Input{zab::Persisted{persist->id}});

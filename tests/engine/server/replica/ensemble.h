@@ -1,5 +1,5 @@
-// Several servers for tests, without sockets or disks. Messages between them arrive in order, and a test can hold them
-// back.
+// A multi-server test fixture without sockets or disks. Messages between servers arrive in order, and a test can hold
+// them back.
 #pragma once
 
 #include <deque>
@@ -15,11 +15,12 @@
 
 namespace qs::node {
 
-/// Servers 1 to `voters`, of which the last one leads, and observers behind them. Disk operations are durable at once.
-/// Of the timers, only those that end an election run out.
+/// Servers 1 to `voters`, of which the last is the leader, followed by the observers. Disk operations are durable
+/// immediately. Only the timers that complete an election fire.
 class Ensemble {
 public:
-    /// `turn`: see ReplicaConfig. A client has its next turn at once, but chores wait for runDeferredWork().
+    /// `budget` is the work per time slice (see ReplicaConfig). A client gets its next slice immediately, but deferred
+    /// work waits for runDeferredWork().
     explicit Ensemble(int voters, std::size_t budget = SIZE_MAX, int observers = 0)
         : m_leader{static_cast<std::uint8_t>(voters)} {
         for (int n = 1; n <= voters + observers; ++n) {
@@ -40,25 +41,25 @@ public:
     NodeId leader() const { return m_leader; }
     const Replica& at(NodeId node) const { return m_servers.at(node); }
 
-    /// From now on, what `from` sends to `to` waits until release().
+    /// Holds all further messages from `from` to `to` until release().
     void hold(NodeId from, NodeId to) { m_held.insert({from, to}); }
-    /// Delivers what was held back, and all that follows from it.
+    /// Delivers all held messages and any messages that they trigger.
     void release() {
         m_held.clear();
         run();
     }
-    /// Delivers only what `from` has sent to `to`, and what follows from it.
+    /// Delivers only the messages from `from` to `to`, and any messages that they trigger.
     void release(NodeId from, NodeId to) {
         m_held.erase({from, to});
         run();
     }
-    /// Delivers the oldest message that is held back between the two, and what follows from it.
+    /// Delivers the oldest held message from `from` to `to`, and any messages that it triggers.
     void releaseOne(NodeId from, NodeId to) {
         deliver({from, to});
         run();
     }
-    /// Breaks the quorum connection of a follower, with everything under way on it. The follower finds the same leader
-    /// again.
+    /// Breaks a follower's quorum connection and drops the messages in flight on it. The follower then rejoins the same
+    /// leader.
     void breakLink(NodeId follower) {
         const std::uint32_t link = m_links.at(follower);
         for (const auto& lane : {Lane{follower, leader()}, Lane{leader(), follower}})
@@ -68,7 +69,7 @@ public:
         run();
     }
 
-    /// Gives the server one turn for its chores. Returns false if it has none.
+    /// Gives the server one time slice for deferred work. Returns false if it has no such work.
     bool runDeferredWork(NodeId node) {
         if (!at(node).hasDeferredWork()) return false;
         feed(node, ClientSlice{});
@@ -107,14 +108,15 @@ public:
         send(id, codec::encodeConnectRequest(request));
         return id;
     }
-    /// The session that the answer to the connect request names; none before that answer or after an expiry.
+    /// Returns the session in the connect response, or no session if there is no response yet or the session has
+    /// expired.
     SessionId session(ConnectionId id) {
         codec::FrameReader frames;
         frames.feed(m_sent[id]);
         const auto first = frames.next();
         return first ? codec::decodeConnectResponse(*first).value().session : SessionId{};
     }
-    /// The answers on the connection as text: "XID ERROR", with the path for a create that succeeded.
+    /// Returns the responses on the connection as "XID ERROR", followed by the path for a successful create.
     std::vector<std::string> responses(ConnectionId id) {
         codec::FrameReader frames;
         frames.feed(m_sent[id]);
@@ -148,7 +150,7 @@ private:
         m_lanes.at(lane).pop_front();
         feed(lane.second, zab::Input{next});
     }
-    /// Delivers messages until none is left but those held back. A timer runs out when nothing else happens.
+    /// Delivers messages until only held ones remain. A timer fires only when there is nothing to deliver.
     void run() {
         for (bool moved = true; moved;) {
             moved = false;

@@ -1,4 +1,4 @@
-// One server for tests, without sockets or a disk.
+// A single-server test fixture without sockets or a disk.
 #pragma once
 
 #include <deque>
@@ -12,11 +12,11 @@
 
 namespace qs::node {
 
-/// Start of the replica's clock in ms since 1970: Wed Nov 25 00:00:00 UTC 2026. At midnight, times of day equal the
-/// time since the start.
+/// The origin of the replica's clock in Unix ms: Wed Nov 25 00:00:00 UTC 2026. Starting at midnight makes the time of
+/// day equal the uptime.
 inline constexpr std::int64_t Midnight = 1795564800000;
 
-/// Configuration of server 1 in an ensemble of this size.
+/// Returns the configuration of server 1 in an ensemble of the given size.
 inline ReplicaConfig memberOf(int voters, int observers = 0) {
     ReplicaConfig config;
     config.zab.self = NodeId{1};
@@ -32,10 +32,10 @@ inline ReplicaConfig standalone() {
     return config;
 }
 
-/// One server, whose disk operations are durable at once, unless the disk is held. No other server answers it.
+/// A server whose disk operations are durable immediately, unless the disk is held. It has no reachable peers.
 class Server {
 public:
-    /// `start`: the time at which the server starts. `disk`: what it finds there.
+    /// `start` is the start time, and `disk` is the recovered state.
     explicit Server(const ReplicaConfig& config = standalone(), VirtualTime start = {},
                     const zab::DurableState& disk = {})
         : m_replica(config, disk, start), m_now(start) {
@@ -45,7 +45,7 @@ public:
     }
 
     void at(std::int64_t ms) { m_now = VirtualTime::ofMs(ms); }
-    /// Lets time pass up to `ms`. Of the timers, only the one that expires sessions runs out.
+    /// Advances time to `ms`. Only the session expiry timer fires.
     void advanceTo(std::int64_t ms) {
         while (m_sessionTick <= VirtualTime::ofMs(ms)) {
             m_now = std::exchange(m_sessionTick, VirtualTime::never());
@@ -53,7 +53,7 @@ public:
         }
         at(ms);
     }
-    /// `on`: disk operations become durable when the hold ends.
+    /// While `on` is set, disk operations stay pending. They become durable when the hold ends.
     void holdDisk(bool on) {
         m_diskHeld = on;
         if (!on) feed(zab::Input{zab::Persisted{m_lastPersist}});
@@ -75,7 +75,7 @@ public:
     std::size_t sends() const { return m_sends; }
     bool closed(ConnectionId id) { return m_closed.contains(id); }
 
-    /// Sends a four-letter word on a new connection, and returns the answer; "still open" if the server does not close
+    /// Sends a four-letter word on a new connection. Returns the response, or "still open" if the server does not close
     /// the connection.
     std::string word(const std::string& text) {
         const ConnectionId id = open();
@@ -145,7 +145,7 @@ private:
         }
     }
     Replica m_replica;
-    std::uint64_t m_lastPersist = 0;  ///< id of the last disk operation
+    std::uint64_t m_lastPersist = 0;  ///< ID of the last disk operation
     bool m_diskHeld = false;
     VirtualTime m_now;
     VirtualTime m_sessionTick = VirtualTime::never();

@@ -1,5 +1,5 @@
-// Tests of a replica's answers to four-letter words, without sockets. The answers have the form of those of Apache
-// ZooKeeper 3.8.0; tests/interop/test_words.py compares the two servers.
+// Tests a replica's responses to four-letter words, without sockets. The responses use the format of Apache ZooKeeper
+// 3.8.0. tests/interop/test_words.py compares the two servers.
 #include <QTest>
 
 #include <regex>
@@ -80,7 +80,7 @@ private slots:
         SAME(server.word(string("stmk\0\0\0\0\0\0\1\2", 12)),
              "stmk is not executed because it is not in the whitelist.\n");
         SAME(server.word("gtmk"), "306");
-        SAME(server.word("nope"), "");  // the server reads this as the length of a frame, which is too large
+        SAME(server.word("nope"), "");  // the server reads this as an oversized frame length
     }
 
     void respondsWithoutLeader() {
@@ -144,7 +144,7 @@ private slots:
         SAME(lop(), "SESS");
         const std::pair<codec::Request, const char*> requests[] = {
             {create("/a"), "CREA"},
-            {create("/a"), "NA"},  // refused: /a exists
+            {create("/a"), "NA"},  // fails because /a exists
             {codec::ExistsRequest{"/a"}, "EXIS"},
             {codec::GetDataRequest{"/none"}, "GETD"},
             {tree::SetDataRequest{"/a", {}}, "SETD"},
@@ -210,8 +210,8 @@ private slots:
         QVERIFY(server.word("cons").find("recved=6,") != string::npos);  // srst keeps the connections' counters
     }
 
-    /// The server is a leader without followers, not a standalone server. The size of a proposal is a header of 32
-    /// bytes, the record, and a digest of 12 bytes. The proposal of a refused request has no digest.
+    /// The server is a leader without followers, not a standalone server. A proposal consists of a 32-byte header, the
+    /// record and a 12-byte digest. The proposal for a failed request has no digest.
     void reportsProposalSizes() {
         Server server(memberOf(1));
         SAME(lineOf(server.word("srvr"), "Proposal"), "Proposal sizes last/min/max: -1/-1/-1");
@@ -289,13 +289,13 @@ private slots:
         const auto [a, b] = populate(server);
         server.sendRequest(b, 2, tree::SetDataRequest{"/a", {}});  // both watch it
         server.sendRequest(b, 3, create("/a/c"));                  // one watches its parent
-        server.sendRequest(b, 4, create("/a/d"));                  // nobody
+        server.sendRequest(b, 4, create("/a/d"));                  // no watchers
         const string mntr = server.word("mntr");
         SAME(lineOf(mntr, "zk_max_node_changed_watch_count"), "zk_max_node_changed_watch_count\t2");
         SAME(lineOf(mntr, "zk_cnt_node_changed_watch_count"), "zk_cnt_node_changed_watch_count\t1");
         SAME(lineOf(mntr, "zk_sum_node_children_watch_count"), "zk_sum_node_children_watch_count\t1");
         SAME(lineOf(mntr, "zk_cnt_node_created_watch_count"), "zk_cnt_node_created_watch_count\t0");
-        SAME(lineOf(mntr, "zk_watch_bytes"), "zk_watch_bytes\t90");  // a header of 16 bytes, 8 bytes, and the path
+        SAME(lineOf(mntr, "zk_watch_bytes"), "zk_watch_bytes\t90");  // a 16-byte header, 8 bytes, and the path
         SAME(lineOf(mntr, "zk_cnt_election_time"), "zk_cnt_election_time\t1");
         SAME(lineOf(mntr, "zk_cnt_unavailable_time"), "zk_cnt_unavailable_time\t1");
     }

@@ -1,4 +1,4 @@
-// Tests of the reads whose work grows with the tree.
+// Tests for reads whose cost grows with the size of the tree.
 #include <QTest>
 
 #include "engine/base/rng.h"
@@ -15,14 +15,14 @@ namespace {
 
 constexpr std::size_t Budget = 1024;
 constexpr int Children = 1000;
-constexpr int MaxZnodesPerStep = 8 * Budget / ZnodeVisitCost;  ///< most znodes that a step looks at
+constexpr int MaxZnodesPerStep = 8 * Budget / ZnodeVisitCost;
 const codec::GetChildrenRequest watchedList{"/p", true};
 
 tree::CreateRequest create(const std::string& path, tree::CreateMode mode = tree::CreateMode::Persistent) {
     return {path, tree::Data(path), *tree::openAcl(), static_cast<std::int32_t>(mode)};
 }
 
-/// A server with the znodes /p/1000 to /p/1999, and below each an ephemeral of `reader`.
+/// A server with the znodes /p/1000 to /p/1999, each with an ephemeral child owned by `reader`.
 struct Listed : Server {
     ConnectionId reader = client(10000);
     ConnectionId writer = client(10000);
@@ -53,12 +53,12 @@ struct Listed : Server {
             feed(ClientSlice{id ? id : writer});
         }
     }
-    /// Lets `reader` begin a read, even if its frame takes a whole turn.
+    /// Starts a read from `reader`, even if its frame uses up a whole time slice.
     void begin(const codec::Request& read) {
         sendRequest(reader, 2, read);
         feed(ClientSlice{reader});
     }
-    /// Gives turns to the chores and to the client until all is answered. Returns the number of rounds.
+    /// Alternates between deferred work and the client until all requests are complete. Returns the number of rounds.
     int finish(ConnectionId id) {
         int rounds = 0;
         do {
@@ -68,7 +68,7 @@ struct Listed : Server {
         } while (replica().hasDeferredWork() || !replica().yieldedConnections().empty());
         return rounds;
     }
-    /// The payload of the last frame that the client has got.
+    /// Returns the payload of the last frame that the client received.
     std::string last(ConnectionId id) {
         codec::FrameReader frames(codec::MaxReply);
         frames.feed(received(id));
@@ -117,7 +117,7 @@ private slots:
         QCOMPARE(sliced.word("srvr"), unsliced.word("srvr"));
     }
 
-    /// The expected frames come from the encoder of whole replies, which the golden bytes test.
+    /// The expected frames come from the non-incremental reply encoder, which is tested against captured bytes.
     void responsesMatchCodec() {
         Listed server;
         const tree::Tree tree = server.replica().tree();
@@ -183,7 +183,7 @@ private slots:
         QCOMPARE(server.last(server.reader), codec::encodeReply(header, 8, {}).substr(codec::LengthSize));
     }
 
-    /// The second read begins after the write, so it sees the new child and its watch has not fired.
+    /// The second read starts after the write, so it sees the new child and its watch has not fired.
     void buildsOneResponseAtATime() {
         Listed server;
         const ConnectionId second = server.client(10000);
@@ -279,8 +279,8 @@ private slots:
         QCOMPARE(server.traced<trace::ClientReturn>().back().content, codec::contentHash(8, body));
     }
 
-    /// Each client keeps the number of children by its lists and its events, whose order must tell the truth: a list
-    /// contains the changes of all events before it, and of none behind it.
+    /// Each client tracks the number of children through lists and watch events. A list must reflect every event before
+    /// it and no event after it.
     void listsAndEventsFollowLogOrder() {
         for (std::uint64_t seed = 1; seed <= 30; ++seed) {
             Rng random(seed);
@@ -298,7 +298,7 @@ private slots:
                 if (what == 2) server.write(tree::MultiRequest{{random.below(30), child}});
                 if (what > 2) server.feed(ClientSlice{what < 10 ? who : ConnectionId{}});
             }
-            for (std::size_t i = 0; i < 100; ++i)  // a commit hides the yieldedConnections() of the step before
+            for (std::size_t i = 0; i < 100; ++i)  // a commit hides the yieldedConnections() of the previous step
                 server.finish(clients[i % clients.size()]);
             for (const ConnectionId id : clients)
                 lists -= countConsistentLists(server.received(id));
@@ -307,11 +307,11 @@ private slots:
     }
 
 private:
-    /// Number of the answers with xid 2 that list a child for each event before them, and those of the beginning.
+    /// Counts the responses with xid 2 that list the initial children plus one child per preceding event.
     static int countConsistentLists(const std::string& received) {
         codec::FrameReader frames(codec::MaxReply);
         frames.feed(received);
-        frames.next();  // the answer to the connect request
+        frames.next();  // the connect response
         std::size_t children = Children;
         int out = 0;
         while (const auto payload = frames.next()) {

@@ -1,4 +1,4 @@
-// Tests of requests that a client may send, and whose transactions are longer than learners accept.
+// Tests for valid client requests whose transactions are larger than learners accept.
 #include <QTest>
 
 #include "engine/zookeeper/codec/txn_record.h"
@@ -11,7 +11,7 @@ using namespace qs::node;
 
 namespace {
 
-/// Greatest size of a transaction that ZooKeeper's learners accept by default.
+/// The maximum transaction size that ZooKeeper's learners accept by default.
 constexpr std::size_t MaxTxnBytes = 2 * codec::MaxFrame;
 
 std::size_t maxSizeOf(const std::vector<tree::TxnPtr>& txns) {

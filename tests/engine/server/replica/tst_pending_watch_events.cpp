@@ -1,4 +1,4 @@
-// Tests of watch events that take turns.
+// Tests the time-sliced delivery of watch events.
 #include <QTest>
 
 #include "engine/base/rng.h"
@@ -27,7 +27,7 @@ struct Watched : Server {
             write(writer, tree::CreateRequest{"/" + std::to_string(i), {}, *tree::openAcl()});
     }
 
-    /// Gives the client its turns, and none to the chores.
+    /// Runs the client's time slices, but no deferred work.
     void serve(ConnectionId id) {
         do
             feed(ClientSlice{id});
@@ -97,7 +97,7 @@ private slots:
         QCOMPARE(server.received(last).size() - before, count * frame);
     }
 
-    /// The changes meet watches whose connections have gone, and free them.
+    /// The changes trigger watches of closed connections and free them.
     void freeingWatchesCountsAsWork() {
         Watched server;
         tree::MultiRequest creates;
@@ -133,13 +133,13 @@ private slots:
         QVERIFY(server.events() - before <= 400);
     }
 
-    /// Clients write, read, watch and leave while events are due.
+    /// Clients write, read, watch and disconnect while events are pending.
     void timeSlicingDoesNotChangeClientOutput() {
         for (std::uint64_t seed = 1; seed <= 200; ++seed)
             QVERIFY2(play(seed, 1024) == play(seed, SIZE_MAX), qPrintable(QString::number(seed)));
     }
 
-    /// One answer of the disk commits both writes.
+    /// A single disk completion commits both writes.
     void readBehindPendingEventsDoesNotSeeLaterWrite() {
         const auto bytes = [](std::size_t budget) {
             Watched server(budget);
@@ -157,7 +157,7 @@ private slots:
         QVERIFY(bytes(Budget) == bytes(SIZE_MAX));
     }
 
-    /// The chores answer the connections before the next commit, without a turn of their own.
+    /// Deferred work serves these connections before the next commit, so they need no time slices themselves.
     void timeSlicesConnectionsWithPendingRequests() {
         const std::size_t frame = codec::encodeWatcherEvent({tree::WatchEventType::NodeDataChanged, "/0"}).size();
         Watched server;
@@ -217,7 +217,7 @@ private slots:
     }
 
 private:
-    /// The bytes that each client gets in a random run.
+    /// Returns the bytes that each client receives in a random run.
     static std::vector<std::string> play(std::uint64_t seed, std::size_t budget) {
         Rng random(seed);
         Watched server(budget);

@@ -1,4 +1,4 @@
-// Tests of clients that lose a connection and come back, counting their requests from 1 again as kazoo does.
+// Tests for clients that lose their connection, reconnect, and restart their xids at 1, as kazoo does.
 #include <QTest>
 
 #include "tests/engine/server/replica/ensemble.h"
@@ -25,7 +25,7 @@ private slots:
         QTest::newRow("from a follower to the leader") << First << Leader;
         QTest::newRow("at the leader") << Leader << Leader;
     }
-    /// The write of the earlier connection is committed while one of the new connection with the same xid waits.
+    /// A write from the old connection commits while a write with the same xid is pending on the new connection.
     void eachWriteGetsItsOwnResponse() {
         QFETCH(NodeId, before);
         QFETCH(NodeId, after);
@@ -45,15 +45,15 @@ private slots:
             ensemble.create(second, 2, "/fresh");
             ensemble.release();
             QCOMPARE(ensemble.responses(second), (Responses{"1 -110", "2 0 /fresh"}));
-            // Another server does not know that the first connection is left, and answers what came on it.
+            // A different server does not know that the first connection was abandoned, so it still responds on it.
             const bool open = !closesFirst && before != after;
             QCOMPARE(ensemble.responses(first), open ? Responses{"1 0 /new"} : Responses{});
             QVERIFY(ensemble.at(after).tree().find("/new"));
         }
     }
 
-    /// A sync waits at the leader for a proposal, and its server follows the same leader again. There the answer would
-    /// end the sync of another client.
+    /// A sync is waiting at the leader for a proposal when its server reconnects to the same leader. The response must
+    /// not complete another client's sync on the new connection.
     void dropsSyncWithItsQuorumConnection() {
         Ensemble ensemble(5);
         const ConnectionId writer = ensemble.client(Leader);
@@ -73,7 +73,7 @@ private slots:
         QCOMPARE(ensemble.responses(second), (Responses{"1 0 /", "2 0 x"}));
     }
 
-    /// A session that comes back twice before the leader has answered keeps only its newest connection.
+    /// A session that reconnects twice before the leader responds keeps only its newest connection.
     void newestConnectionWins() {
         Ensemble ensemble(3);
         const NodeId leader{3};
@@ -93,8 +93,8 @@ private slots:
         QCOMPARE(ensemble.at(First).outstanding(), std::size_t{0});
     }
 
-    /// The session comes back twice to a server with a slow link, and then moves on. The second REVALIDATE makes that
-    /// server the owner again, so a write behind it would be applied after the client's later ones.
+    /// The session reconnects twice to a server with a slow link and then moves on. The second REVALIDATE makes that
+    /// server the owner again, so a write queued behind it would be applied after the client's later writes.
     void lateRevalidationCarriesNoWrite() {
         Ensemble ensemble(3);
         const NodeId leader = ensemble.leader();
@@ -112,8 +112,8 @@ private slots:
         QCOMPARE(std::string(*ensemble.at(leader).tree().find("/")->data), std::string("later"));
     }
 
-    /// A late REVALIDATE takes the session from the server at which its client is, as in ZooKeeper. The next write is
-    /// refused and its connection closed, and the client comes back.
+    /// A late REVALIDATE takes the session away from the client's current server, as in ZooKeeper. The next write is
+    /// rejected, the connection is closed, and the client reconnects.
     void lateRevalidationCostsOneConnection() {
         Ensemble ensemble(3);
         const SessionId session = ensemble.session(ensemble.client(Second));
@@ -128,8 +128,8 @@ private slots:
         QCOMPARE(ensemble.responses(again), Responses{"1 0 /refused"});
     }
 
-    /// A write from the server that the session has left reaches the leader late and is refused. The newer write with
-    /// the same xid gets its own answer.
+    /// A write from the session's previous server reaches the leader late and is rejected. The newer write with the
+    /// same xid gets its own response.
     void lateRejectionDoesNotAffectNewerWrite() {
         Ensemble ensemble(3);
         const ConnectionId first = ensemble.client(Second);
@@ -148,7 +148,7 @@ private slots:
         QVERIFY(!ensemble.at(First).tree().find("/late"));
     }
 
-    /// Without the password nobody ends another client's connection.
+    /// A client without the password cannot close another client's connection.
     void wrongPasswordClosesOnlyOwnConnection() {
         Ensemble ensemble(3);
         const ConnectionId first = ensemble.client(First);

@@ -1,4 +1,4 @@
-// Tests of the sessions that a leader expires, and of what the trace says about the rights of their clients.
+// Tests for session expiry at the leader, and for the client identities recorded in the trace.
 #include <QTest>
 
 #include "engine/zookeeper/codec/snapshot.h"
@@ -13,8 +13,8 @@ using namespace qs::node;
 class TestSessions : public QObject {
     Q_OBJECT
 private slots:
-    /// As in ZooKeeper, a silent session ends less than a tick after its timeout, at a multiple of a tick
-    /// (zookeeper-protocol.md 7.2). The tick is 500 ms.
+    /// As in ZooKeeper, an idle session expires on the first tick boundary after its timeout (zookeeper-protocol.md
+    /// 7.2). The tick is 500 ms.
     void idleSessionExpiresWithinOneTick() {
         for (const std::int64_t start : {0, 1, 100, 499, 500}) {
             Server server(memberOf(1), VirtualTime::ofMs(start));
@@ -27,7 +27,7 @@ private slots:
         }
     }
 
-    /// The process stood still for 3 s, and clients sent their pings to other servers meanwhile.
+    /// The process was frozen for 3 s, during which clients sent their pings to other servers.
     void leaderPauseDoesNotExpireSessions() {
         Server server;
         server.advanceTo(5001);
@@ -36,13 +36,13 @@ private slots:
         server.at(8300);
         server.feed(zab::Input{zab::TimerFired{TimerKind::SessionTick}});
         QCOMPARE(expired(), std::size_t{0});
-        server.advanceTo(8800);  // the other servers have a tick in which to report them
+        server.advanceTo(8800);  // the other servers get one tick to report them
         QCOMPARE(expired(), std::size_t{0});
         server.advanceTo(10500);
         QCOMPARE(expired(), std::size_t{1});
     }
 
-    /// Without TTL znodes, server 255 gives its sessions ids that would else stand for a time to live.
+    /// With TTL znodes disabled, server 255 issues session IDs that would otherwise encode a TTL.
     void ephemeralsOfServer255EndWithTheirSession() {
         ReplicaConfig config = standalone();
         config.rules.extendedTypes = false;
@@ -62,7 +62,7 @@ private slots:
         QVERIFY(!server.replica().tree().find("/e"));
     }
 
-    /// The client is told that its write is done, so the znode must live on for its whole time.
+    /// The write is acknowledged to the client, so the znode must live for another full TTL.
     void inFlightWriteKeepsTtlZnodeAlive() {
         Server server;
         const ConnectionId client = server.client(40000);
@@ -78,7 +78,7 @@ private slots:
         QVERIFY(server.replica().tree().find("/t"));
     }
 
-    /// Its clock is an hour ahead of that of the leader before it.
+    /// The new leader's clock is an hour ahead of the previous leader's.
     void newLeaderGrantsFullTtl() {
         auto txn = std::make_shared<tree::Txn>();
         txn->zxid = Zxid::of(Epoch{1}, 1);

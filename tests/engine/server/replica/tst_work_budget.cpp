@@ -1,4 +1,4 @@
-// Tests of the work and the memory that one client can cost in one step of a replica.
+// Tests the limits on the work and memory that one client can consume in one step of a replica.
 #include <QTest>
 
 #include "engine/base/rng.h"
@@ -12,9 +12,9 @@ using namespace qs::node;
 namespace {
 
 constexpr std::size_t Budget = 64 * 1024;
-constexpr std::size_t Large = 80 * 1024;  ///< size of the znode /large, in bytes; more than a turn
+constexpr std::size_t Large = 80 * 1024;  ///< size of the znode /large in bytes, which exceeds the budget
 
-/// A server with turns, the znode /large, and two clients.
+/// A time-sliced server with the znode /large and two clients.
 struct Fixture {
     Server server;
     ConnectionId greedy;
@@ -35,7 +35,7 @@ struct Fixture {
     }
 
     void runSlice(ConnectionId client) { server.feed(ClientSlice{client}); }
-    /// Lets the server do all its chores, and returns the number of turns.
+    /// Runs all deferred work and returns the number of time slices used.
     int drainDeferredWork() {
         int slices = 0;
         for (; server.replica().hasDeferredWork(); ++slices)
@@ -50,18 +50,18 @@ struct Fixture {
                 tree::CreateRequest{"/" + std::to_string(i), {}, *tree::openAcl(), static_cast<std::int32_t>(mode)});
         return out;
     }
-    /// Sends `count` equal requests in one packet, with xids from 1.
+    /// Sends `count` identical requests in one packet, with xids starting at 1.
     void sendRequest(int count, const codec::Request& request) {
         std::string packet;
         for (int xid = 1; xid <= count; ++xid)
             packet += codec::encodeRequest(xid, request);
         server.send(greedy, packet);
     }
-    /// Headers of all answers that the client has got.
+    /// Returns the headers of all responses that the client has received.
     std::vector<codec::ReplyHeader> responses(ConnectionId client) {
         codec::FrameReader frames(codec::MaxReply);
         frames.feed(server.received(client));
-        frames.next();  // the answer to the connect request
+        frames.next();  // the connect response
         std::vector<codec::ReplyHeader> out;
         while (const auto payload = frames.next())
             out.push_back(codec::decodeReplyHeader(*payload).value());
@@ -112,7 +112,7 @@ private slots:
         QCOMPARE(t.responseCount(t.greedy), std::size_t{1});
     }
 
-    /// The end of a write lets the reads behind it go on, but not beyond the turn of their client.
+    /// Completing a write unblocks the reads queued behind it, but only within their client's time slice.
     void readsBehindWriteWaitForTimeSlice() {
         Fixture t;
         t.server.holdDisk(true);
@@ -215,7 +215,7 @@ private slots:
         }
     }
 
-    /// Those under way may have 8 MB.
+    /// Large writes in flight are limited to 8 MB in total.
     void largeWritesWaitForCapacityInOrder() {
         Fixture t;
         std::vector<ConnectionId> backlog;
@@ -240,7 +240,7 @@ private slots:
         QCOMPARE(t.responseCount(backlog.back()), std::size_t{1});
     }
 
-    /// It is validated, applied to the leader's own tree, and applied in advance of its commit.
+    /// The write is validated, applied to the leader's speculative tree, and pre-applied before its commit.
     void longWriteIsTimeSlicedAndAtomic() {
         Fixture t;
         t.server.holdDisk(true);
@@ -273,7 +273,7 @@ private slots:
         QCOMPARE(t.server.replica().tree().size(), before);
     }
 
-    /// A turn has 256 changes, of which a path of 16,000 bytes takes 126.
+    /// A time slice covers 256 changes, and a 16,000-byte path counts as 126.
     void longPathsCountAsMoreWork() {
         Fixture t;
         const std::size_t before = t.server.replica().tree().size();
@@ -359,7 +359,8 @@ private slots:
         QCOMPARE(t.responseCount(t.other), std::size_t{what < 2 ? 2U : 1U});
     }
 
-    /// A turn has four changes. Chores are done in any order, commits come in the middle of them, and links break.
+    /// A time slice covers four changes. Deferred work runs in random order, interleaved with commits and link
+    /// failures.
     void timeSlicedEnsembleMatchesItsLog() {
         for (std::uint64_t seed = 1; seed <= 100; ++seed) {
             Rng random(seed);
@@ -434,7 +435,7 @@ private slots:
         QVERIFY(t.responseCount(t.greedy) < 20);
     }
 
-    /// The sync has its outcome before the reads have their turns.
+    /// The sync completes before the reads get their time slices.
     void timeSlicedReadsBeforeSyncKeepZxidsMonotonic() {
         Fixture t;
         t.server.holdDisk(true);
@@ -484,7 +485,7 @@ private slots:
         QCOMPARE(t.responseCount(t.greedy), std::size_t{31});
     }
 
-    /// A turn of 1 KB leaves room for 128 KB of them.
+    /// A 1 KB budget allows 128 KB of such writes.
     void limitsWritesLeftByClosedConnections() {
         Ensemble e(3, 1024);
         const NodeId follower{1};
@@ -534,7 +535,7 @@ private slots:
         QCOMPARE(e.at(e.leader()).tree().size(), before + 20);
     }
 
-    /// The client has tried a follower first, whose REVALIDATE waits.
+    /// The client first tried a follower, whose REVALIDATE is still queued.
     void sessionMovedToLeaderStaysThere() {
         Ensemble e(3, 1024);
         const ConnectionId greedy = e.client(e.leader());
@@ -561,7 +562,7 @@ private slots:
         QVERIFY(!e.at(e.leader()).tree().find("/late"));
     }
 
-    /// A znode that changes before its watch is restored has its event all the same.
+    /// A znode that changes before its watch is restored still triggers the watch.
     void timeSlicesRestoringAndFreeingWatches() {
         Fixture t;
         codec::SetWatchesRequest all;
@@ -580,7 +581,7 @@ private slots:
         QCOMPARE(t.server.word("wchs"), std::string("0 connections watching 0 paths\nTotal watches:0\n"));
     }
 
-    /// The chores get no turn.
+    /// Deferred work never runs in this test.
     void watchesOfShortLivedClientsDoNotAccumulate() {
         Fixture t;
         codec::SetWatchesRequest all;
@@ -657,7 +658,7 @@ private slots:
         QTest::newRow("long names") << 16'000 << 50 << 100 << true;
         QTest::newRow("many watchers with few events each") << 16'000 << 300 << 10 << false;
     }
-    /// One answer of the disk commits all changes. A client with one event among the last of them gets it.
+    /// A single disk completion commits all changes. A client whose only event is among the last still receives it.
     void limitsEventsPerStep() {
         QFETCH(int, nameSize);
         QFETCH(int, watchers);
@@ -681,8 +682,7 @@ private slots:
         QVERIFY(!server.closed(writer));
     }
 
-    /// A learner sends all identities of a client with each of its writes, and the leader refuses packets that are too
-    /// long.
+    /// A learner forwards all of a client's identities with each write, and the leader rejects oversized packets.
     void limitsIdentitiesPerClient() {
         Fixture t;
         const auto authenticate = [&t](std::size_t size, char name) {

@@ -1,4 +1,4 @@
-// Tests of MemoryFiles: what a loss of power may take.
+// Tests what MemoryFiles may lose in a power failure.
 #include <QTest>
 #include <set>
 
@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::uint64_t Seeds = 40;  ///< enough for every outcome of a few changes to occur
 
-/// Number of seeds with which `name` is there after a loss of power.
+/// Returns the number of seeds for which `name` survives a power failure.
 std::uint64_t survivals(const MemoryFiles& files, const std::string& name) {
     std::uint64_t out = 0;
     for (std::uint64_t seed = 1; seed <= Seeds; ++seed) {
@@ -47,7 +47,7 @@ private slots:
         }
     }
 
-    /// Of a write that was not synced, each sector may be on the disk or not, in any order. What was synced stays.
+    /// Each sector of an unsynced write may or may not reach the disk, independently. Synced data always survives.
     void powerFailureLosesArbitrarySectors() {
         constexpr std::size_t Sector = 512;
         constexpr std::size_t Before = 100;
@@ -57,7 +57,7 @@ private slots:
         files.execute(Append{"log", std::string(Before, 'a')});
         files.execute(Fsync{"log"});
         files.execute(Append{"log", std::string(4 * Sector - Before, 'b')});
-        std::set<std::string> seen;  // for each outcome a letter a sector: its last byte
+        std::set<std::string> seen;  // one string per outcome, with the last byte of each sector
         for (std::uint64_t seed = 1; seed <= 10 * Seeds; ++seed) {
             MemoryFiles after = files;
             Rng rng(seed);
@@ -74,8 +74,7 @@ private slots:
             QVERIFY2(seen.contains(outcome), outcome);
     }
 
-    /// The rename may be lost. The file does not come back under its earlier name then, nor does the one that it has
-    /// replaced.
+    /// Even if the rename is lost, neither the file nor the one that it replaced reappears under its old name.
     void vanishedFileDoesNotReappearUnderOldName() {
         MemoryFiles files;
         files.execute(Create{"log"});

@@ -1,6 +1,6 @@
-// Tests the guarantee of the store. Whenever a process or a machine dies, recovery finds the state after one of the
-// ordered operations, and no operation that was reported durable is missing. The repairs that recovery orders may be
-// cut short in turn.
+// Tests the store's crash guarantee. After a process crash or power failure, recovery finds the state after some prefix
+// of the submitted operations, including every operation reported as durable. Recovery's own repairs may also be
+// interrupted.
 #include <libdeflate.h>
 
 #include <QTest>
@@ -27,7 +27,7 @@ tree::Tree replayed(const DurableState& state) {
     return tree;
 }
 
-/// Describes a state. Two states with the same description are equal, although their histories may begin with different
+/// Summarizes a state. States with the same summary are equivalent, although their histories may start from different
 /// snapshots.
 QString summary(const DurableState& state) {
     const tree::Tree tree = replayed(state);
@@ -73,12 +73,12 @@ storage::Files afterRepairs(const storage::Files& files, const storage::Steps& r
     return disk.read();
 }
 
-/// Orders random operations as a peer might, and keeps the state after each.
+/// Generates random disk operations as a peer might, and records the state after each.
 class Peer {
 public:
     explicit Peer(std::uint64_t seed) : m_rng(seed) {}
 
-    /// Begins anew with the state that a restarted process has found on its disk.
+    /// Starts over from the state that a restarted process has recovered.
     void restart(const DurableState& found) {
         states = {found};
         // The peer never truncates below m_floor, because the store guarantees truncations only down to the base
@@ -98,7 +98,7 @@ public:
     }
     Rng& rng() { return m_rng; }
 
-    std::vector<DurableState> states{DurableState{}};  ///< [n]: state after the persist with id n
+    std::vector<DurableState> states{DurableState{}};  ///< element n is the state after the persist with ID n
 
 private:
     zab::DurableOp generate() {
@@ -167,15 +167,15 @@ private:
     Zxid m_floor;
 };
 
-/// A machine with one directory. It dies after a given number of file operations.
+/// A machine with one directory that crashes after a given number of file operations.
 class Machine {
 public:
     explicit Machine(Rng rng) : m_rng(rng) {}
 
-    /// Lets the machine carry out this number of file operations before it dies.
+    /// Sets the number of file operations until the crash.
     void dieAfter(std::uint64_t operations) { m_left = operations; }
     bool dead() const { return m_left == 0; }
-    /// Carries out the steps until the machine dies. Returns the highest id reported durable; 0: none.
+    /// Executes the steps until the machine crashes. Returns the highest ID reported as durable, or 0 if there is none.
     std::uint64_t execute(const storage::Steps& steps) {
         std::uint64_t durable = 0;
         for (const storage::Step& step : steps) {
@@ -196,9 +196,9 @@ private:
 };
 
 constexpr std::uint64_t Never = ~std::uint64_t{0};
-constexpr std::size_t Sector = 512;  ///< bytes that a disk writes completely or not at all
+constexpr std::size_t Sector = 512;  ///< bytes that a disk writes atomically
 
-/// A directory in memory that notes how its files are read.
+/// An in-memory directory that records how its files are read.
 class RecordingDirectory : public storage::DirectoryReader {
 public:
     explicit RecordingDirectory(storage::Files files) : m_files(std::move(files)) {}
@@ -241,7 +241,7 @@ private slots:
         for (std::uint64_t seed = 1; seed <= Seeds; ++seed) {
             Peer peer(seed);
             Machine machine(peer.rng().fork());
-            std::uint64_t durable = 0;  // last durable id, an index into peer.states
+            std::uint64_t durable = 0;  // last durable ID, an index into peer.states
             for (int run = 0; run < 6; ++run) {
                 auto found = start(peer, machine, durable, seed);
                 if (!found) return;
@@ -272,7 +272,7 @@ private slots:
             QTest::addRow("%ssecond", from) << std::string("log.200000001") << std::string("log.300000001") << apache;
         }
     }
-    /// Each epoch has a log of its own, as after a restart, so the zxids alone do not tell that one is missing.
+    /// Each epoch has its own log, as after a restart, so the zxids alone do not reveal that one is missing.
     void rejectsMissingLog() {
         QFETCH(const std::string, missing);
         QFETCH(const std::string, next);
@@ -303,7 +303,7 @@ private slots:
         }
     }
 
-    /// A damaged snapshot is refused if the logs may lack something that it held.
+    /// Recovery fails if the logs may lack something that the corrupt snapshot contained.
     void rejectsCorruptSnapshotIfLogsAreIncomplete() {
         const auto isRejected = [](const storage::Files& files, const std::string& snapshot) {
             const auto found = storage::recover(files);
@@ -317,7 +317,7 @@ private slots:
         storage::Files gap = withoutDigests(files);
         gap.erase("log.200000001");
         QVERIFY(isRejected(gap, "snapshot.200000002"));
-        gap.erase("snapshot.200000002");  // without it nothing tells that a log is missing
+        gap.erase("snapshot.200000002");  // without it, the missing log is undetectable
         QVERIFY(storage::recover(gap).ok());
         storage::Files shorter = files;
         shorter.erase("log.300000001");
@@ -328,7 +328,7 @@ private slots:
         QVERIFY(isRejected(files, "snapshot.200000002"));
     }
 
-    /// ZooKeeper compresses its snapshots if it is told to.
+    /// ZooKeeper can be configured to compress its snapshots.
     void readsGzipSnapshot() {
         storage::Files files = directoryWithRuns({{{1, 1}, {1, 2}, {1, 3}}, {{2, 1}}});
         const auto all = storage::recover(files);
@@ -392,7 +392,7 @@ private slots:
         QTest::newRow("between two logs") << Lives{{{1, 1}, {1, 2}}, {{1, 4}, {1, 5}}};
         QTest::newRow("at the start of an epoch") << Lives{{{1, 1}, {1, 2}}, {{2, 3}, {2, 4}}};
     }
-    /// A leader of ZooKeeper's uses up a zxid for a multi that it cannot read, and proposes nothing.
+    /// An Apache ZooKeeper leader consumes a zxid for a multi that it cannot parse, and proposes nothing.
     void skippedZxidIsNotAGap() {
         QFETCH(const std::vector<std::vector<Position>>, lives);
         const storage::Files files = directoryWithRuns(lives);
@@ -403,7 +403,7 @@ private slots:
         }
     }
 
-    /// The third record is gone without a trace. The digests behind it tell that it was there.
+    /// The third record is removed cleanly. The digests of the later records reveal that it existed.
     void detectsRemovedRecord() {
         storage::Files files = directoryWithRuns({{{1, 1}, {1, 2}, {1, 3}, {1, 4}, {1, 5}}});
         std::string& log = files.at("log.100000001");
@@ -419,8 +419,8 @@ private slots:
         QTest::newRow("its zxid is reused") << Position{1, 3};
         QTest::newRow("a new epoch") << Position{2, 1};
     }
-    /// ZooKeeper leaves a torn record where it is, and goes on in a new file. The last whole record of that log must
-    /// not be mistaken for one when it rots.
+    /// ZooKeeper leaves a torn record in place and continues in a new file. If the last complete record of that log is
+    /// corrupt, it must not be mistaken for a torn one.
     void repairsTornRecordInOlderLog() {
         QFETCH(const Position, next);
         storage::Files files = asApache(directoryWithRuns({{{1, 1}, {1, 2}}, {next}}));
@@ -444,7 +444,7 @@ private slots:
         QTest::newRow("first write in the log") << std::vector<std::uint32_t>{40};
         QTest::newRow("second write") << std::vector<std::uint32_t>{3, 40};
     }
-    /// Power fails in a write of several sectors: any of them may be on the disk, whatever is missing before it.
+    /// Power fails during a multi-sector write, so any subset of the sectors may be on disk.
     void toleratesLossOfAnySectorInLastWrite() {
         QFETCH(const std::vector<std::uint32_t>, writes);
         const Written all = directoryWithWrites(writes);
@@ -460,7 +460,7 @@ private slots:
         }
     }
 
-    /// A later write tells that the one before was synced, so that its missing sectors are damage.
+    /// A later write proves that the previous one was synced, so missing sectors in it are corruption.
     void detectsLossOfSyncedSector() {
         const Written all = directoryWithWrites({3, 40, 5});
         const std::uint32_t sectors = all.sectorsFrom(all.ends[0]);
@@ -493,7 +493,7 @@ private slots:
         QCOMPARE(some->sinceSnapshot, std::size_t{9});
     }
 
-    /// Recovery must not load whole files: together they may be much larger than the memory of a replica.
+    /// Recovery must not load whole files, because together they may be much larger than a replica's memory.
     void readsFilesInChunks() {
         constexpr std::uint32_t Many = 5000;
         std::vector<std::uint32_t> counters(Many);
@@ -517,7 +517,7 @@ private slots:
         }
     }
 
-    /// A look at the disk of a member, by a client that writes nothing, changes none of the member's files.
+    /// Inspecting a member's disk in standalone mode changes none of its files as long as the client writes nothing.
     void standaloneServerPreservesMemberFiles() {
         const storage::Files before = directoryWithRuns({{{1, 1}, {1, 2}}});
         storage::MemoryFiles disk;
@@ -577,8 +577,8 @@ private slots:
                 "truncate.100000002: conflicts with truncate.100000001: only one such operation can be in progress"));
     }
 
-    /// The zxid in the name of the log is below that of its first record. A truncation to the zxid in the name leaves
-    /// no record, so recovery removes the file. Found by the fuzz target fuzz_disk.
+    /// The zxid in the log's name is lower than that of its first record. Truncating to the zxid in the name leaves no
+    /// records, so recovery removes the file. Found by the fuzz target fuzz_disk.
     void truncationMayRemoveWholeLog() {
         storage::Files files = directoryWithLog({2, 3});
         auto log = files.extract("log.100000002");
@@ -635,8 +635,8 @@ private:
         std::uint32_t epoch = 0;
         std::uint32_t counter = 0;
     };
-    /// Returns the files of a server that has logged a znode at each of these places. It starts anew for each list, so
-    /// that each has a log file of its own.
+    /// Returns the files of a server that has logged a create at each of these positions. The server restarts for each
+    /// list, so each list gets its own log file.
     static storage::Files directoryWithRuns(const std::vector<std::vector<Position>>& lives) {
         Machine machine(Rng(1));
         machine.dieAfter(Never);
@@ -654,14 +654,14 @@ private:
     }
     struct Written {
         storage::Files files;
-        std::vector<std::size_t> ends;  ///< offset in the log behind each write
+        std::vector<std::size_t> ends;  ///< log offset after each write
 
-        /// Number of sectors from that offset to the end of the log.
+        /// Returns the number of sectors from `begin` to the end of the log.
         std::uint32_t sectorsFrom(std::size_t begin) const {
             return static_cast<std::uint32_t>((ends.back() + Sector - 1) / Sector - begin / Sector);
         }
-        /// The files as if the disk had never written some sectors of the log between two offsets. Bit n of `lost`
-        /// stands for the n-th sector from `begin` on.
+        /// Returns the files as if some log sectors between two offsets had never been written. Bit n of `lost` selects
+        /// the nth sector from `begin`.
         storage::Files without(std::uint32_t lost, std::size_t begin, std::size_t end) const {
             storage::Files out = files;
             std::string& log = out.at("log.100000001");
@@ -672,7 +672,7 @@ private:
             return out;
         }
     };
-    /// Logs a znode each time, with that many in each write.
+    /// Logs creates in batches. `writes` gives the size of each batch.
     static Written directoryWithWrites(const std::vector<std::uint32_t>& writes) {
         Machine machine(Rng(1));
         machine.dieAfter(Never);
@@ -702,14 +702,14 @@ private:
         txn.treeDigest = tree.digest();
         return std::make_shared<const tree::Txn>(txn);
     }
-    /// The same logs as ZooKeeper writes them: their headers do not name the transaction before.
+    /// Converts the logs to Apache ZooKeeper's format, whose headers do not name the previous transaction.
     static storage::Files asApache(storage::Files files) {
         for (auto& [name, bytes] : files)
             if (name.starts_with("log.")) bytes.replace(0, codec::LogHeaderBytes, codec::logHeader());
         return files;
     }
 
-    /// The same logs as ZooKeeper before 3.6 writes them: the transactions have no digests either.
+    /// Converts the logs to the format before ZooKeeper 3.6, whose transactions also have no digests.
     static storage::Files withoutDigests(storage::Files files) {
         for (auto& [name, bytes] : files) {
             if (!name.starts_with("log.")) continue;
@@ -731,8 +731,8 @@ private:
         return codec::encodeSnapshot(tree);
     }
 
-    /// Recovers the store, and cuts the repairs short up to three times. The recovered state must be one of the peer's
-    /// states from index `durable` on, and must be the same after the repairs. Returns nullopt after a failure.
+    /// Recovers the store, interrupting the repairs up to three times. The recovered state must be one of the peer's
+    /// states at or after index `durable`, and the repairs must not change it. Returns nullopt on failure.
     static std::optional<storage::Recovered> start(const Peer& peer, Machine& machine, std::uint64_t durable,
                                                    std::uint64_t seed) {
         Rng rng(seed * 77 + durable);
@@ -768,7 +768,7 @@ private:
             if (summary(peer.states[i]) == summary(state)) return true;
         return false;
     }
-    /// Orders operations until the machine dies. Returns the last id reported durable.
+    /// Submits operations until the machine crashes. Returns the last ID reported as durable.
     static std::uint64_t runUntilCrash(Peer& peer, Machine& machine, storage::Store& store) {
         std::uint64_t durable = 0;
         while (!machine.dead()) {

@@ -1,5 +1,4 @@
-// Tests of the messages between servers: each survives encoding and decoding, and packets that a peer may not send are
-// refused.
+// Tests that every server-to-server message round-trips and that invalid packets are rejected.
 #include <QTest>
 
 #include "engine/server/wire/peer_packets.h"
@@ -17,7 +16,7 @@ namespace {
 const SenderInfo Two{NodeId{2}, "server.1=a:1:2:participant\nversion=0"};
 constexpr std::size_t MaxPacketBytes = 1U << 20U;
 
-/// Everything in a packet that its receiver sees, as 64-bit words, so that packets can be compared.
+/// Returns everything that a receiver sees in a packet as 64-bit words, so that packets can be compared.
 std::vector<std::uint64_t> stateOf(const zab::QuorumPacket& packet) {
     StateEncoding words;
     zab::appendState(zab::PeerMessage{packet}, words);
@@ -132,7 +131,7 @@ private slots:
         QCOMPARE(wire::decodeVote(*read)->agreedId, id.value);
     }
 
-    /// The leader must refuse a request for the same reason as the learner.
+    /// The leader must reject a request with the same error as the learner.
     void rejectedRequestKeepsErrorCode() {
         for (const tree::ErrorCode code : {tree::ErrorCode::MarshallingError, tree::ErrorCode::BadArguments}) {
             const zab::Request refused{SessionId{8}, 5, tree::WriteRequest{tree::RejectedRequest{code}}, {}};
@@ -282,7 +281,7 @@ private slots:
         QVERIFY(read->state == vote.state);
         QVERIFY(read->vote == vote.vote);
         QCOMPARE(read->round, 9U);
-        // An observer votes for no server. Apache writes that as -2^63 in the fields leader and zxid.
+        // An observer votes for no server. Apache ZooKeeper encodes this as -2^63 in the leader and zxid fields.
         const auto query = *codec::decodeNotification(encodeVote({trace::Role::Looking, {}, 1}, Two).substr(4));
         QCOMPARE(query.leader, std::numeric_limits<std::int64_t>::min());
         QCOMPARE(query.zxid, std::numeric_limits<std::int64_t>::min());

@@ -1,5 +1,5 @@
-// The supplied comparison: a cut of two servers from three, under the same load. It shows what ZAB and the AP store
-// each give up, and each of the two runs as it would alone.
+// Tests the built-in comparison of ZAB and the AP store under the same load and a 3 | 2 partition. It shows what each
+// system sacrifices, and that each system runs exactly as it would on its own.
 #include <QFile>
 #include <QTest>
 
@@ -24,7 +24,7 @@ Plan loadPlan(const char* name) {
     return *plan;
 }
 
-/// Runs ZAB and a store with the given settings on five nodes for 16 s. `script` has the faults.
+/// Runs ZAB and an AP store with the given settings on five nodes for 16 s. `script` contains the faults.
 Comparison runComparison(const QString& script, const QString& store = {}, const QString& load = "rate=10/s keys=2") {
     const QString text =
         "system zab replicas=5\nsystem eventual replicas=5 " + store + "\nload " + load + "\n" + script + "\nat 16s\n";
@@ -83,8 +83,8 @@ private slots:
         QCOMPARE(zab().atRisk(), 0U);
     }
 
-    /// What is at risk is read from the disks before the cut ends. What is lost is counted afterwards, from what the
-    /// clients were told and from the writes that replaced theirs.
+    /// Writes at risk are counted from the disks before the partition heals. Lost writes are counted afterward, from
+    /// the client responses and the overwriting writes.
     void apStoreLosesWritesAtRisk() {
         const LostWriteCounts lost = countLostWrites(store().history(), store().lineage(), store().partitions());
         QVERIFY(store().atRisk() > 0);
@@ -93,8 +93,8 @@ private slots:
         QVERIFY(store().simulator().converged());
     }
 
-    /// The same number from the clients alone. Each server is asked for each register after the load, before the cut
-    /// ends and long after it: the values that are gone were lost.
+    /// Derives the number of lost writes from client reads alone. After the load ends, every register is read on every
+    /// server, before the heal and long after it. The values that disappeared were lost.
     void lostWritesMatchClientObservations_data() {
         QTest::addColumn<QString>("cut");
         QTest::newRow("two sides") << "cut 1,2<->3,4,5";
@@ -140,7 +140,7 @@ private slots:
 
     void countsWritesThatZabLosesWithItsDisks_data() {
         QTest::addColumn<QString>("script");
-        QTest::addColumn<int>("sinceMs");  // the acknowledged writes from then until 8 s are lost
+        QTest::addColumn<int>("sinceMs");  // writes acknowledged between this time and 8 s are lost
         QTest::newRow("all disks") << "at 8s kill all\ndisk all wipe\nrestart all" << 0;
         QTest::newRow("one disk of a bare quorum")
             << "at 5s kill 1,2\nat 8s kill 3,4,5\ndisk 3 wipe\nrestart 1,2,3" << 5000;
@@ -200,7 +200,7 @@ private slots:
         QCOMPARE(staleReads({}), 0U);
         QVERIFY(staleReads("skew 1 5s") > 0);
 
-        // The reference must name this exception where it explains overlapping quorums.
+        // GRAMMAR.md must mention this exception wherever it explains overlapping quorums.
         QFile grammar(QS_SOURCE_DIR "/resources/scenarios/GRAMMAR.md");
         QVERIFY(grammar.open(QIODevice::ReadOnly));
         const QStringList paragraphs = QString::fromUtf8(grammar.readAll()).split("\n\n").filter("`r` + `w`");
@@ -217,7 +217,7 @@ private slots:
 
     void reportsConsistencyOfEachSystem() {
         QVERIFY(classifyConsistency(zab().history(), zab().lineage()) == Consistency::Sequential);
-        // No client both reads and writes, so some order may still explain what each of them saw.
+        // No client both reads and writes, so the history may still be sequentially consistent.
         QVERIFY(classifyConsistency(store().history(), store().lineage()) == Consistency::Undecided);
         QVERIFY(countStaleReads(store().history()).count > 0);
         QVERIFY(latencyOf(store().history(), true).median < latencyOf(zab().history(), true).median);
@@ -233,7 +233,7 @@ private slots:
         }
     }
 
-    /// As if the comparison had gone no further.
+    /// The result is the same as if the comparison had stopped at that time.
     void standaloneScenarioCanEndEarly() {
         const VirtualTime end = VirtualTime::ofMs(9990);
         Comparison half(m_comparison->plan());
@@ -243,7 +243,7 @@ private slots:
                      scenario::format(half.systems()[i].toScenario()));
     }
 
-    /// A plan with everything that was done to it can be saved, and gives the same run.
+    /// A plan can be saved with all commands added to it, and reproduces the same run.
     void planRoundTripsThroughText() {
         Comparison comparison(loadPlan("by_hand"));
         comparison.runUntil(VirtualTime::ofMs(5000));
@@ -272,7 +272,7 @@ private slots:
         }
     }
 
-    /// Two of five servers may be far away at no cost for the others. With a third one, every write has to wait.
+    /// Two distant servers out of five do not slow down the others. With a third distant server, every write is slow.
     void writeLatencyDependsOnDistanceToQuorum() {
         Plan plan = loadPlan("no_fault_still_a_price");
         plan.script = {{VirtualTime::ofMs(4000), "delay 1,2<->3,4,5 90ms"},
@@ -294,8 +294,8 @@ private slots:
             QVERIFY(writeAt(1, node, 200) < 20);
     }
 
-    /// A sync before each read makes it wait for the leader: nothing old is read, each read takes longer, and the small
-    /// side of a cut answers none from the moment that it is cut off.
+    /// A sync before each read makes the read wait for the leader. No read is stale, every read takes longer, and the
+    /// minority side serves no reads once the partition begins.
     void syncPreventsStaleReads() {
         Plan plan = loadPlan("one_cut_two_answers");
         plan.systems[1] = plan.systems[0];
@@ -327,8 +327,7 @@ private slots:
         QVERIFY(scenario::run(synced.toScenario()).trace == together);
     }
 
-    /// The servers of the small side become read-only, and take no session of the ensemble: the readers there open
-    /// sessions of their own.
+    /// Servers on the minority side become read-only and reject existing sessions, so their readers open new sessions.
     void readOnlyServerServesReads() {
         Plan plan = loadPlan("one_cut_two_answers");
         plan.systems[1] = plan.systems[0];
@@ -357,8 +356,8 @@ private slots:
         QVERIFY(scenario::run(system.toScenario()).trace == together);
     }
 
-    /// A leader without a quorum shows what it could not commit, once it is read-only. That is newer than what its
-    /// clients had seen, so nobody goes back.
+    /// A leader that has lost its quorum exposes uncommitted writes once it becomes read-only. These are newer than
+    /// anything its clients have seen, so reads remain monotonic.
     void uncommittedReadDoesNotViolateMonotonicity() {
         Plan plan = loadPlan("one_cut_two_answers");
         plan.systems[0].config.readOnly = true;
@@ -374,8 +373,8 @@ private slots:
         QVERIFY(findMonotonicityAnomaly(system.history(), system.lineage()).empty());
     }
 
-    /// A leader that is cut off and becomes read-only shows its last writes, which were never confirmed. They get old
-    /// while the other side takes new ones.
+    /// A partitioned leader that becomes read-only exposes its last, unacknowledged writes. They become stale as the
+    /// majority side accepts new writes.
     void unacknowledgedValueBecomesStale() {
         Plan plan = loadPlan("one_cut_two_answers");
         plan.systems[0].config.readOnly = true;
@@ -397,8 +396,7 @@ private slots:
         QVERIFY2(old * 10 > reads * 8, qPrintable(QStringLiteral("%1 of %2").arg(old).arg(reads)));
     }
 
-    /// While there is no leader for a moment, the clients keep their sessions, as those of servers that never are
-    /// read-only do.
+    /// Clients keep their sessions during a brief election, as they do without read-only mode.
     void electionKeepsSessionsInReadOnlyMode() {
         Plan plan = loadPlan("one_cut_two_answers");
         plan.systems[1] = plan.systems[0];
@@ -415,12 +413,11 @@ private slots:
             return out;
         };
         const std::vector<SessionId> sessions = sessionsOf(1);
-        QCOMPARE(sessions.size(), std::size_t{11});  // a reader and a writer at each server, and the first client
+        QCOMPARE(sessions.size(), std::size_t{11});  // one reader and one writer per server, plus the setup client
         QVERIFY(sessions == sessionsOf(0));
     }
 
-    /// Where two servers take part in each request, a server that is alone answers nothing, and both sides of 3 | 2
-    /// answer.
+    /// With r=2 and w=2, both sides of a 3 | 2 partition serve requests, but an isolated server does not.
     void quorumOfTwoServesBothSidesButNotIsolatedNode() {
         Plan plan = loadPlan("one_cut_two_answers");
         plan.systems[1].config.eventual.rules = {2, 2};
@@ -435,8 +432,8 @@ private slots:
         QVERIFY(!system.firstViolation());
         int refused = 0;
         for (const Operation& op : system.history()) {
-            if (op.invokedAt >= VirtualTime::ofMs(8000) && op.invokedAt < VirtualTime::ofMs(9000))
-                continue;  // some wait still
+            // Some are still pending.
+            if (op.invokedAt >= VirtualTime::ofMs(8000) && op.invokedAt < VirtualTime::ofMs(9000)) continue;
             if (op.invokedAt >= VirtualTime::ofMs(12000)) continue;
             const bool isIsolated = isMinority(op.node) && op.invokedAt >= VirtualTime::ofMs(9000);
             QCOMPARE(op.outcome == Outcome::Ok, !isIsolated);
@@ -445,7 +442,8 @@ private slots:
         QVERIFY(refused > 50);
     }
 
-    /// Clients that read before they write lose nothing to a cut: they find the values of both sides, and replace them.
+    /// Clients that read before writing lose no writes in a partition. They see the values from both sides and replace
+    /// them.
     void siblingsPreventLostWrites() {
         Plan plan = loadPlan("one_cut_two_answers");
         plan.systems[1].config.eventual.rules.keepsSiblings = true;

@@ -1,4 +1,4 @@
-// The verdict on small random histories of a register, compared with a search through all orders of their operations.
+// Tests the linearizability verdict against a brute-force search, on small random histories of one register.
 #include <QTest>
 #include <algorithm>
 #include <numeric>
@@ -24,8 +24,8 @@ Operation op(bool isWrite, const std::string& value, std::int64_t invoked, std::
     return out;
 }
 
-/// Whether the operations can follow each other in some order that agrees with real time, so that each read returns the
-/// last write before it. A write of unknown outcome may be left out, and may come long after its end.
+/// Returns whether the operations have an order that respects real time and in which each read returns the latest
+/// write. A write with an unknown outcome may be omitted, or may take effect long after it ended.
 bool searchFrom(const History& history, std::uint32_t done, const std::string& value) {
     const auto has = [&](std::size_t i) { return (done >> i & 1U) != 0; };
     const auto endOf = [&](const Operation& o) {
@@ -88,7 +88,7 @@ private slots:
         QVERIFY(yes > Runs / 20 && yes < Runs * 19 / 20);
     }
 
-    /// The few operations that are shown as a proof prove it by themselves.
+    /// The few operations reported as a counterexample are sufficient on their own.
     void anomalyIsSmallAndNotLinearizable() {
         Rng rng(12);
         int broken = 0;
@@ -114,8 +114,8 @@ private slots:
         QCOMPARE(shown, (QStringList{"write 1", "write 2", "read 1"}));
     }
 
-    /// A leader that was cut off shows its last write, which nobody has confirmed, while the other side goes on. The
-    /// proof ends with that answer, and not with a right one.
+    /// A partitioned leader exposes its last, unacknowledged write while the majority side continues. The
+    /// counterexample must end with that stale read, not with a correct one.
     void unacknowledgedValueBecomesStale() {
         const History history{op(true, "1", 0, 5, Outcome::Unknown),
                               op(true, "2", 5, 7),

@@ -1,5 +1,4 @@
-// The verdict that no order explains the reads, on small random histories of a few clients, compared with a search
-// through all orders.
+// Tests the sequential consistency verdict against a brute-force search, on small random histories with a few clients.
 #include <QTest>
 
 #include "engine/base/rng.h"
@@ -19,7 +18,7 @@ constexpr int Runs = 100'000;
 using Client = std::pair<NodeId, bool>;
 using Values = std::map<std::uint32_t, std::string>;
 
-/// Whether the operations that are left can follow in some order that agrees with that of each client.
+/// Returns whether the remaining operations have a valid order that respects each client's program order.
 bool searchFrom(const std::map<Client, History>& clients, const std::map<Client, std::size_t>& done,
                 const Values& values) {
     bool allDone = true;
@@ -49,7 +48,7 @@ bool isSequential(const History& history) {
     return searchFrom(clients, done, {});
 }
 
-/// The lineage of a store in which the greater value is the later write.
+/// Returns the lineage of a store in which greater values are later writes.
 Lineage lineageOf(const History& history) {
     trace::Batch batch;
     const auto keep = [&batch](std::uint32_t key, const std::string& value) {
@@ -72,7 +71,7 @@ Lineage lineageOf(const History& history) {
     return out;
 }
 
-/// Whether some client sees a smaller value of a register after a greater one.
+/// Returns whether any client sees the value of a register decrease.
 bool goesBack(const History& history) {
     for (auto later = history.begin(); later != history.end(); ++later)
         for (auto op = history.begin(); op != later; ++op)
@@ -82,7 +81,7 @@ bool goesBack(const History& history) {
     return false;
 }
 
-/// Requires: no two operations overlap, so that real time allows one order only.
+/// The operations must not overlap, so that real time allows only one order.
 bool isLinearizable(const History& history) {
     Values values{{0, InitialValue}, {1, InitialValue}};
     for (const Operation& op : history) {
@@ -95,7 +94,7 @@ bool isLinearizable(const History& history) {
 class TestSequentialConsistency : public QObject {
     Q_OBJECT
 
-    /// Two writers and two readers of two registers. All writes are done.
+    /// Returns a random history of two writers and two readers on two registers. All writes succeed.
     static History randomHistory(Rng& rng) {
         History out;
         const std::int64_t writes = rng.between(2, 4);
@@ -106,7 +105,7 @@ class TestSequentialConsistency : public QObject {
             op.key = static_cast<std::uint32_t>(rng.below(2));
             op.value = std::to_string(i);
             op.outcome = Outcome::Ok;
-            if (!op.isWrite) {  // the first value, or that of some write
+            if (!op.isWrite) {  // reads the initial value or that of a random write
                 const auto shown = static_cast<std::size_t>(rng.between(0, writes));
                 if (shown > 0) op.key = out[shown - 1].key;
                 op.value = shown > 0 ? out[shown - 1].value : InitialValue;
@@ -134,7 +133,7 @@ private slots:
         QVERIFY2(denied * 10 > inexplicable * 9, qPrintable(QStringLiteral("%1 of %2").arg(denied).arg(inexplicable)));
     }
 
-    /// The verdict of the meter, which also knows the order that the system gave the writes.
+    /// Tests the verdict of the consistency metric, which also knows the system's write order.
     void verdictAgreesWithBruteForce() {
         Rng rng(6);
         std::map<Consistency, int> verdicts;
@@ -153,7 +152,7 @@ private slots:
             if (verdict == Consistency::PerSession) QVERIFY(!isSequential(history));
             if (verdict != Consistency::Linearizable) QCOMPARE(verdict == Consistency::None, goesBack(history));
         }
-        QVERIFY(!verdicts.contains(Consistency::Undecided));  // not of so short a history
+        QVERIFY(!verdicts.contains(Consistency::Undecided));  // histories this short are always decidable
         QCOMPARE(verdicts.size(), std::size_t{4});
         for (const auto& [verdict, count] : verdicts)
             qInfo("%s: %d", toString(verdict).data(), count);

@@ -1,5 +1,5 @@
-// Tests Check::kinds() on the traces of whole runs: a check that gets all records has the same result as one that gets
-// only the kinds of records that kinds() names.
+// Tests each checker's event filter on the traces of complete runs. A checker must produce the same result whether it
+// receives all records or only the event types that it subscribes to.
 #include <QTest>
 
 #include "engine/invariants/committed_tree.h"

@@ -1,5 +1,5 @@
-// Tests of random campaigns: seeds are reproducible and independent of each other, the scenario written for a seed
-// repeats its run, and reports name what was found.
+// Tests fuzz campaigns: seeds are reproducible and independent, the scenario written for a seed reproduces its run, and
+// reports identify the violations.
 #include <QTest>
 #include <nlohmann/json.hpp>
 
@@ -119,8 +119,7 @@ private slots:
         QVERIFY(r.totals.faults > 0);
     }
 
-    /// With this seed, faults keep the leader in place until the time for them is over. So the campaign has to force a
-    /// change of the leader.
+    /// With this seed, the leader survives the whole fault phase, so the campaign must force a leader change.
     void forcesLeaderChangeIfFaultsCauseNone() {
         const SeedResult r = runSeed({24445, 3});
         QCOMPARE(r.violated, std::string());
@@ -129,7 +128,7 @@ private slots:
         QVERIFY(!r.invalid());
     }
 
-    /// The storms of these seeds of the AP store would end after a few requests.
+    /// With these seeds, the fault phase of the AP store would otherwise end after a few requests.
     void extendsShortFaultPhase() {
         for (const std::uint64_t seed : {660U, 3073U, 3868U}) {
             const SeedResult r = runSeed({seed, 3, Protocol::Eventual});

@@ -1,5 +1,5 @@
-// Tests how GoalTracker finds the reachability goals (verification.md 4c) that several records decide together. The
-// traces are made by hand; some of them just miss a goal.
+// Tests how GoalTracker detects reachability goals (verification.md 4c) that span several records. The traces are
+// handwritten, and some narrowly miss a goal.
 #include <QTest>
 
 #include "engine/simulation/fuzz/goals.h"

@@ -1,5 +1,5 @@
-// Tests that OutOfModelFaults draws a fault outside the fault model (verification.md 3) only while the ensemble can
-// survive it, and that hostile bytes are drawn in great variety.
+// Tests that OutOfModelFaults injects faults outside the fault model (verification.md 3) only when the ensemble can
+// survive them, and that the generated malformed requests are varied.
 #include <QTest>
 
 #include <set>
@@ -19,8 +19,8 @@ namespace {
 
 constexpr int Draws = 2000;
 
-/// A trace in which the disks of nodes 1 and 2 hold four transactions, and that of node 3 the first `onThree` of them.
-/// Nodes 1 and 2 are in epoch 1, node 3 is in `epochOfThree`.
+/// Returns a trace in which nodes 1 and 2 have four durable transactions, and node 3 has the first `onThree` of them.
+/// Nodes 1 and 2 are in epoch 1, and node 3 is in `epochOfThree`.
 History ensemble(int onThree, std::uint32_t epochOfThree = 1) {
     History h;
     trace::TxnRef last;
@@ -38,7 +38,7 @@ History ensemble(int onThree, std::uint32_t epochOfThree = 1) {
     return h;
 }
 
-/// All commands that OutOfModelFaults draws after the trace `h`, with the seeds from 0 to `draws` - 1.
+/// Returns all commands that OutOfModelFaults generates after the trace `h`, for the seeds 0 to `draws` - 1.
 std::vector<std::string> drawn(const History& h, int draws) {
     std::vector<std::string> out;
     for (int seed = 0; seed < draws; ++seed) {
@@ -69,7 +69,7 @@ private slots:
         QCOMPARE(hit.size(), std::size_t{3});
     }
 
-    /// If node 3 lacks the last transaction, only node 3 may lose its disk: the others hold everything that it holds.
+    /// If node 3 lacks the last transaction, only node 3 may lose its disk, because the others have all of its data.
     void neverLosesDataThatAnotherReplicaLacks() {
         for (const std::string& command : drawn(ensemble(3), Draws))
             QVERIFY2(!isOutOfModel(command) || command.starts_with("disk 3"), command.c_str());
@@ -98,7 +98,7 @@ private slots:
                 }
             }
             QVERIFY(nodes.size() <= 1);
-            QVERIFY(refusedToStart <= 1);  // two of the three nodes must keep whole disks
+            QVERIFY(refusedToStart <= 1);  // two of the three disks must stay intact
             QVERIFY(faults.outOfModelCount() <= 1);
         }
     }

@@ -1,5 +1,5 @@
-// A slow and plain twin of explorer::ZabModel, for its tests. A state holds whole replicas and queues of messages in
-// place of indices into tables. States are compared by all their words, not by a fingerprint.
+// A slow, simple reference implementation of explorer::ZabModel for its tests. A state holds complete replicas and
+// message queues instead of table indices. States are compared by their full encoding, not by fingerprint.
 #pragma once
 
 #include <deque>
@@ -60,7 +60,7 @@ public:
         }
     }
 
-    /// The events that are possible within `bounds`, in no particular order.
+    /// Returns the events that are enabled within `bounds`, in no particular order.
     std::vector<ModelEvent> events(const ModelBounds& bounds) const {
         using enum ModelEvent::Kind;
         std::vector<ModelEvent> out;
@@ -90,7 +90,8 @@ public:
         return out;
     }
 
-    /// The whole state as words. It includes the used part of the bounds, which limits the events that may follow.
+    /// Encodes the complete state. This includes the consumed part of the bounds, which limits the events that may
+    /// follow.
     Encoding encode() const {
         StateEncoding out;
         for (const auto& [id, node] : m_nodes)
@@ -115,7 +116,7 @@ public:
         return out.words();
     }
 
-    /// The fingerprint that ZabModel::fingerprint() gives the same state, computed from the whole state.
+    /// Computes, from the complete state, the fingerprint that ZabModel::fingerprint() returns for the same state.
     Fingerprint fingerprint() const {
         StateEncoding out;
         const auto add = [&out](const StateEncoding& part) {
@@ -218,9 +219,9 @@ private:
     Histories* m_histories;
     Membership m_membership;
     std::map<NodeId, ModelNode> m_nodes;
-    /// Votes under way, by sender and receiver. A newer vote replaces an older one.
+    /// Votes in flight, by sender and receiver. A newer vote replaces an older one.
     std::map<Link, zab::Notification> m_votes;
-    /// Messages under way on quorum connections; nullopt: the end of the connection.
+    /// Messages in flight on quorum connections. A nullopt entry marks the connection close.
     std::map<Link, std::deque<std::optional<zab::PeerMessage>>> m_queues;
     GhostState m_ghost;
     ModelBounds m_used;

@@ -1,5 +1,5 @@
-// Tests the coach of the game "make two values chosen" against a Lab that is played by hand: what it advises can be
-// done, and leads to the end, from any moment of a run.
+// Tests the coach of the "get two values chosen" challenge against a manually driven simulator. From any point in a
+// run, the suggested moves must be executable and must lead to a win.
 #include <QTest>
 #include <set>
 
@@ -14,7 +14,7 @@ using namespace qs::explorer;
 
 namespace {
 
-/// A Lab in which no time passes: a message arrives when it is delivered.
+/// A simulator with time paused, in which messages are delivered manually.
 class ManualRun {
 public:
     explicit ManualRun(ProtocolVariant variant, int acceptors = 3)
@@ -29,7 +29,7 @@ public:
         follow();
         return isDone;
     }
-    /// Does anything that a person may do.
+    /// Makes a random move that a user could make.
     void makeRandomMove(Rng& rng) {
         static constexpr const char* Values[] = {"tea", "coffee", "cocoa"};
         const std::string proposer = "P" + std::to_string(rng.between(1, 2));
@@ -79,7 +79,7 @@ public:
 void addVariants() {
     QTest::addColumn<ProtocolVariant>("variant");
     QTest::addColumn<int>("moves");
-    // A ballot takes its proposal, and two each of PREPARE, PROMISE and ACCEPT.
+    // A ballot needs one proposal and two each of PREPARE, PROMISE and ACCEPT.
     QTest::newRow("ignore-accepted") << ProtocolVariant::IgnoreAccepted << 14;
     QTest::newRow("forgetful") << ProtocolVariant::Forgetful << 15;
     QTest::newRow("half") << ProtocolVariant::HalfQuorum << 14;
@@ -90,7 +90,7 @@ void addVariants() {
 class TestPaxosGame : public QObject {
     Q_OBJECT
 private slots:
-    /// Each advice is one move of a shortest way, so the way gets shorter by it.
+    /// Each hint is the first move of a shortest solution, so following it shortens the solution by one.
     void solutionIsShortestAndPlayable_data() { addVariants(); }
     void solutionIsShortestAndPlayable() {
         QFETCH(const ProtocolVariant, variant);
@@ -100,20 +100,20 @@ private slots:
         for (auto solution = run.coach.solve(); !solution.empty(); solution = run.coach.solve()) {
             QCOMPARE(int(solution.size()), left);
             QVERIFY2(run.execute(solution.front().command), solution.front().command.c_str());
-            if (solution.front().kind != PaxosMove::Kind::Crash) --left;  // a crash and the start after it are one move
+            if (solution.front().kind != PaxosMove::Kind::Crash) --left;  // a crash and its restart count as one move
         }
         QCOMPARE(left, 0);
         QCOMPARE(run.chosen(), (std::set<std::string>{"tea", "coffee"}));
     }
 
-    /// With a quorum of three the search has to leave out what leads nowhere.
+    /// With a quorum of three, the search must prune dead ends.
     void solvesFiveAcceptors() {
         ManualRun run(ProtocolVariant::IgnoreAccepted, 5);
         QCOMPARE(run.coach.solve().size(), std::size_t{20});
         QCOMPARE(ManualRun(ProtocolVariant::HalfQuorum, 5).coach.solve().size(), std::size_t{20});
     }
 
-    /// The search is right only if no event brings two chosen values nearer by more than one.
+    /// The search is correct only if no event reduces the estimated distance to the goal by more than one.
     void heuristicIsConsistent_data() { addVariants(); }
     void heuristicIsConsistent() {
         QFETCH(const ProtocolVariant, variant);
@@ -143,7 +143,7 @@ private slots:
     void solutionWinsFromAnyPosition_data() { addVariants(); }
     void solutionWinsFromAnyPosition() {
         QFETCH(const ProtocolVariant, variant);
-        int lost = 0;  // with most mistakes a value can win so clearly that no second one can be chosen any more
+        int lost = 0;  // in most variants, one value can win so decisively that no other can be chosen
         for (std::uint64_t seed = 1; seed <= 8; ++seed) {
             Rng rng(seed);
             ManualRun run(variant);

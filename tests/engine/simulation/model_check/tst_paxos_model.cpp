@@ -1,4 +1,4 @@
-// Explores single-decree Paxos, whose number of states and shortest counterexamples are known (verification.md 4, 5).
+// Model-checks single-decree Paxos, whose state counts and shortest counterexamples are known (verification.md 4, 5).
 #include <QTest>
 #include <map>
 
@@ -17,7 +17,7 @@ PaxosRules rulesOf(int proposers, int acceptors, ProtocolVariant variant) {
     return out;
 }
 
-/// For each state that Search can reach, the values that are chosen there or in a later state.
+/// Computes, for each reachable state, the values that are chosen in that state or in a later one.
 class ReachableValues {
 public:
     explicit ReachableValues(PaxosModel& model) : m_model(model) {}
@@ -76,7 +76,7 @@ private slots:
         QVERIFY(!result.violation);
     }
 
-    /// Lengths of the shortest counterexamples, as found by another program's breadth-first search of the same model.
+    /// The lengths of the shortest counterexamples come from an independent breadth-first search of the same model.
     void eachVariantChoosesTwoValues_data() {
         QTest::addColumn<ProtocolVariant>("variant");
         QTest::addColumn<int>("acceptors");
@@ -95,7 +95,7 @@ private slots:
         QTEST(int(result.path.size()), "events");
     }
 
-    /// canStillWin() assumes that a further ballot may follow, so the last ballot must not have begun.
+    /// canStillWin() assumes that another ballot may follow, so the last ballot must not have started.
     void canStillWinIsExact_data() {
         QTest::addColumn<ProtocolVariant>("variant");
         QTest::addColumn<int>("acceptors");
@@ -125,8 +125,8 @@ private slots:
                 if (seen.emplace(model.fingerprint(next), next).second) waiting.push_back(next);
             }
         }
-        // One value alone can win, and is not chosen yet. If half is a quorum, the other half can always choose
-        // another.
+        // Some state has exactly one possible value that is not yet chosen. If half of the acceptors form a quorum, the
+        // other half can always choose a different value.
         QCOMPARE(decided > 0, variant == ProtocolVariant::None);
     }
 };

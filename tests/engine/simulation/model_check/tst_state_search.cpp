@@ -1,4 +1,4 @@
-// Tests of Search, with the explorer's model of Paxos as an example.
+// Tests the state search, using the Paxos model as an example.
 #include <QTest>
 
 #include "engine/simulation/model_check/paxos_model.h"

@@ -1,6 +1,5 @@
-// Tests of the explorer on the state machines of zab/. Three kinds of search find the same states, the Lab repeats a
-// sequence of events with the same result, and the sequence is the same after it was written as a scenario and read
-// again.
+// Tests the model checker on the ZAB state machines. Three search methods must find the same states, the simulator must
+// replay an event sequence with the same result, and a sequence must round-trip through a scenario.
 #include <QTest>
 #include <algorithm>
 
@@ -30,7 +29,7 @@ ModelCheckPlan plan(const std::string& text) {
 
 constexpr std::uint32_t Depth = 8;
 
-/// Searches depth first, one event deeper in each round. Keeps whole states and compares them word by word.
+/// Iterative deepening search that stores and compares complete states.
 class DeepeningWalk {
 public:
     explicit DeepeningWalk(const ModelBounds& bounds) : m_bounds(bounds) {}
@@ -59,7 +58,7 @@ private:
     }
 
     ModelBounds m_bounds;
-    std::map<PlainEnsemble::Encoding, int> m_left;  ///< highest number of events left before the limit, by state
+    std::map<PlainEnsemble::Encoding, int> m_left;  ///< greatest remaining depth at which each state was visited
     std::set<Fingerprint> m_fingerprints;
 };
 
@@ -83,7 +82,7 @@ ModelBounds total(const ModelCheckPlan& plan) {
     return out;
 }
 
-/// A random sequence of at most `length` events that the bounds allow.
+/// Returns a random sequence of at most `length` events within the bounds.
 std::vector<ModelEvent> randomWalk(ZabModel& model, const ModelBounds& bounds, std::uint64_t seed, int length) {
     Rng rng(seed);
     ZabModel::State state = model.initial();
@@ -93,8 +92,7 @@ std::vector<ModelEvent> randomWalk(ZabModel& model, const ModelBounds& bounds, s
         std::vector<ModelEvent> events;
         model.enabled(state, events);
         if (events.empty()) break;
-        // Faults are possible in every state. Without a bias the walk would use up all of them before a leader is
-        // elected.
+        // Faults are enabled in every state. Without a bias, the walk would use them all before a leader is elected.
         const auto isNotFault = [](const ModelEvent& e) { return e.kind <= ModelEvent::Kind::Sync; };
         const auto end = std::stable_partition(events.begin(), events.end(), isNotFault);
         if (end != events.begin() && rng.chance(9, 10)) events.erase(end, events.end());
@@ -136,7 +134,7 @@ private slots:
         QVERIFY(walk.fingerprints() == withCaches);
     }
 
-    /// The Lab plays each walk as a scenario. At the end every node must be in the state that the model gives it.
+    /// The simulator runs each walk as a scenario. Every node must end in the state that the model predicts.
     void simulatorMatchesModel_data() {
         QTest::addColumn<int>("voters");
         for (const int voters : {3, 4, 5})

@@ -1,4 +1,4 @@
-// Tests lessons: their form, what they wait for, and how a task is noticed.
+// Tests lessons: their syntax, where they wait for the student, and how task completion is detected.
 #include <QTest>
 
 #include "engine/simulation/scenario/runner.h"
@@ -31,7 +31,7 @@ Runner startLesson(const std::string& text, std::size_t page = 1) {
     return runner;
 }
 
-/// Gives a command as the window does.
+/// Executes a command the way the GUI does.
 void execute(Runner& runner, const std::string& text) {
     const auto command = command::parse(text);
     const command::Command resolved = resolveSelectors(*command, runner.simulator());
@@ -160,7 +160,7 @@ private slots:
         QVERIFY(r.lessonPosition().stage == Stage::Question);
         r.continueLesson();
         r.step();
-        QVERIFY(r.lessonPosition().stage == Stage::Explanation);  // the run needs no time to show the answer
+        QVERIFY(r.lessonPosition().stage == Stage::Explanation);  // demonstrating the answer takes no virtual time
     }
 
     void resolvesLockHolderToClientName() {
@@ -188,7 +188,7 @@ private slots:
         QVERIFY(!r.simulator().alive(NodeId{2}));
     }
 
-    /// Each in the stage that its name tells.
+    /// Each row is named after the stage in which the fault is injected.
     void unrelatedFaultFailsLessonImmediately_data() {
         QTest::addColumn<int>("steps");
         QTest::newRow("asked") << 0;
@@ -209,7 +209,7 @@ private slots:
         QVERIFY(r.lessonPosition().stage == Stage::Failed);
     }
 
-    /// The next page would tell of an ensemble that is not there. It can be played again.
+    /// The next page would describe a state that the ensemble is not in. The student can replay that page.
     void faultAfterExplanationFailsNextPage() {
         const std::string next = Question + "expect leader\nexplain \"F\"\nrestart 1\n";
         Runner r = startLesson(Preamble + Question + "expect leader\nexplain \"E\"\nkill 1\n" + next);

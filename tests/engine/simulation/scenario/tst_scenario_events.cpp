@@ -1,5 +1,5 @@
-// Tests that steps see what they name: transactions with several paths, transactions that a new leader took over, and
-// nodes by the role that they had when something happened to them.
+// Tests that steps match the events that they name: transactions with several paths, transactions adopted by a new
+// leader, and nodes selected by their role at the time of the event.
 #include <QTest>
 
 #include "engine/simulation/scenario/runner.h"
@@ -14,7 +14,8 @@ namespace {
 
 const std::string Preamble = "expect leader as L\nclient a at followers\nclient a: create /z\nexpect response a ok\n";
 
-/// Why the scenario fails, after a beginning in which L leads and the client `a` has written once; empty: it does not.
+/// Runs `steps` after a preamble in which L is elected and client `a` writes once. Returns the failure message, or an
+/// empty string on success.
 QString failureOf(const std::string& steps) {
     const auto parsed = parse(Preamble + steps, "f");
     if (!parsed) return QString::fromStdString(parsed.error().message());
@@ -64,7 +65,7 @@ private slots:
         QCOMPARE(failureOf(steps.toStdString()), QString());
     }
 
-    /// A refused multi changes nothing, so it is about no path.
+    /// A failed multi changes nothing, so it matches no path.
     void failedMultiCommitsNoPath() {
         const QString failure = failureOf(
             "client a: multi create /a; delete /none\n"
@@ -78,7 +79,7 @@ private slots:
         QVERIFY2(failure.contains("no `died` event"), qPrintable(failure));
     }
 
-    /// Waits that add up to more than a run may last fail, at once and long before the virtual time overflows.
+    /// Waits that add up to more than the maximum run length fail immediately, long before virtual time overflows.
     void limitsRunDuration() {
         std::string waits = "kill all\n";
         for (int i = 0; i < 11; ++i)
@@ -90,7 +91,7 @@ private slots:
         QCOMPARE(QString::fromStdString(o.failure->message()), u"f:12: a run cannot be longer than 864000000s"_qs);
     }
 
-    /// The longest tick that a scenario may name, and the shortest one, leave room for sessions.
+    /// Sessions work with both the longest and the shortest tick that a scenario allows.
     void clientGetsSessionAtExtremeTicks_data() {
         QTest::addColumn<QString>("tick");
         QTest::newRow("longest") << "86400s";
@@ -106,8 +107,8 @@ private slots:
         QVERIFY(trace::StreamReader::open(o.trace).ok());
     }
 
-    /// No leader can last if a message takes longer than half of syncLimit. That is the setting, and no fault of the
-    /// protocol. With time enough, a leader that nobody follows would be one.
+    /// No leader can survive if a message takes longer than half of syncLimit. That is a configuration problem, not a
+    /// protocol bug. With a long enough tick, liveness is checked.
     void livenessIsNotCheckedIfTickIsTooShort() {
         const auto liveness = [](const char* setting) {
             const Outcome o = run(*parse(std::string("ensemble zab ") + setting + "\nwait 100s\n", "f"));

@@ -1,4 +1,4 @@
-// Tests scenarios of Paxos: steps that fail, the number of ballots, causes, and the end of all traffic.
+// Tests Paxos scenarios: failing steps, ballot counts, causes, and quiescence.
 #include <QTest>
 
 #include "engine/simulation/scenario/runner.h"
@@ -25,7 +25,7 @@ private slots:
         QTest::addColumn<QString>("steps");
         QTest::addColumn<QString>("reason");
         const auto add = [](const char* steps, const char* reason) { QTest::newRow(steps) << steps << reason; };
-        // P1 dies before its round is on disk, and begins ballot 1.1 again.
+        // In the last row, P1 crashes before its round is on disk and starts ballot 1.1 again.
         add("expect learned tea on A1\n", "A1 is only an acceptor and does not learn the chosen value");
         add("on A1 learned\n", "A1 is only an acceptor and does not learn the chosen value");
         add("on P1 promised\n", "P1 is not an acceptor");
@@ -42,7 +42,7 @@ private slots:
         QVERIFY2(text.startsWith(reason), qPrintable(text));
     }
 
-    /// Two proposers without back-off obstruct each other until their own nodes know what is chosen.
+    /// Two proposers without backoff preempt each other until their own nodes learn the chosen value.
     void trafficStopsOnceValueIsLearned() {
         Runner runner(read("ensemble paxos replicas=5 backoff=none\npropose 1 tea\npropose 2 coffee\nwait 60s\n"));
         runner.run();
@@ -58,7 +58,7 @@ private slots:
         QVERIFY2(last < VirtualTime::ofMs(1000), formatDuration(last).c_str());
     }
 
-    /// The vote that decides is no exception.
+    /// This includes the deciding vote.
     void eachVoteIsCausedByItsAccept() {
         Runner runner(read("ensemble paxos\npropose P1 tea\nexpect learned tea on L1\n"));
         runner.run();

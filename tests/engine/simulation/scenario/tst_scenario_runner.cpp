@@ -1,5 +1,5 @@
-// Tests of the scenario runner: a step that fails names its line, a step with a time runs at that time, and a run in
-// small pieces gives the same trace as a run in one piece.
+// Tests the scenario runner: a failing step reports its line, a timed step runs at its time, and running in small
+// increments produces the same trace as running in one call.
 #include <QTest>
 
 #include "engine/simulation/scenario/report.h"
@@ -96,8 +96,8 @@ private slots:
         QCOMPARE(events.transcript(), whole.transcript());
     }
 
-    /// Time goes on after a text, until the scenario says or does something again. Then it stands until the text is
-    /// read. The run is the same as without readers.
+    /// Time advances after narration until the next narration or command, then pauses until the narration is read. The
+    /// run is the same as without pauses.
     void pausesUntilNarrationIsRead() {
         const char* const narrated =
             "expect leader as A\nsay first\nafter 300ms kill A\nsay second\nsay third\n"
@@ -123,8 +123,8 @@ private slots:
         QCOMPARE(bytesOf(pausing), bytesOf(whole));
     }
 
-    /// With disks or messages so slow that no leader can last, or no write can be answered in time, nothing is
-    /// promised.
+    /// Liveness is not guaranteed if disks or messages are too slow for a leader to survive or for a write to complete
+    /// in time.
     void slowDisksAndMessagesViolateNoInvariant_data() {
         QTest::addColumn<QString>("settings");
         for (const char* settings :
@@ -140,7 +140,7 @@ private slots:
         QVERIFY2(r.report().violations == 0, r.transcript().substr(r.transcript().size() / 2).c_str());
     }
 
-    /// A step that names what is not there would be met for ever.
+    /// Otherwise, an expectation about an unknown client would pass vacuously.
     void failsOnUnknownClient() {
         const Outcome o = run(read("expect leader\nexpect responses ghost SessionExpired\n"));
         QVERIFY(o.failure);
@@ -207,7 +207,7 @@ private slots:
     }
 
     void eventsPrecedeStepAtSameInstant() {
-        // Runs the same ensemble twice, the second time with a step at the very instant of an event.
+        // Runs the same ensemble twice, the second time with a step at the exact time of an event.
         Runner plain(read("wait 3s\n"));
         plain.run();
         const auto records = plain.takeBatch().records;
@@ -291,7 +291,7 @@ private slots:
         QVERIFY(o.transcript.find("FAILED: ") != std::string::npos);
     }
 
-    /// Test programs show the first line of a failure.
+    /// Test runners show only the first line of a failure.
     void reportStartsWithFailure() {
         const auto lines = [](const char* text) {
             const Scenario scenario = read(text);

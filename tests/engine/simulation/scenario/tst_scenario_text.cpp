@@ -1,5 +1,4 @@
-// Tests of the text form of scenarios: what a text parses to, the places that errors name, and that a formatted
-// scenario parses to the same scenario.
+// Tests the scenario syntax: parse results, error locations, and that formatting and parsing round-trip.
 #include <QFile>
 #include <QRegularExpression>
 #include <QTest>
@@ -120,7 +119,7 @@ private slots:
             QVERIFY(again->variant == read->variant);
         }
     }
-    /// The tables in GRAMMAR.md name every setting of the ensemble line, with its default.
+    /// The tables in GRAMMAR.md must list every setting of the ensemble line with its default.
     void grammarListsEachSettingWithDefault_data() {
         QTest::addColumn<QString>("protocol");
         QTest::newRow("zab") << "zab";
@@ -143,7 +142,8 @@ private slots:
         for (auto rows = row.globalMatch(text); rows.hasNext();) {
             const auto match = rows.next();
             named += match.captured(1) + "=";
-            if (match.captured(2) == "none" || match.captured(2) == "all 1") continue;  // no way to write these
+            // These defaults have no syntax.
+            if (match.captured(2) == "none" || match.captured(2) == "all 1") continue;
             const QString line = ensemble + " " + named.last() + match.captured(2) + "\nverify\n";
             const auto parsed = parse(line.toStdString(), "f");
             QVERIFY2(parsed.ok(), qPrintable(line));
@@ -416,7 +416,6 @@ private slots:
         QCOMPARE(message("wait 1s\n\xef\xbb\xbfwait 1s\n").section(':', 0, 2), QString("f.scenario:2:1"));
     }
 
-    /// A name ends before a character that no name has.
     void parameterEndsAtNonNameCharacter() {
         const auto s = parse("param A=1\nparam N=7\ncut $A->2\nclient a: create /job-$N-part\n", "f");
         QVERIFY2(s.ok(), s ? "" : s.error().message().c_str());
@@ -478,7 +477,7 @@ private slots:
         QCOMPARE(findInvalidUtf8("\xc0\xaf").value(), 0U);          // overlong
         QCOMPARE(findInvalidUtf8("a\xed\xa0\x80").value(), 1U);     // surrogate
         QCOMPARE(findInvalidUtf8("\xf4\x90\x80\x80").value(), 0U);  // beyond U+10FFFF
-        QCOMPARE(findInvalidUtf8("a\xe4\xbd").value(), 1U);         // cut short
+        QCOMPARE(findInvalidUtf8("a\xe4\xbd").value(), 1U);         // truncated
     }
 };
 

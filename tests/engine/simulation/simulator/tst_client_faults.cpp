@@ -1,5 +1,5 @@
-// Tests faults between clients and nodes: none changes the order on a connection, and commands reach a program that is
-// between two connections.
+// Tests faults between clients and nodes. No fault reorders a connection, and commands can target an external client
+// that is between connections.
 #include <QTest>
 
 #include "engine/simulation/simulator/simulator.h"
@@ -12,7 +12,7 @@ using namespace qs::sim;
 
 namespace {
 
-/// A Lab with a leader, to whose node 1 the program `billing` is connected.
+/// A simulator with an elected leader, and the external client `billing` connected to node 1.
 struct Fixture {
     Simulator simulator{SimulatorConfig{}};
     const ConnectionId connection{1};
@@ -47,7 +47,7 @@ struct Fixture {
         }
     }
     void advance(std::int64_t ms) { simulator.runUntil(simulator.now() + VirtualTime::ofMs(ms)); }
-    /// The numbers of the requests whose answers have reached the program, in order.
+    /// Returns the xids of the responses that the external client has received, in order.
     QList<int> receivedXids() {
         codec::FrameReader frames;
         for (const ClientOutput& each : simulator.takeClientOutput())
@@ -57,7 +57,7 @@ struct Fixture {
             out << codec::decodeReplyHeader(*frame)->xid;
         return out;
     }
-    /// For each answer to a simulated client, whether it says ok.
+    /// Returns, for each response to a simulated client, whether the request succeeded.
     QList<bool> successes() {
         QList<bool> out;
         for (const client::NamedResponse& each : simulator.takeClientResponses())
@@ -162,7 +162,7 @@ private slots:
         b.run({"conn 3 open 2", "conn 1 open 2"});
     }
 
-    /// The program tries another node, and is to have its name there.
+    /// The client will try another node and must be able to use its name there.
     void connectionClosedByClientReleasesName() {
         Fixture b;
         b.run({"freeze 2", "conn 3 open 2", "name conn 3 other"});

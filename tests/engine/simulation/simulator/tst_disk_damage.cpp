@@ -1,5 +1,5 @@
-// Tests of faults in the Lab: disks damaged while their replica is dead, disks that misbehave while it runs, and
-// connections that break between two messages.
+// Tests simulator faults: disk corruption while a replica is down, disk faults while it is running, and connections
+// that break between two messages.
 #include <QTest>
 
 #include "engine/simulation/simulator/simulator.h"
@@ -17,7 +17,7 @@ Result<Text> attempt(Simulator& simulator, const std::string& text) {
     return simulator.execute(*command::parse(text), trace::CommandSource::Campaign);
 }
 
-/// Executes a command. Requires: it is possible at this point.
+/// Executes a command, which must be valid in the current state.
 void run(Simulator& simulator, const std::string& text) {
     const auto response = attempt(simulator, text);
     if (!response) qFatal("refused: %s: %s", text.c_str(), response.error().message().c_str());
@@ -27,7 +27,7 @@ void advance(Simulator& simulator, std::int64_t millis) {
     simulator.runUntil(simulator.now() + ms(millis));
 }
 
-/// Returns a Lab with three replicas that hold ten znodes.
+/// Returns a simulator with three replicas that hold ten znodes.
 Simulator populated(std::uint64_t seed, std::size_t snapCount = 1000) {
     SimulatorConfig c;
     c.seed = seed;
@@ -70,7 +70,7 @@ private slots:
         int refused = 0;
         for (std::uint64_t seed = 1; seed <= 12; ++seed) {
             Simulator simulator = populated(seed);
-            QVERIFY(!attempt(simulator, "disk 2 " + damage.toStdString()).ok());  // node 2 is alive
+            QVERIFY(!attempt(simulator, "disk 2 " + damage.toStdString()).ok());  // node 2 is running
             run(simulator, "kill 2");
             simulator.takeBatch();
             run(simulator, "disk 2 " + damage.toStdString());
@@ -98,7 +98,6 @@ private slots:
         QCOMPARE(count<trace::DiskLost>(simulator), 1);
     }
 
-    /// Of a group, only the disks are damaged for which it is possible.
     void groupCorruptionSkipsIneligibleDisks() {
         Simulator simulator = populated(9);
         run(simulator, "kill 2");
@@ -118,7 +117,7 @@ private slots:
     void recoversFromSwappedDisks() {
         Simulator simulator = populated(3);
         run(simulator, "kill 1,2");
-        QVERIFY(!attempt(simulator, "disk 1 swap 3").ok());  // node 3 is alive
+        QVERIFY(!attempt(simulator, "disk 1 swap 3").ok());  // node 3 is running
         QVERIFY(!attempt(simulator, "disk 1 swap 1").ok());
         run(simulator, "disk 1 swap 2");
         run(simulator, "restart 1,2");
@@ -142,7 +141,7 @@ private slots:
     void shortWriteTakesTwoOperations() {
         Simulator simulator = populated(5);
         run(simulator, "disk 2 short");
-        run(simulator, "disk 2 crash 3");  // the two of a write, and its sync
+        run(simulator, "disk 2 crash 3");  // two operations for the write, one for the sync
         run(simulator, "client x: create /a 0123456789");
         advance(simulator, 1000);
         QVERIFY(simulator.alive(NodeId{2}));
@@ -151,7 +150,7 @@ private slots:
         QVERIFY(!simulator.alive(NodeId{2}));
     }
 
-    /// The disk writes in pieces. If the process dies between two of them, a torn record is left.
+    /// The disk splits each write. A crash between the parts leaves a torn record.
     void crashDuringShortWriteTearsRecord() {
         int torn = 0;
         for (int operations = 0; operations < 8; ++operations) {
@@ -160,7 +159,7 @@ private slots:
             run(simulator, "disk 2 crash " + std::to_string(operations));
             for (int i = 0; i < 5; ++i) {
                 run(simulator, "client x: create -s /n- 0123456789");
-                advance(simulator, 100);  // so that each znode is a write of its own
+                advance(simulator, 100);  // makes each znode a separate write
             }
             advance(simulator, 1500);
             QVERIFY(!simulator.alive(NodeId{2}));
@@ -201,7 +200,7 @@ private slots:
         }
     }
 
-    /// Each direction counts for itself, and the first one to reach the number breaks the connection.
+    /// The first direction to reach the count resets the connection.
     void resetCountsEachDirectionSeparately() {
         for (const char* link : {"2<->3", "3<->2"}) {
             Simulator simulator = populated(6);
@@ -230,8 +229,8 @@ private slots:
         run(simulator, "conn 7 open 1");
     }
 
-    /// A simulated client closes its connection when its session has ended, and when the replica is silent for too
-    /// long. The replica may die before it notices.
+    /// A simulated client closes its connection when its session ends or the replica is silent for too long. The
+    /// replica may crash before it notices.
     void forgetsConnectionClosedByClient() {
         for (const auto& [cause, then] : {std::pair{"client x: close", "kill 2"}, std::pair{"freeze all", "thaw all"},
                                           std::pair{"freeze all", "kill all"}}) {
@@ -241,7 +240,8 @@ private slots:
             advance(simulator, 10000);
             run(simulator, then);
             advance(simulator, 1000);
-            [[maybe_unused]] const auto response = attempt(simulator, "restart all");  // refused if none has died
+            [[maybe_unused]] const auto response =
+                attempt(simulator, "restart all");  // rejected if no node has crashed
             QVERIFY2(attempt(simulator, "conn 2 open 3").ok(), then);
         }
     }

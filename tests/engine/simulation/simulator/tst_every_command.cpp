@@ -1,5 +1,5 @@
-// Sends every command of the vocabulary to a Lab in which it can act, and compares with a copy of that Lab that does
-// not get it: a command that answers ok makes a difference.
+// Sends every command to a simulator in which it applies, and compares the result with a copy that did not receive the
+// command. A command that succeeds must have an observable effect.
 #include <QTest>
 #include <set>
 
@@ -18,7 +18,7 @@ Result<Text> execute(Simulator& simulator, const std::string& line) {
     return simulator.execute(*command, trace::CommandSource::User);
 }
 
-/// All that happens in the Lab until `end`, but for the commands themselves.
+/// Returns all events until `end`, excluding the commands themselves.
 QStringList eventsOf(Simulator& simulator, VirtualTime end) {
     simulator.runUntil(end);
     QStringList out;
@@ -35,7 +35,7 @@ class TestEveryCommand : public QObject {
     Q_OBJECT
 
     static constexpr std::pair<const char*, const char*> Commands[] = {
-        // What makes the command possible, one command a line, and the command.
+        // Each entry has the setup commands, one per line, and the command under test.
         {"", "kill 1"},
         {"kill 1", "restart 1"},
         {"", "freeze 1"},
@@ -130,7 +130,7 @@ private slots:
             QVERIFY2(response.ok(), response ? "" : response.error().message().c_str());
             simulator.runUntil(simulator.now() + VirtualTime::ofMs(100));
         }
-        // A write shows what becomes of messages and disks from here on.
+        // A write reveals any effect on later messages and disk operations.
         Simulator without(simulator);
         const auto response = execute(simulator, words.toStdString());
         QVERIFY2(response.ok(), response ? "" : response.error().message().c_str());
@@ -140,10 +140,9 @@ private slots:
         QVERIFY(eventsOf(simulator, end) != eventsOf(without, end));
     }
 
-    /// What cannot make a difference is refused.
     void rejectsCommandWithoutEffect_data() {
         QTest::addColumn<QString>("words");
-        // The last ones stand for all words of other protocols (command/protocol_words.h).
+        // The last entries represent all keywords of other protocols (command/protocol_keywords.h).
         for (const char* words : {"clog 1->3 0ms",
                                   "delay 1->3 ok",
                                   "delay all<->all 0ms",
@@ -177,7 +176,7 @@ private slots:
         QVERIFY(!execute(simulator, words.toStdString()).ok());
     }
 
-    /// A client that closes its session takes no more requests, even before the answer.
+    /// A client rejects requests as soon as it starts closing its session, even before the response arrives.
     void closingClientRejectsRequests() {
         Simulator simulator{SimulatorConfig{}};
         simulator.runUntil(VirtualTime::ofMs(2000));
@@ -187,7 +186,6 @@ private slots:
         QVERIFY(!execute(simulator, "client a: create /b").ok());
     }
 
-    /// A disk keeps its faults when it gets another one.
     void diskFaultsAccumulate() {
         for (const char* second : {"disk 1 slow 5", "disk 1 short", "disk 1 lying"}) {
             Simulator simulator{SimulatorConfig{}};
@@ -209,7 +207,7 @@ private slots:
         QVERIFY(eventsOf(simulator, end) != eventsOf(without, end));
     }
 
-    /// A name has no effect of its own: it stands in the command. Paxos has a test of its own.
+    /// Naming a client has no effect beyond the command record. Proposing is tested separately.
     void coversEveryCommand() {
         std::set<std::size_t> kinds{command::Command(command::NameClient{}).index(),
                                     command::Command(command::Propose{}).index()};

@@ -1,5 +1,5 @@
-// Tests the clients of the Lab that run a registry, a configuration centre, unique names or an election: what they
-// take for true, and that no lost answer and no expired session leaves something behind that belongs to nobody.
+// Tests the simulated clients of the service discovery, configuration management, naming and election recipes: what
+// they observe, and that lost responses and expired sessions leave no orphaned znodes.
 #include <QTest>
 #include <algorithm>
 #include <map>
@@ -21,7 +21,7 @@ struct Fixture : test::RecipeFixture {
         for (const auto& each : events<trace::ClientLearned>())
             learned[simulator.tables().text(each.client)].push_back(simulator.tables().text(each.cachedValue));
     }
-    /// What the client takes for true after that much time; "?": it has learned nothing so far.
+    /// Advances time by `afterMs` and returns the client's current view, or "?" if the client has learned nothing yet.
     QString known(const std::string& client, int afterMs = 0) {
         pass(afterMs);
         listen();
@@ -30,7 +30,7 @@ struct Fixture : test::RecipeFixture {
     const tree::Znode& znode(const char* path) const { return *simulator.treeOf(simulator.leader())->find(path); }
 };
 
-/// Lets faults of servers, connections and processes happen for about a minute, and then ends them.
+/// Injects server, connection and process faults for about a minute, then clears them.
 void injectFaults(Fixture& b, std::uint64_t seed) {
     const char* faults[] = {"kill leader",
                             "restart all",
@@ -91,7 +91,7 @@ private slots:
         QVERIFY(b.learned["web-1"].size() > 1);
     }
 
-    /// The entry of a session that the ensemble has not ended yet, as a new leader may find one.
+    /// The entry belongs to a session that has not expired yet, which can happen after a leader change.
     void providerReplacesEntryOfOtherSession() {
         Fixture b;
         b.executeCommand("client zoe at 1");
@@ -103,7 +103,7 @@ private slots:
         QCOMPARE(*b.znode("/services/orders-1").data, std::string_view("10.0.0.1:8080"));
     }
 
-    /// A watch tells that something changed, not what, and only once.
+    /// A watch fires only once, and reports that the znode changed but not its new value.
     void frozenReaderMissesIntermediateValues() {
         Fixture b;
         b.executeCommand("recipe config /config value=blue");
@@ -120,7 +120,7 @@ private slots:
         QVERIFY(!b.tryCommand("recipe config /config value=white").ok());
     }
 
-    /// Somebody else sets the value. The publisher has not seen that, so its next value is refused at first.
+    /// Another client sets the value. The publisher has not seen that version, so its next write fails at first.
     void publisherRetriesAfterVersionConflict() {
         Fixture b;
         b.executeCommand("recipe config /config value=blue");
@@ -156,7 +156,7 @@ private slots:
         QCOMPARE(leaders(), QStringList("cem"));
     }
 
-    /// The connection of a client breaks after any number of bytes, in each step of its recipe.
+    /// Resets a client's connection after varying byte counts, to cover each step of its recipe.
     void lostResponseLeavesNoOrphan_data() {
         QTest::addColumn<QString>("recipe");
         QTest::addColumn<QString>("client");
@@ -209,7 +209,7 @@ private slots:
         for (std::uint64_t seed = 1; seed <= 8; ++seed) {
             Fixture b;
             b.executeCommand("recipe config /config value=blue");  // ada to dan
-            b.executeCommand("recipe registry /services");         // eve to ida, jan
+            b.executeCommand("recipe registry /services");         // web-1, web-2 and orders-1 to orders-3
             b.pass(static_cast<int>(seed) * 30);
             b.executeCommand("recipe config /config value=red");
             injectFaults(b, seed);

@@ -1,5 +1,5 @@
-// Tests that a refused write stays undone: once the ensemble has healed, no replica has it. Each write goes through a
-// client that stays at one node of a minority.
+// Tests that a refused write never takes effect: no replica has it after the ensemble heals. Each write comes from a
+// client that is pinned to one node on the minority side.
 #include <QTest>
 
 #include "engine/simulation/simulator/simulator.h"
@@ -21,12 +21,12 @@ void advance(Simulator& simulator, std::int64_t millis) {
     simulator.runUntil(simulator.now() + VirtualTime::ofMs(millis));
 }
 
-/// The state of the node at which the client writes.
+/// The state of the node that the client writes to.
 enum class Target { MinorityFollower, MinorityLeader, CrashedNode, FrozenNode };
 
 struct PartitionFixture {
     Simulator simulator;
-    NodeId node;  ///< the node at which the client is
+    NodeId node;  ///< the node that the client connects to
 
     PartitionFixture(std::uint64_t seed, Target at) : simulator(makeConfig(seed)) {
         advance(simulator, 3000);
@@ -40,7 +40,8 @@ struct PartitionFixture {
         out.seed = seed;
         return out;
     }
-    /// The outcome that the trace gives of the client's only request; none: an ordinary answer, or none so far.
+    /// Returns why the client abandoned its only request, or nullopt if the request completed normally or is still
+    /// pending.
     std::optional<trace::AbandonReason> outcome() {
         std::optional<trace::AbandonReason> out;
         for (const trace::Record& r : simulator.takeBatch().records) {
@@ -49,14 +50,14 @@ struct PartitionFixture {
         }
         return out;
     }
-    /// Number of replicas that have the znode.
+    /// Returns the number of replicas that have the znode.
     int holders(const std::string& path) const {
         int out = 0;
         for (const NodeId n : simulator.membership().all().nodes())
             out += simulator.treeOf(n) && simulator.treeOf(n)->find(path) ? 1 : 0;
         return out;
     }
-    /// Ends all faults, and lets everything settle.
+    /// Clears all faults and lets the ensemble settle.
     void heal(Target at) {
         run(simulator, "heal all");
         if (at == Target::CrashedNode) run(simulator, "restart " + toString(node));
@@ -82,8 +83,8 @@ private slots:
         row("crashed node", Target::CrashedNode, trace::AbandonReason::NoServer);
         row("frozen node", Target::FrozenNode, trace::AbandonReason::NoServer);
     }
-    /// The write comes 0 to 4 s after the cut: while the old leader still proposes, while it gives up, and while the
-    /// minority looks for a leader. The client has a session before the cut in every second run.
+    /// The write is issued 0 to 4 s after the partition: while the old leader is still proposing, while it steps down,
+    /// and while the minority side is electing. In every other run, the client has a session before the partition.
     void healingCommitsNoRefusedWrite() {
         QFETCH(int, at);
         QFETCH(int, refusal);
@@ -104,7 +105,7 @@ private slots:
             if (!early) run(s.simulator, start);
             run(s.simulator, "client ada: create /refused x");
             s.outcome();
-            // Healing comes at any moment, also before the answer.
+            // The heal can happen at any time, including before the response.
             advance(s.simulator, seed % 3 == 0 ? static_cast<std::int64_t>(900 + seed) : 6000);
             std::optional<trace::AbandonReason> outcome = s.outcome();
             s.heal(where);
@@ -120,7 +121,7 @@ private slots:
                 QVERIFY2(holders == 0, qPrintable(QStringLiteral("seed %1").arg(seed)));
                 refused += static_cast<int>(*outcome) == refusal ? 1 : 0;
             }
-            // The client is still at its node, and served again.
+            // The client is still on the same node, which is serving again.
             run(s.simulator, "client ada: create /later x");
             advance(s.simulator, 2000);
             QCOMPARE(s.holders("/later"), 5);

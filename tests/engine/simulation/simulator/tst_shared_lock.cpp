@@ -1,5 +1,5 @@
-// Tests the lock that clients of the Lab share: whom a release wakes, what the fence keeps out, and that no lost answer
-// leaves a place in the queue that belongs to nobody.
+// Tests the lock recipe in the simulator: which clients a release wakes, which writes fencing rejects, and that lost
+// responses leave no orphaned znodes in the queue.
 #include <QTest>
 #include <algorithm>
 
@@ -14,12 +14,12 @@ using namespace qs::sim;
 namespace {
 
 struct Fixture : test::RecipeFixture {
-    /// The client that took the lock last in the events.
+    /// Returns the last client in `events` that acquired the lock.
     std::string lastHolder(const std::vector<trace::ClientLockChanged>& events) const {
         const auto last = std::find_if(events.rbegin(), events.rend(), [](const auto& e) { return e.token != Zxid{}; });
         return last == events.rend() ? std::string() : simulator.tables().text(last->client);
     }
-    /// The names of the znodes, by their numbers.
+    /// Returns the znode names, sorted by sequence number.
     QStringList queue() const {
         QStringList out = children("/lock");
         std::ranges::sort(out, {}, [](const QString& name) { return name.right(10); });
@@ -55,7 +55,7 @@ private slots:
         }
     }
 
-    /// Clients that wait already watch another znode from then on, and no watch of theirs stays behind.
+    /// Clients that are already waiting move their watch to the new target and leave no stale watches.
     void herdEffectCanBeToggled() {
         Fixture b;
         b.executeCommand("recipe lock /lock clients=10");
@@ -109,7 +109,7 @@ private slots:
         QVERIFY(std::ranges::none_of(written, &trace::ResourceWritten::refused));
     }
 
-    /// The session of a client that crashed holds the lock until it expires.
+    /// A crashed client's session holds the lock until the session expires.
     void lockPassesOnAfterHolderCrashes() {
         Fixture b;
         b.executeCommand("recipe lock /lock clients=3");
@@ -139,8 +139,8 @@ private slots:
         QVERIFY(!b.tryCommand("client ada: get /lock").ok());
     }
 
-    /// The connection of the first client breaks after any number of bytes, in each step of the recipe. In the end each
-    /// client has one place, and the lock passes through all of them.
+    /// Resets the first client's connection after varying byte counts, to cover each step of the recipe. Each client
+    /// must end up with one znode in the queue, and must acquire the lock.
     void lostResponseLeavesNoOrphan() {
         for (int bytes = 1; bytes < 900; bytes += 9) {
             Fixture b;
@@ -159,7 +159,7 @@ private slots:
         }
     }
 
-    /// A client that may not read the queue leaves it, so that its place blocks nobody.
+    /// A client that cannot read the queue leaves it, so that its znode does not block others.
     void clientWithoutPermissionLeavesQueue() {
         Fixture b;
         b.executeCommand("recipe lock /lock clients=3");
@@ -172,8 +172,8 @@ private slots:
         QCOMPARE(b.queue(), QStringList());
     }
 
-    /// Without a fence and without frozen clients, no client writes once another has held the lock, whatever happens to
-    /// servers and connections. Afterwards all goes on.
+    /// As long as no client is frozen, no client writes after another has acquired the lock, even without fencing and
+    /// under any server or connection faults. The recipe makes progress again afterward.
     void keepsMutualExclusionUnderFaults() {
         for (std::uint64_t seed = 1; seed <= 12; ++seed) {
             Fixture b;
@@ -215,7 +215,7 @@ private slots:
         }
     }
 
-    /// An ephemeral znode has no children, so no client can queue there, and each gives up.
+    /// An ephemeral znode cannot have children, so no client can queue there and all of them give up.
     void abandonedRecipeCanRestartOnAnotherPath() {
         Fixture b;
         b.executeCommand("client x at 1");

@@ -20,7 +20,7 @@ bool attempt(Simulator& simulator, const std::string& text) {
     return command && simulator.execute(*command, trace::CommandSource::Campaign).ok();
 }
 
-/// Executes a command. Requires: it is possible at this point.
+/// Executes a command, which must be valid in the current state.
 void run(Simulator& simulator, const std::string& text) {
     if (!attempt(simulator, text)) qFatal("refused: %s", text.c_str());
 }
@@ -49,7 +49,7 @@ Simulator settled(int voters = 3, int observers = 0) {
 class TestSimulator : public QObject {
     Q_OBJECT
 private slots:
-    /// A name belongs to the session: the client has it on its next connection, too.
+    /// A name belongs to the session, so the client keeps it on its next connection.
     void externalClientKeepsNameAcrossConnections() {
         Simulator simulator = settled();
         codec::ConnectRequest request;
@@ -75,8 +75,8 @@ private slots:
         run(simulator, "reset client billing");
     }
 
-    /// A client that is cut off is so on its next connection, too, even once its session has expired. What it has sent
-    /// arrives when it is healed.
+    /// A client that is cut off stays cut off on its next connection, even after its session expires. The bytes that it
+    /// sent arrive after the heal.
     void externalClientStaysCutOffAcrossConnections() {
         Simulator simulator = settled();
         codec::ConnectRequest request;
@@ -107,7 +107,8 @@ private slots:
         QCOMPARE(codec::decodeConnectResponse(last->bytes.substr(4))->timeoutMs, 0);  // the session has expired
     }
 
-    /// What is no path without a chroot is none with it, and a sequential child of "/" is one of the chroot.
+    /// A path that is invalid without a chroot is also invalid with one. A sequential child of "/" is created under the
+    /// chroot.
     void clientCannotEscapeChroot() {
         Simulator simulator = settled();
         run(simulator, "client b at 1");
@@ -203,7 +204,7 @@ private slots:
         run(simulator, "client x: create /kept 1");
         advance(simulator, 300);
         run(simulator, "client x: create /lost 1");
-        advance(simulator, 2);  // the proposal is under way, and on no disk
+        advance(simulator, 2);  // the proposal is in flight and not on any disk
         run(simulator, "kill all");
         advance(simulator, 100);
         run(simulator, "restart all");
@@ -213,7 +214,7 @@ private slots:
         QVERIFY(!tree->find("/lost"));
     }
 
-    /// After a crash of the process, its writes survive in the page cache. A power failure may take them.
+    /// After a process crash, its writes survive in the page cache. A power failure may lose them.
     void powerLossDropsOnlyUnsyncedWrites() {
         int forgotten = 0;
         for (std::uint64_t seed = 1; seed <= 20; ++seed) {
@@ -252,7 +253,7 @@ private slots:
             run(simulator, "kill 2");
             run(simulator, "disk 2 rot");
             const auto response = simulator.execute(*command::parse("restart 2"), trace::CommandSource::Campaign);
-            if (response.ok()) continue;  // rot in the last record looks like a torn write
+            if (response.ok()) continue;  // bit rot in the last record looks like a torn write
             ++refused;
             QVERIFY(
                 QString::fromStdString(response.error().message()).startsWith("2 cannot start from its disk: log.1"));
@@ -341,7 +342,7 @@ private slots:
 
     // --- Messages, links, machines -------------------------------------------------------------------------------
 
-    /// Messages behind a held one on the same connection wait, too. They arrive in the order of sending.
+    /// Messages queued behind a held message on the same connection also wait, and arrive in the order sent.
     void holdPreservesOrder() {
         Simulator simulator = settled();
         const NodeId follower{simulator.leader() == NodeId{1} ? std::uint8_t{2} : std::uint8_t{1}};
@@ -373,7 +374,7 @@ private slots:
         QVERIFY(simulator.treeOf(follower)->find("/a"));
     }
 
-    /// Time stands: a message that nothing holds is delivered, then disks and clients finish what they are at.
+    /// Time is paused. After each manual delivery, disks and clients finish their pending work.
     void writeCompletesWithManualDelivery() {
         Simulator simulator = settled();
         const VirtualTime then = simulator.now();
@@ -393,11 +394,11 @@ private slots:
         int delivered = 0;
         for (settle(); !inFlight.empty() && delivered < 100; ++delivered) {
             const auto [seq, command] = *inFlight.begin();
-            QVERIFY(!attempt(simulator, command));  // without its number only a held message is meant
+            QVERIFY(!attempt(simulator, command));  // without sent=, only held messages match
             run(simulator, command + " sent=" + std::to_string(seq));
             settle();
         }
-        QCOMPARE(delivered, 6);  // two proposals, acks and commits; the session of the client opens by itself
+        QCOMPARE(delivered, 6);  // two proposals, acks and commits; the session opens automatically
         QCOMPARE(simulator.pendingClientRequests(), 0);
         QCOMPARE(simulator.now().us, then.us);
         QVERIFY(!simulator.settle());
@@ -421,7 +422,7 @@ private slots:
         run(simulator, "disk any followers sync");
         advance(simulator, 100);
         QCOMPARE(simulator.pendingClientRequests(), 0);
-        run(simulator, "disk all ok");  // syncs that still wait end by themselves
+        run(simulator, "disk all ok");  // pending syncs complete automatically
         advance(simulator, 100);
         QVERIFY(!attempt(simulator, "disk any all sync"));
         for (const NodeId n : simulator.membership().voters.nodes())
@@ -433,7 +434,7 @@ private slots:
         const NodeId follower =
             simulator.nodes({command::NodeSelector{command::NodeSelector::Kind::Follower, {}}}).front();
         const std::string node = toString(follower);
-        QVERIFY(!attempt(simulator, "fire finalizeWait " + node));  // the follower is in no election
+        QVERIFY(!attempt(simulator, "fire finalizeWait " + node));  // the follower is not in an election
         QVERIFY(!attempt(simulator, "fire leaderTick " + node));
         run(simulator, "fire syncLimit " + node);
         QVERIFY(simulator.role(follower) == trace::Role::Looking);
@@ -476,7 +477,7 @@ private slots:
         run(simulator, "release all");
         QVERIFY(!attempt(simulator, "release timers 1"));
         advance(simulator, 0);
-        QVERIFY(!simulator.takeBatch().records.empty());  // timers that ran out meanwhile fire at once
+        QVERIFY(!simulator.takeBatch().records.empty());  // overdue timers fire immediately
         advance(simulator, 20000);
         QVERIFY(simulator.leader());
     }
@@ -597,7 +598,7 @@ private slots:
         QVERIFY(simulator.leader());
     }
 
-    /// What was sent before waits no longer than what is sent afterwards.
+    /// Messages sent earlier wait no longer than messages sent afterward.
     void shorteningClogOrDelayReleasesMessages_data() {
         QTest::addColumn<QString>("longer");
         QTest::addColumn<QString>("shorter");
@@ -680,7 +681,7 @@ private slots:
         for (const NodeId n : simulator.membership().voters.nodes())
             QVERIFY(n == leader || simulator.role(n) == trace::Role::Following);
         run(simulator, "restart all");
-        advance(simulator, 12000);  // the restarted node may believe for initLimit that it leads
+        advance(simulator, 12000);  // the restarted node may believe it is the leader for up to initLimit
         QVERIFY(simulator.leader());
         for (const NodeId n : simulator.membership().voters.nodes())
             QVERIFY(simulator.serving(n));
@@ -737,7 +738,7 @@ private slots:
         QVERIFY(std::abs(2 * pings("500") - usual) <= 2);
     }
 
-    /// After a break at any byte, an unanswered request ends with connection loss, and the session goes on.
+    /// After a reset at any byte, a pending request fails with connection loss and the session continues.
     void sessionSurvivesResetAtAnyByte() {
         for (int after = 0; after < 90; after += 3) {
             Simulator simulator = settled();

@@ -1,5 +1,4 @@
-// Tests of four-letter words sent to a simulated replica. For words about the server's process, the Lab provides the
-// facts.
+// Tests four-letter words sent to a simulated replica. The simulator supplies the information about the server process.
 #include <QTest>
 
 #include <regex>
@@ -23,7 +22,7 @@ void run(Simulator& simulator, const std::string& text) {
         qFatal("refused: %s", text.c_str());
 }
 
-/// Sends a four-letter word to replica 1, and returns the answer.
+/// Sends a four-letter word to replica 1 and returns the response.
 std::string sendWord(Simulator& simulator, const std::string& text) {
     static const std::string Hex = "0123456789abcdef";
     std::string bytes;

@@ -1,5 +1,4 @@
-// Tests that a client hears of the end of a process that never heard of the client: it connected while the process was
-// frozen.
+// Tests that a client detects the crash of a server that never accepted its connection because the server was frozen.
 #include <QTest>
 
 #include "engine/simulation/simulator/simulator.h"
@@ -39,7 +38,7 @@ private slots:
         QVERIFY(isClosed(simulator));
     }
 
-    /// Nobody tells of a power failure. The computer that is on again refuses what belongs to no connection.
+    /// A power failure is silent. After the reboot, the machine resets connections that it does not know.
     void powerFailureIsDetectedOnNextSend() {
         Simulator simulator{SimulatorConfig{}};
         simulator.runUntil(VirtualTime::ofMs(2000));

@@ -177,7 +177,7 @@ private slots:
         QVERIFY(*parse("kill any not 2") == *parse("kill any all not 2"));
     }
 
-    /// Such an identity would get into an ACL through `auth`, and no server takes it there.
+    /// A malformed identity would end up in an ACL through `auth`, where no server accepts it.
     void hashedIdentityRequiresUserAndHash() {
         for (const char* bad : {"foo", "foo:", "a:b:c"}) {
             const auto parsed = parse(std::string("client x: auth hashed ") + bad);

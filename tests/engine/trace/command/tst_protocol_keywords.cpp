@@ -1,4 +1,4 @@
-// Tests the table of the words that only some protocols know.
+// Tests the table of protocol-specific keywords.
 #include <QTest>
 
 #include "engine/trace/command/protocol_keywords.h"
@@ -11,14 +11,14 @@ using namespace qs::command;
 class TestProtocolKeywords : public QObject {
     Q_OBJECT
 
-    /// Whether some protocol claims the word for itself.
+    /// Returns true if the keyword is specific to some of the protocols.
     static bool isProtocolSpecific(KeywordKind kind, std::string_view word) {
         return !supportsKeyword(Protocol::Zab, kind, word) || !supportsKeyword(Protocol::Paxos, kind, word) ||
                !supportsKeyword(Protocol::Eventual, kind, word);
     }
 
 private slots:
-    /// No two protocols share a kind of message. A kind that is new must be entered in the table.
+    /// No two protocols share a message type. Every new type must be added to the table.
     void everyMessageAndTimerHasItsProtocol() {
         for (int i = 0; i <= static_cast<int>(LastMessageKind); ++i) {
             const std::string_view word = toString(static_cast<MessageKind>(i));

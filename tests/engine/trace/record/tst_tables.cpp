@@ -1,4 +1,4 @@
-// Tests that the tables of a long run forget what nobody needs, and nothing else: against tables that forget nothing.
+// Tests that the tables of a long run evict only unused entries, by comparing them with a complete history.
 #include <QTest>
 #include <deque>
 
@@ -24,8 +24,8 @@ tree::TxnPtr txnOf(std::uint32_t epoch, std::uint32_t counter) {
 class TestTables : public QObject {
     Q_OBJECT
 private slots:
-    /// Leaders propose transactions one after the other, some of which the next leader discards. A replica holds the
-    /// newest ones; now and then one comes back that read old ones from its disk.
+    /// Leaders propose a sequence of transactions, some of which the next leader discards. A replica holds the newest
+    /// ones. Occasionally a replica rejoins with old ones from its disk.
     void oldTransactionsKeepTheirPlaceInTheHistory() {
         Interner tables;
         std::vector<std::pair<Zxid, TxnRef>> all{{}};  // zxid and predecessor, by index
@@ -61,7 +61,7 @@ private slots:
         QVERIFY(tables.txn({static_cast<std::uint32_t>(all.size() - Interner::MinRetainedTxns)}));
     }
 
-    /// What a reader was handed last stays, even if nobody else holds it any more.
+    /// An entry that was just returned to a reader is retained, even if nothing else holds it.
     void reinternedTransactionIsRetainedForReader() {
         Interner tables;
         for (std::uint32_t i = 1; i < 2 * Interner::MinRetainedTxns; ++i)
@@ -83,7 +83,7 @@ private slots:
         TextRef newest;
         for (std::size_t i = 0; i < Interner::MaxTexts; ++i)
             newest = tables.intern(Text(std::to_string(i)));
-        QCOMPARE(QByteArray(tables.text(first).c_str()), QByteArray("first"));  // the records so far may name it
+        QCOMPARE(QByteArray(tables.text(first).c_str()), QByteArray("first"));  // existing records may refer to it
         tables.evict();
         QCOMPARE(QByteArray(tables.text(first).c_str()), QByteArray("first"));
         const TextRef again = tables.intern(Text("first"));

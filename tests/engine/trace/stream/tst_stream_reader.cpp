@@ -1,5 +1,5 @@
-// Tests of the trace stream: every kind of event survives writing and reading. From a damaged or shortened stream the
-// reader returns only a beginning of what was written, and its errors name a byte.
+// Tests that every event type round-trips through the trace stream. For a corrupt or truncated stream, the reader
+// returns only a prefix of what was written, and its errors include a byte offset.
 #include <QTest>
 
 #include "engine/base/phrases.h"
@@ -28,7 +28,7 @@ EnsembleSettings makeSetting() {
 const EnsembleSettings Given = makeSetting();
 constexpr std::size_t HeaderBytes = 8 + 8 + 8 + (4 + 5) + (4 + 8) + (8 + 4 + 4 + 24) + 4 + 4 + 1 + 1 + 8 + 8 + 3 + 4;
 
-/// Sets each field to a value that differs from the default, and that a reader accepts.
+/// Sets each field to a valid, non-default value.
 struct Fill {
     void operator()(const char*, bool& v) const { v = true; }
     void operator()(const char*, TextRef& v) const { v.index = 1; }
@@ -105,8 +105,8 @@ Batch everything() {
     return batch;
 }
 
-/// A trace that began later than its ensemble: the first transaction has no predecessor, and comes with the tree after
-/// it.
+/// Returns a trace that started after its ensemble. The first transaction has no predecessor and carries the resulting
+/// tree.
 Batch lateTrace() {
     tree::Tree state;
     Batch batch;
@@ -152,8 +152,7 @@ QString problem(std::string_view stream) {
     return read.error ? QString::fromStdString(read.error->message()) : QString("none");
 }
 
-/// Replaces bytes at the offset `at`, and the checksum of their section by the right one. The error is then in the
-/// content alone.
+/// Replaces the bytes at offset `at` and recomputes the section's checksum, so that only the content is invalid.
 std::string patched(std::string stream, std::size_t sectionBegin, std::size_t sectionEnd, std::size_t at,
                     std::string_view bytes) {
     stream.replace(at, bytes.size(), bytes);
@@ -164,7 +163,7 @@ std::string patched(std::string stream, std::size_t sectionBegin, std::size_t se
     return stream;
 }
 
-/// A stream with one record: a CommandIssued at no node, with the fields u8 source and u32 text.
+/// Returns a stream with one record: a CommandIssued without a node, with the fields u8 source and u32 text.
 std::string oneRecord() {
     Batch batch;
     batch.texts = {"kill 1"};
@@ -210,7 +209,7 @@ private slots:
                  QStringLiteral("byte %1: state section does not follow an initial transaction").arg(HeaderBytes));
     }
 
-    /// A process sends its stream in pieces, each of them whole sections.
+    /// A process sends its stream in chunks that consist of whole sections.
     void continuesAcrossChunks() {
         Batch second;
         second.texts = {"third"};
@@ -306,7 +305,7 @@ private slots:
             prefixes += read.error ? 0 : 1;
         }
         const Batch batch = everything();
-        // A cut right before a section cannot be noticed.
+        // Truncation at a section boundary is undetectable.
         QCOMPARE(prefixes, batch.texts.size() + batch.txns.size() + batch.records.size());
     }
 

@@ -1,6 +1,6 @@
-// Frames captured between clients and a standalone Apache ZooKeeper 3.8.0 (Debian 12): in hex, without the length
-// field, with blanks between the fields. Most came from the client kazoo 2.8.0, setWatches from engine/client/session.
-// The frames with null data, and those without the read-only flag, were sent by hand.
+// Frames captured between clients and a standalone Apache ZooKeeper 3.8.0 (Debian 12). They are in hex, without the
+// length prefix, with spaces between fields. Most came from kazoo 2.8.0, and setWatches came from
+// engine/client/session. The frames with null data or without the read-only flag were handcrafted.
 #pragma once
 
 #include <string>
@@ -9,7 +9,7 @@
 
 namespace captured {
 
-/// Converts lower-case hex digits such as "00 2f" to bytes; blanks are skipped.
+/// Converts lowercase hex digits such as "00 2f" to bytes, skipping spaces.
 inline std::string bytes(std::string_view hex) {
     std::string out;
     int digits = 0;
@@ -35,7 +35,7 @@ inline std::string hex(std::string_view bytes) {
     return out;
 }
 
-/// Puts the length field before a payload.
+/// Prepends the length prefix to a payload.
 inline std::string frame(std::string_view payload) {
     const auto n = static_cast<unsigned>(payload.size());
     std::string out;

@@ -1,5 +1,5 @@
-// Tests of the client protocol with frames captured from Apache ZooKeeper (captured.h): decodes them, compares the
-// values, and encodes them to the same bytes.
+// Tests the client protocol with frames captured from Apache ZooKeeper (captured.h). Each frame is decoded, checked,
+// and re-encoded to the same bytes.
 #include <QTest>
 
 #include "engine/zookeeper/codec/client_protocol.h"
@@ -114,7 +114,7 @@ private slots:
         QCOMPARE(hex(sessionPassword(SessionId{0x01000080bebd0000})), std::string("1948d32d325a5d471f1fe16bcb620659"));
     }
 
-    /// The frames of zookeeper-protocol.md 2.1 and 12. They come from another capture than those in captured.h.
+    /// The frames from zookeeper-protocol.md 2.1 and 12, which come from a different capture than captured.h.
     void framesOfTheProtocolNotes() {
         ConnectResponse granted;
         granted.timeoutMs = 10000;
@@ -198,7 +198,7 @@ private slots:
 
     void nullAclDecodesAsEmpty() {
         const auto frame = decodeRequest(bytes("00000006 00000001 000000022f6f ffffffff ffffffff 00000000")).value();
-        // The server refuses an empty ACL with InvalidACL (-114). MarshallingError (-5) is for malformed requests.
+        // The server rejects an empty ACL with InvalidACL (-114). MarshallingError (-5) is for malformed requests.
         QVERIFY(std::get<tree::CreateRequest>(frame.request).acl.empty());
     }
 
@@ -223,7 +223,8 @@ private slots:
         QVERIFY(!isKnownOpcode(999));
     }
 
-    /// The bytes of Apache's answer where no login is configured. A client that gets none connects again for ever.
+    /// Matches Apache ZooKeeper's response when no login is configured. A client that gets no response reconnects
+    /// forever.
     void saslResponseHasNullToken() {
         const auto frame = decodeRequest(bytes("00000001 00000066 0000000178")).value();
         QVERIFY(std::holds_alternative<SaslRequest>(frame.request));

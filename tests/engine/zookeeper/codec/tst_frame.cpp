@@ -1,5 +1,5 @@
-// Tests of FrameReader: a stream can be cut at any byte, and frames have a limited length. Also tests which four-letter
-// words are recognised.
+// Tests that FrameReader handles a stream split at any byte and enforces the frame size limit. Also tests which
+// four-letter words are recognized.
 #include <QTest>
 
 #include "engine/zookeeper/codec/frame.h"
@@ -45,7 +45,7 @@ private slots:
         FrameReader r;
         r.feed(captured::frame(std::string(MaxFrame, 'x')));
         QCOMPARE(r.next().value().size(), MaxFrame);
-        r.feed(captured::bytes("00100000"));  // refused before any of the payload has arrived
+        r.feed(captured::bytes("00100000"));  // rejected before any of the payload arrives
         QVERIFY(!r.next());
         QVERIFY(r.broken());
     }
@@ -67,7 +67,7 @@ private slots:
             r.feed(captured::frame("good"));
             QVERIFY(!r.next());
             QVERIFY(r.broken());
-            QCOMPARE(r.buffered().size(), std::size_t{4});  // the reader keeps no more bytes of a broken stream
+            QCOMPARE(r.buffered().size(), std::size_t{4});  // the reader buffers nothing more after an error
         }
     }
 

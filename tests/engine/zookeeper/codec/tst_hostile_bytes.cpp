@@ -1,5 +1,5 @@
-// Tests of the client protocol with hostile bytes: messages cut at every length, lengths and counts that do not fit,
-// and random changes. Nothing may crash, and a message that is cut short must be refused.
+// Tests the client protocol with hostile input: messages truncated at every length, invalid lengths and counts, and
+// random mutations. Nothing may crash, and truncated messages must be rejected.
 #include <QTest>
 
 #include "engine/base/rng.h"
@@ -14,7 +14,7 @@ using captured::bytes;
 
 namespace {
 
-/// Decodes the payload as every kind of message. The sanitizers report errors in memory access.
+/// Decodes the payload as every message type. The sanitizers report any invalid memory access.
 void readAll(std::string_view payload) {
     (void)decodeConnectRequest(payload).ok();
     (void)decodeConnectResponse(payload).ok();
@@ -56,7 +56,7 @@ private slots:
                     continue;
                 }
                 QVERIFY2(malformed(cut), e.name);
-                const auto frame = decodeRequest(cut).value();  // the server needs opcode and xid for its answer
+                const auto frame = decodeRequest(cut).value();  // the server needs the opcode and xid to respond
                 QCOMPARE(frame.opcode, e.opcode);
                 QCOMPARE(frame.xid, decodeRequest(whole)->xid);
                 QVERIFY(!std::get<MalformedRequest>(frame.request).error.empty());
@@ -161,7 +161,8 @@ private slots:
             const auto frame = decodeRequest(payload).value();
             if (std::holds_alternative<MalformedRequest>(frame.request)) continue;
             if (std::holds_alternative<UnsupportedRequest>(frame.request)) continue;
-            // The bytes may differ from the payload: any byte but 0 means true, and bytes after a record are ignored.
+            // The bytes may differ from the payload, because any nonzero byte means true and trailing bytes are
+            // ignored.
             const std::string once = encodeRequest(frame.xid, frame.request).substr(4);
             const auto again = decodeRequest(once).value();
             QCOMPARE(captured::hex(encodeRequest(again.xid, again.request).substr(4)), captured::hex(once));

@@ -1,4 +1,4 @@
-// Tests of the Jute encoding: writes and reads every type, and refuses lengths and counts that do not fit.
+// Tests that the Jute encoding writes and reads every type and rejects invalid lengths and counts.
 #include <QTest>
 
 #include "engine/zookeeper/codec/jute.h"
@@ -46,7 +46,7 @@ private slots:
             "02 00 fffffffe 0102030405060708 0000000100000007 000000022f61 ffffffff 00000000 0000000164 "
             "00000002 0000000178 00000000 00000001 0000001f 00000005776f726c64 00000006616e796f6e65");
         Reader r(in);
-        QVERIFY(r.boolean());  // any byte but zero is true
+        QVERIFY(r.boolean());  // any nonzero byte is true
         QVERIFY(!r.boolean());
         QCOMPARE(r.i32(), -2);
         QCOMPARE(r.i64(), 0x0102030405060708);

@@ -1,5 +1,5 @@
-// Tests of quorum packets and of the messages on the election port, with bytes captured from Apache ZooKeeper 3.8.0
-// (zookeeper-protocol.md 12).
+// Tests quorum packets and election messages with bytes captured from Apache ZooKeeper 3.8.0 (zookeeper-protocol.md
+// 12).
 #include <QTest>
 
 #include "engine/base/rng.h"
@@ -177,8 +177,8 @@ private slots:
         QCOMPARE(read->round, std::int64_t{1});
         QCOMPARE(read->config, std::string("a.b"));
         QCOMPARE(hex(encodeNotification(*read)), hex(captured::frame(head)));
-        // Servers before ZooKeeper 3.5 send no configuration text, and those before 3.4.0 no peerEpoch either. The
-        // epoch is then that of the zxid.
+        // Servers before ZooKeeper 3.5 send no configuration, and those before 3.4.0 also send no peerEpoch. The epoch
+        // then comes from the zxid.
         QVERIFY(decodeNotification(head.substr(0, 40)).ok());
         const auto oldest = decodeNotification(bytes("00000002 0000000000000003 0000000700000001 0000000000000001"));
         QVERIFY(oldest.ok());

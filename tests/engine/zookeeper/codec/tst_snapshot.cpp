@@ -1,5 +1,4 @@
-// Tests of snapshots: a tree that is read from its snapshot behaves like the original in all later transactions and
-// scans.
+// Tests that a tree restored from a snapshot behaves like the original in all later transactions and scans.
 #include <libdeflate.h>
 
 #include <QTest>
@@ -83,7 +82,7 @@ private slots:
         QCOMPARE(read->quotaUsage("/a").count, before.tree.quotaUsage("/a").count);
     }
 
-    /// Apache's servers write the znodes in another order.
+    /// Apache ZooKeeper writes the znodes in a different order.
     void acceptsZnodesInAnyOrder() {
         const History before = populated();
         std::vector<std::pair<std::string, tree::Znode>> znodes;
@@ -100,7 +99,7 @@ private slots:
         });
     }
 
-    /// ZooKeeper writes the table of ACLs before the znodes, and a znode may get a new ACL in between.
+    /// ZooKeeper writes the ACL table before the znodes, and a znode may get a new ACL in between.
     void logSuppliesMissingAcl() {
         History h;
         const tree::CreateTxn creation{
@@ -109,7 +108,7 @@ private slots:
         codec::Writer w;
         writeTree(h.tree, w);
         std::string bytes = w.take();
-        constexpr std::size_t LastOfFirstKey = 15;  // behind the two counts
+        constexpr std::size_t LastOfFirstKey = 15;  // after the two counts
         QCOMPARE(bytes[LastOfFirstKey], '\1');
         bytes[LastOfFirstKey] = '\7';
         codec::TreeReader reader(Zxid{}, true);
@@ -229,7 +228,7 @@ private slots:
         QVERIFY(read->find("/a\x7f"));
     }
 
-    /// ZooKeeper 3.9 adds the last zxid and a third seal, and leaves out the digest where that is switched off.
+    /// ZooKeeper 3.9 appends the last zxid and a third checksum, and omits the digest if digests are disabled.
     void acceptsTrailingLastZxid_data() {
         QTest::addColumn<int>("digestBytes");
         QTest::newRow("after the digest") << 0;

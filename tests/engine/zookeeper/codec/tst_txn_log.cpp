@@ -1,5 +1,5 @@
-// Tests of log and snapshot files: against captured bytes, and with damage at every byte. Damage must be told from a
-// torn tail, which a crash can leave.
+// Tests log and snapshot files against captured bytes and with corruption at every byte. Corruption must be
+// distinguished from a torn tail left by a crash.
 #include <QTest>
 
 #include "engine/zookeeper/codec/snapshot.h"
@@ -16,8 +16,8 @@ constexpr std::string_view Record =
     "00000000d19c0a88 00000030 0100001c61ed0000 00000000 000000010000000a 000001a2065fece9 fffffff6 00002710 00000002 "
     "00000002c776b613 42";
 
-/// A znode in a snapshot, captured from Apache ZooKeeper except for the key of its ACL. The captured key was 2, a
-/// number in the ACL table of that server; here the key is -1, which stands for world:anyone.
+/// A znode in a snapshot, captured from Apache ZooKeeper except for its ACL key. The captured key was 2, an index into
+/// that server's ACL table. Here the key is -1, which means world:anyone.
 constexpr std::string_view SnapNode =
     "000000092f736e61706e6f6465 0000000153 ffffffffffffffff 0000000100000005 0000000100000005 00000000000003e8 "
     "00000000000003e8 00000000 00000000 00000000 0000000000000000 0000000100000005";
@@ -26,7 +26,7 @@ tree::Txn numbered(std::uint32_t counter) {
     return {SessionId{1}, 0, Zxid::of(Epoch{1}, counter), 5, tree::SetDataTxn{"/a", tree::Data("data"), 1}, 99};
 }
 
-/// Returns a log file with three records, and appends the offset behind each of them to `ends`.
+/// Returns a log file with three records, and appends the end offset of each to `ends`.
 std::string threeRecords(std::vector<std::size_t>& ends) {
     std::string file = codec::logHeader();
     for (std::uint32_t i = 1; i <= 3; ++i) {
@@ -72,7 +72,7 @@ private slots:
         for (std::size_t n = 0; n <= file.size(); ++n) {
             const std::string cut = file.substr(0, n);
             const bool boundary = n == 16 || n == ends[0] || n == ends[1] || n == ends[2];
-            // A record begins with four zeros, so a cut behind some of them looks like padding.
+            // A record starts with four zero bytes, so truncation within them looks like padding.
             const bool visible = !boundary && (n < 16 || (n - 16) % (ends[0] - 16) > 4);
             const auto log = codec::readLog(cut, true);
             QVERIFY(log.ok());
@@ -201,11 +201,11 @@ private slots:
             bad[at] = static_cast<char>(bad[at] ^ 0x10);
             QVERIFY2(!codec::decodeSnapshot(bad, tree.lastZxid()).ok(), std::to_string(at).c_str());
             QVERIFY(!codec::decodeSnapshot(std::string_view(file).substr(0, at), tree.lastZxid()).ok() ||
-                    at == file.size() - 33);  // a snapshot without the digest is complete, too
+                    at == file.size() - 33);  // a snapshot without the digest is also complete
         }
     }
 
-    /// Its last field came with release 3.4.
+    /// The last field of a create was added in ZooKeeper 3.4.
     void readsCreateFromZooKeeper33() {
         const std::string record = captured::bytes(
             "00000000d3100ca3 00000049 0132f0c5e4c60000 00000001 0000000000000002 0000013313e756c0 00000001 "

@@ -1,4 +1,4 @@
-// Tests of transaction records with bytes captured from Apache ZooKeeper 3.8.0 (zookeeper-protocol.md 12).
+// Tests transaction records with bytes captured from Apache ZooKeeper 3.8.0 (zookeeper-protocol.md 12).
 #include <QTest>
 
 #include "engine/zookeeper/codec/txn_record.h"
@@ -112,7 +112,7 @@ private slots:
         QCOMPARE(txn.treeDigest, std::uint64_t{0x51c6d660});
     }
 
-    /// ZooKeeper 3.8.2 and later keep the opcode create2 for a part of a multi.
+    /// ZooKeeper 3.8.2 and later keep the create2 opcode for an operation in a multi.
     void create2InAMultiIsACreate() {
         const tree::Txn txn = decoded(
             "01000016bc2d0000 00000001 0000000100000008 000001a2065a476e 0000000e 00000001 0000000f 0000002b"

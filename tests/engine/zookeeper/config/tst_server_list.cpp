@@ -1,4 +1,4 @@
-// Tests of the text form of a server list: parsing, formatting, and the errors for invalid text.
+// Tests for parsing and formatting a server list, including the errors for invalid text.
 #include <QTest>
 
 #include "engine/zookeeper/config/server_list.h"

@@ -1,4 +1,4 @@
-// Tests of the parser for zoo.cfg: it reads a text as Apache's own parser does, and its errors name the line.
+// Tests that the zoo.cfg parser behaves like Apache ZooKeeper's and that its errors include the line number.
 #include <QFile>
 #include <QTest>
 #include <map>

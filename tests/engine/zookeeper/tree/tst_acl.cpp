@@ -94,7 +94,7 @@ private slots:
         const auto found = resolved({{1, "world", "anyone"}, {31, "auth", ""}, {31, "auth", "x"}}, Alice);
         QVERIFY(found.has_value());
         QVERIFY((*found == std::vector<Acl>{{1, "world", "anyone"}, {31, "digest", "alice:hash"}}));
-        QVERIFY(!resolved({{31, "auth", ""}}, Local));  // an address is no identity for auth
+        QVERIFY(!resolved({{31, "auth", ""}}, Local));  // an IP address does not count as an identity for auth
     }
 
     void resolvesLongListInLinearTime() {
@@ -110,7 +110,7 @@ private slots:
             }
             return out;
         };
-        QVERIFY(fastest(20'000) < 150 * fastest(1000));  // 400 times as long if each entry is compared with all
+        QVERIFY(fastest(20'000) < 150 * fastest(1000));  // a quadratic algorithm would take 400 times as long
     }
 
     void removesDuplicateEntries() {
@@ -121,7 +121,7 @@ private slots:
         QVERIFY((*found == std::vector<Acl>(acl.begin(), acl.begin() + 25)));
     }
 
-    /// Each `auth` with other permissions stands for all identities once more.
+    /// Each `auth` entry with different permissions expands to all identities again.
     void limitsAuthExpansion() {
         Identities who;
         for (int i = 0; i < 100; ++i)
@@ -152,7 +152,7 @@ private slots:
         QCOMPARE(cache.entriesExamined(), one->size());
     }
 
-    /// Against permits(), which compares each entry with each identity.
+    /// Compares with permits(), which checks every entry against every identity.
     void longListCheckMatchesNaiveCheck() {
         Identities who{{"ip", "::1"}, {"ip", "10.0.0.7"}, {"sasl", "bob:hash"}};
         for (int i = 0; i < 50; ++i)
@@ -170,7 +170,7 @@ private slots:
         }
     }
 
-    /// Against the same entry in a list of its own.
+    /// Compares with a list that contains only the entry.
     void indexedCheckMatchesNaiveCheck() {
         const Identities who{{"ip", "::1"}, {"ip", "10.0.0.7"}, {"digest", "bob:hash"}, {"sasl", "eve:hash"}};
         std::vector<Acl> others{{2, "world", "anyone"}, {2, "digest", "bob:hash"}, {2, "ip", "10.0.0.7"}};

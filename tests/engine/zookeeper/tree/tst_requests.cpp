@@ -1,5 +1,5 @@
-// Tests of write requests: the transaction that the leader makes of each, and its effect on the tree. This file covers
-// mainly what clients cannot see; tests/interop/test_oracle.py compares the answers with those of Apache ZooKeeper.
+// Tests the transaction that the leader creates for each write request, and its effect on the tree. This file mainly
+// covers what clients cannot see. tests/interop/test_oracle.py compares the responses with Apache ZooKeeper's.
 #include <QTest>
 
 #include "engine/base/rng.h"
@@ -68,7 +68,7 @@ private slots:
         QVERIFY(out.code == ErrorCode::Ok);
         QVERIFY(out.changes.empty());
         QCOMPARE(s.tree.digest(), digest);
-        QVERIFY(s.tree.lastZxid() == Zxid::of(Epoch{1}, s.counter));  // the failed multi has used a zxid, too
+        QVERIFY(s.tree.lastZxid() == Zxid::of(Epoch{1}, s.counter));  // a failed multi still consumes a zxid
     }
 
     void failedMultiKeepsOperationsBeforeFailure() {
@@ -198,7 +198,7 @@ private slots:
         QCOMPARE(s.tree.findQuotaRoot(parentPath(deepest)), std::string("/a"));
     }
 
-    /// Against a count of all znodes one by one. Some names sort before the slash.
+    /// Compares with a naive count of all znodes. Some names sort before the slash.
     void countsNewQuotaUsageIncrementally() {
         Server s;
         Rng rng(1);
@@ -231,7 +231,8 @@ private slots:
                 real.bytes += znode.data.length();
             });
             QCOMPARE(s.tree.quotaUsage(paths[i]).count, real.count);
-            if (i > 0) QCOMPARE(s.tree.quotaUsage(paths[i]).bytes, real.bytes);  // the root has the stats below it
+            // The root's usage includes the stats znodes.
+            if (i > 0) QCOMPARE(s.tree.quotaUsage(paths[i]).bytes, real.bytes);
         }
     }
 
@@ -255,7 +256,8 @@ private slots:
         QVERIFY(s.create(longest).code == ErrorCode::Ok);
     }
 
-    /// Against a comparison of parents and names, with names on both sides of the length where the search changes.
+    /// Compares with a naive ordering, using names both shorter and longer than the length at which the search strategy
+    /// changes.
     void ordersPathsByParentThenName() {
         Rng rng(1);
         std::vector<std::string> paths{""};
@@ -283,7 +285,7 @@ private slots:
         QCOMPARE(s.tree.descendantCount("/none"), 0);
     }
 
-    /// Against a count of all znodes one by one, at once and in shares. Some names sort before the slash.
+    /// Compares one-shot and incremental counts with a naive count. Some names sort before the slash.
     void countsDescendants() {
         Server s;
         Rng rng(1);

@@ -72,7 +72,7 @@ private slots:
         QCOMPARE(Data().extendCrc32(7), std::uint32_t{7});
     }
 
-    /// Each child changes the znode above it, and with it the digest of the tree.
+    /// Each new child changes its parent, and therefore the tree's digest.
     void createCostIsIndependentOfParentDataSize() {
         const auto fastest = [](const std::string& data) {
             double out = std::numeric_limits<double>::max();
@@ -159,7 +159,7 @@ private slots:
         QCOMPARE(static_cast<int>(s.create(path.toStdString(), flags).code), code);
     }
 
-    /// As Apache ZooKeeper 3.8.0 answers a create of each path.
+    /// Matches Apache ZooKeeper 3.8.0's response to a create of each path.
     void rejectsForbiddenPathCharacters() {
         for (const char* good : {"/a\xc3\xa9", "/a\xe3\x81\x82", "/a\xe0\xa0\x80", "/a\xef\xa4\x80", "/a\xef\xbb\xbf"})
             QVERIFY2(!validatePath(good), good);

@@ -1,4 +1,4 @@
-// Tests which znodes a transaction is about: one, several, or none.
+// Tests which znodes a transaction affects.
 #include <QTest>
 
 #include "engine/zookeeper/tree/txn.h"

@@ -1,4 +1,4 @@
-// Tests of persistent and recursive watches, and of the removal of watches. Source: zookeeper-protocol.md 2.6 and 9.24.
+// Tests for persistent and recursive watches and for watch removal. Source: zookeeper-protocol.md 2.6 and 9.24.
 #include <QTest>
 
 #include "engine/base/rng.h"
@@ -107,7 +107,7 @@ private slots:
         QCOMPARE(w.bytes(), std::size_t{0});
     }
 
-    /// All connections close at once when the leader changes. Nobody is served meanwhile.
+    /// All connections close at once when the leader changes, and no client is served in the meantime.
     void disconnectCostIsIndependentOfOtherWatches() {
         constexpr std::uint32_t Leavers = 2000;
         WatchTable w;
@@ -140,7 +140,7 @@ private slots:
         QCOMPARE(w.size(), std::size_t{1});
     }
 
-    /// Against the same lookups among watches whose paths differ in their first bytes.
+    /// Compares with the same lookups among watches whose paths differ in their first bytes.
     void ancestorLookupDoesNotRescanCommonPrefix() {
         const auto timeWith = [](const std::string& root) {
             WatchTable w;

@@ -1,5 +1,4 @@
-// Tests the axes of charts, which have round numbers, and zoom and pan of the shown time span, which stays within the
-// run.
+// Tests that chart axes use round numbers, and that zooming and panning keep the visible time range within the run.
 #include <QTest>
 
 #include "app/views/history/charts/axis_scale.h"

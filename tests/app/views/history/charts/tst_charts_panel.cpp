@@ -1,5 +1,5 @@
-// Tests the charts panel with real mouse and key events: the choice of charts, zoom and pan, a click that selects a
-// moment, a frozen view, and saved files.
+// Tests the Charts panel with real mouse and key events: selecting charts, zooming and panning, clicking to move the
+// cursor, pausing updates, and exporting files.
 #include <QImage>
 #include <QLabel>
 #include <QSettings>
@@ -28,8 +28,8 @@ constexpr VirtualTime s(int seconds) {
     return VirtualTime::ofMs(seconds * 1000);
 }
 
-/// A run of 100 virtual seconds with a commit and an answered write in almost every second. Link 1->2 is cut from 40 s
-/// to 50 s, and node 3 is dead from 45 s on.
+/// A run of 100 virtual seconds with a commit and an acknowledged write in almost every second. Link 1->2 is cut from
+/// 40 s to 50 s, and node 3 crashes at 45 s.
 struct Fixture {
     TraceIndex index{trace::EnsembleSettings{Membership::ofSize(3, 0)}};
     ViewState state;
@@ -222,7 +222,7 @@ private slots:
                  u"node 3 crashed · links cut"_s);
     }
 
-    /// A number that gets wider moves the plot at no width of the chart.
+    /// Checked for a range of chart widths.
     void widerNumberDoesNotShiftPlot() {
         TimeChart chart(ChartKind::Latency);
         const auto put = [&chart](double value) {

@@ -1,5 +1,5 @@
-// Tests the command console with real key strokes: it submits a command that parses, and explains an invalid one with
-// the column of its error. It keeps a history of its lines, and completes words.
+// Tests the console with real keystrokes: submitting valid commands, reporting the column of a parse error, command
+// history, and completion.
 #include <QAbstractItemView>
 #include <QApplication>
 #include <QCompleter>
@@ -67,7 +67,7 @@ private slots:
         QVERIFY2(b.response->text().contains(u"column 6"_s), qPrintable(b.response->text()));
     }
 
-    /// A sentence for the audience is no command of the ensemble, but part of the run.
+    /// Narration is not sent to the ensemble as a command, but it is part of the run.
     void sayAddsNarration() {
         Fixture b;
         QSignalSpy narrations(&b.live, &LiveStatus::narrationRequested);
@@ -127,7 +127,6 @@ private slots:
         QCOMPARE(lines.at(2), u"ann #1: connection loss, outcome unknown"_s);
     }
 
-    /// A console that is made late shows what was answered before.
     void showsEarlierResponsesWhenCreatedLate() {
         RecordingSink sink;
         const TraceIndex index{{Membership::ofSize(3, 0)}};
@@ -154,7 +153,7 @@ private slots:
     void historyOmitsPasswords() {
         QSettings().setValue(u"console/history"_s, QStringList{u"client old: auth digest o:secret"_s});
         Fixture b;
-        b.type(u"client ada: auth ada:secret"_s);  // a mistake: "digest" is missing
+        b.type(u"client ada: auth ada:secret"_s);  // invalid because "digest" is missing
         QCOMPARE(b.line->text(), u"client ada: auth ada:secret"_s);
         b.type(u"client ada: auth digest ada:secret"_s);
         const QStringList stored = QSettings().value(u"console/history"_s).toStringList();
@@ -187,8 +186,8 @@ private slots:
         QCOMPARE(b.line->text(), u"kill followers "_s);
     }
 
-    /// In a line with text Ctrl+Z undoes typing. On an empty line the key belongs to the window, which undoes the last
-    /// fault.
+    /// Ctrl+Z undoes typing if the line has text. If the line is empty, the key goes to the main window, which undoes
+    /// the last fault.
     void emptyLineDoesNotConsumeUndoShortcut() {
         Fixture b;
         const auto consumesUndo = [&b] {

@@ -1,4 +1,4 @@
-// Tests the completion of a command line: each place offers words of the right kind.
+// Tests that command completion offers the right kind of word at each position.
 #include <QTest>
 
 #include "app/views/history/events/completion.h"
@@ -79,7 +79,7 @@ private slots:
         QVERIFY(at(u"pro"_s).isEmpty());
     }
 
-    /// The parser knows every verb that the completion offers for an empty line.
+    /// The parser accepts every verb that is offered for an empty line.
     void parserKnowsEveryOfferedVerb() {
         for (const QString& verb : at(QString())) {
             const auto parsed = qs::command::parse(verb.toStdString());

@@ -1,5 +1,4 @@
-// Tests the panel that shows the log of a server process: new lines, the filter, the choice of the server, a log that
-// was truncated, and a long log.
+// Tests the Server logs panel: appended lines, filtering, selecting a server, a truncated log, and a long log.
 #include <QComboBox>
 #include <QDir>
 #include <QFile>
@@ -59,7 +58,7 @@ private slots:
         QCOMPARE(view()->toPlainText(), u"from two"_s);
         auto* server = m_panel->findChild<QComboBox*>(u"serverLogServer"_s);
         server->setCurrentIndex(0);
-        m_state->selectZnode(u"/a"_s);  // selects no other node, so the panel keeps its server
+        m_state->selectZnode(u"/a"_s);  // does not change the selected node, so the panel keeps its server
         QCOMPARE(view()->toPlainText(), u"from one"_s);
     }
 
@@ -71,7 +70,6 @@ private slots:
         QCOMPARE(read(), u"before\nand more\nafter"_s);
     }
 
-    /// The panel shows only the last lines of a long log.
     void showsOnlyTailOfLongLog() {
         QByteArray longLog;
         for (int i = 0; i < 100'000; ++i)

@@ -1,4 +1,4 @@
-// Tests the bars of the holders of a lock whose clients tell nothing of what they take for true.
+// Tests the lock holder bars for clients that do not report whether they believe they hold the lock.
 #include <QTest>
 
 #include "app/views/history/timeline/holder_bars.h"

@@ -1,5 +1,5 @@
-// Tests the time band over a real Lab: the story that it tells, the ways to its moments, and that it is painted when
-// the story goes on and not when time does.
+// Tests the time band on a real simulator: the events that it marks, navigation, and that it repaints for new events
+// but not merely because time passes.
 #include <QHelpEvent>
 #include <QSignalSpy>
 #include <QTest>
@@ -72,7 +72,7 @@ struct Fixture {
 class TestTimeBand : public QObject {
     Q_OBJECT
 private slots:
-    /// The end of the words may be cut off, so they begin with the one that matters.
+    /// The end of the label may be elided, so the important word comes first.
     void chosenValueLabelStartsWithChosen() {
         sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
@@ -87,7 +87,7 @@ private slots:
         QVERIFY2(QToolTip::text().startsWith(QStringLiteral("chosen: tea")), qPrintable(QToolTip::text()));
     }
 
-    /// An AP store lacks no leader: it has none by design.
+    /// An AP store has no leader by design, so the band must not report a missing one.
     void apStoreIsLabeledLeaderless() {
         sim::SimulatorConfig store;
         store.protocol = Protocol::Eventual;
@@ -98,7 +98,7 @@ private slots:
         QVERIFY2(QToolTip::text().startsWith(QStringLiteral("leaderless")), qPrintable(QToolTip::text()));
     }
 
-    /// By hand no time passes between the two choices that break the protocol.
+    /// With manual delivery, no time passes between the two choices that violate agreement.
     void twoChosenValuesGetSeparateMarks() {
         sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
@@ -126,13 +126,13 @@ private slots:
         }
         QCOMPARE(b.count(Kind::Committed), 2);
         const auto first = std::ranges::find(b.stops(), Kind::Committed, &BandEvent::kind);
-        QVERIFY(std::next(first)->x - first->x > 100);  // each has room for its words
+        QVERIFY(std::next(first)->x - first->x > 100);  // each has space for its label
         const auto newest = std::ranges::find(b.stops().rbegin(), b.stops().rend(), Kind::Committed, &BandEvent::kind);
         QVERIFY(b.band.band().length() - newest->x < BandIndex::TailWidth);  // no time has passed since
     }
 
-    /// Ballots of two proposers overlap, so each has a bar in a line of its own. By hand no time passes, and the steps
-    /// of the user stand apart all the same.
+    /// The ballots of two proposers overlap, so each gets its own lane. With manual delivery no time passes, but the
+    /// user's steps are still spaced apart.
     void overlappingBallotsGetSeparateLanes() {
         sim::SimulatorConfig paxos;
         paxos.protocol = Protocol::Paxos;
@@ -158,7 +158,7 @@ private slots:
         const NodeId first = b.simulator.leader();
         QVERIFY(b.band.band().leaderSpans().back().leader == first);
         b.execute("client x at all");
-        QCOMPARE(b.count(Kind::Committed), 0);  // a session is no change of znodes
+        QCOMPARE(b.count(Kind::Committed), 0);  // opening a session changes no znode
         b.execute("client x: create /hello a");
         b.execute("client x: set /hello b");
         QCOMPARE(b.count(Kind::Committed), 2);
@@ -173,7 +173,7 @@ private slots:
         QVERIFY(fault != b.stops().end() && fault->fault == FaultKind::Dead && fault->nodes.contains(first));
     }
 
-    /// One cut is one mark, whatever the number of links.
+    /// A partition is one mark, regardless of how many links it cuts.
     void partitionIsOneMarkWithSideSizes() {
         Fixture b;
         b.execute("cut 1,2<->3,4,5");
@@ -183,7 +183,7 @@ private slots:
         QCOMPARE(b.count(Kind::Recovered), 1);
     }
 
-    /// A mark tells of one kind of fault, so two commands at one moment make two marks, each with room for its words.
+    /// A mark covers one kind of fault, so two simultaneous commands produce two marks, each with space for its label.
     void differentFaultKindsGetSeparateMarks() {
         Fixture b;
         for (const char* commandText : {"kill 4", "cut 1,2<->3,4,5"})
@@ -197,7 +197,7 @@ private slots:
         QVERIFY(cut.x - crash.x > 60);
     }
 
-    /// A film holds messages to show one after the other. That is no part of its story.
+    /// A demo holds messages only to show them one at a time.
     void demoHoldsAreNotFaults() {
         Fixture b;
         for (const char* commandText : {"hold PROPOSAL leader->followers", "release all"}) {
@@ -228,7 +228,7 @@ private slots:
         QCOMPARE(b.count(Kind::Unknown), 0);
     }
 
-    /// A lock that is gone with its session has a mark.
+    /// A session that expires and loses its lock is marked. A session that is closed normally is not.
     void marksExpiredSession() {
         Fixture b;
         const std::string node = toString(b.simulator.leader() == NodeId{1} ? NodeId{2} : NodeId{1});
@@ -257,7 +257,7 @@ private slots:
                                "recovered, x crashed"));
     }
 
-    /// The run goes on while the user looks at the past. Neither the cursor nor a mark in view moves for that.
+    /// The run continues while the user views history. Neither the cursor nor any visible mark may move.
     void layoutIsStableWhileViewingHistory() {
         Fixture b;
         b.execute("client x at all");
@@ -278,7 +278,7 @@ private slots:
             QCOMPARE(b.band.pixelOf(between), place);
             QCOMPARE(b.band.pixelOf(written), mark);
         }
-        // Back in the present, the band is as if the user had never left.
+        // After going live, the band looks as if the user had never viewed history.
         b.state.setCursor({});
         CountedBand fresh(b.index, b.state);
         fresh.resize(b.band.size());
@@ -291,7 +291,7 @@ private slots:
             QCOMPARE(b.band.band().leaderSpans()[i].startEvent, fresh.band().leaderSpans()[i].startEvent);
     }
 
-    /// Many writes in a row share a mark, so that they do not push everything else out of view.
+    /// Consecutive writes share a mark so that they do not push everything else out of view.
     void groupsConsecutiveWrites() {
         Fixture b;
         b.execute("client x at leader");
@@ -339,7 +339,7 @@ private slots:
         QCOMPARE(b.state.cursor()->record, quint64{written.seq});
         QTest::mouseClick(&b.band, Qt::LeftButton, {}, {b.band.width() - 4, 60});
         QVERIFY(!b.state.cursor());
-        // As the window system does it: the second press comes as a double click. QTest sends both.
+        // Mimic the window system, which delivers the second press as a double-click event. QTest would send both.
         QTest::mouseClick(&b.band, Qt::LeftButton, {}, b.pointOf(written));
         const QPointF at = b.pointOf(written);
         QMouseEvent second(QEvent::MouseButtonDblClick, at, b.band.mapToGlobal(at), Qt::LeftButton, Qt::LeftButton, {});

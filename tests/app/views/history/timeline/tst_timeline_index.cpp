@@ -45,7 +45,7 @@ private slots:
                  std::vector<std::uint32_t>{static_cast<std::uint32_t>(held)});
     }
 
-    /// With server processes, a session gets its name after it has opened.
+    /// In a local cluster, a session is named only after it has opened.
     void sessionsOfOneClientShareLane() {
         test::IndexedRecords records;
         TimelineIndex timeline(records, records.intervals, Membership::ofSize(3, 0));
@@ -97,7 +97,7 @@ private slots:
         QCOMPARE(timeline.faults()[2].end, std::uint64_t{0});
     }
 
-    /// countBefore() adds up whole blocks, and gives the same numbers as counting the records one by one.
+    /// countBefore() sums whole blocks. The result must equal a record-by-record count.
     void countsMatchReferenceImplementation() {
         test::IndexedRecords records;
         TimelineIndex timeline(records, records.intervals, Membership::ofSize(3, 0));

@@ -13,8 +13,8 @@ using namespace qs::app;
 
 namespace {
 
-/// Eight records. 1 to 3: three nodes start. 4 to 7: node 1 sends a proposal to node 2 and gets its ack; each record is
-/// the cause of the next one. 8: node 3 is killed.
+/// Returns eight records. 1 to 3: three nodes start. 4 to 7: node 1 sends a proposal to node 2 and receives its ACK,
+/// with each record causing the next. 8: node 3 is killed.
 trace::Batch sampleBatch(test::Batches& b) {
     for (int n = 1; n <= 3; ++n)
         b.add({}, n, trace::NodeStarted{1});
@@ -54,7 +54,7 @@ private slots:
             QTest::mouseClick(view().viewport(), Qt::LeftButton, {}, view().pointOf(seq).toPoint());
             QCOMPARE(m_state->selectedRecord(), seq);
         }
-        // A click on the line of a message, away from both ends, selects the message, too.
+        // Clicking the middle of a message's line also selects the message.
         const QPointF middle = (view().pointOf(4) + view().pointOf(5)) / 2;
         QTest::mouseClick(view().viewport(), Qt::LeftButton, {}, middle.toPoint());
         QCOMPARE(m_state->selectedRecord(), quint64{4});
@@ -159,8 +159,8 @@ private slots:
         QCOMPARE(view().axis().timeAt(view().axis().length()).ms(), 700);
     }
 
-    /// A hidden view reads no new records, but its axis by events already covers them. Painting the view in this state
-    /// must work.
+    /// A hidden view reads no new records, but its event-based axis already covers them. Painting must work in this
+    /// state.
     void paintsBeforeCatchingUp() {
         view().setAxisMode(AxisMode::Events);
         m_panel->hide();

@@ -1,5 +1,5 @@
-// Tests the log grid of Paxos over a real Lab: its cells tell what each acceptor has promised and accepted, now and at
-// a moment of the past.
+// Tests the Paxos ballot table on a real simulator. Its cells show what each acceptor has promised and accepted, both
+// live and in history.
 #include <QAbstractItemModelTester>
 #include <QTest>
 

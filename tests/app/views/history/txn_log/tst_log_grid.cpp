@@ -23,7 +23,7 @@ struct Fixture {
     test::Batches batches;
     int clock = 0;
     Epoch epoch{1};
-    std::uint32_t counter = 0;  ///< of the last transaction of the epoch
+    std::uint32_t counter = 0;  ///< the counter of the epoch's last transaction
 
     Fixture() {
         for (int n = 1; n <= 3; ++n)
@@ -97,7 +97,7 @@ private slots:
         QVERIFY(!f.state.cursor());
     }
 
-    /// Nobody wrote the opening of a session. Beside a refused write it would pass for it.
+    /// Session creation is not a user's write. Next to a rejected write, it could be mistaken for that write.
     void sessionCreationIsFainterThanWrite() {
         Fixture f;
         f.write();
@@ -141,7 +141,7 @@ private slots:
         QCOMPARE(bar->value(), bar->maximum());
     }
 
-    /// The number of an epoch stands over its first column, even if the epoch before it has a single column.
+    /// The epoch number appears above the epoch's first column, even if the previous epoch has only one column.
     void everyEpochHasHeading() {
         Fixture f;
         for (std::uint32_t epoch = 1; epoch <= 3; ++epoch) {
@@ -162,7 +162,7 @@ private slots:
         }
     }
 
-    /// A heading stands over its own columns only: a sliver of an old epoch does not name the columns of the next one.
+    /// A heading covers only its own columns. A barely visible old epoch must not label the columns of the next one.
     void barelyVisibleEpochHasNoHeading() {
         Fixture f;
         for (int i = 0; i < 40; ++i)
@@ -179,7 +179,7 @@ private slots:
         QVERIFY(heads[0].label.isEmpty());
         QCOMPARE(heads[1].label, QStringLiteral("epoch 2"));
         QCOMPARE(heads[1].rect.x(), f.grid.gridGeometry().body().x() + 3);
-        // Scrolled back, with most columns of epoch 1 in view, each part still has its own.
+        // After scrolling back so that more of epoch 1 is visible, each epoch has its own heading.
         const int half = f.grid.gridGeometry().body().width() / 2;
         f.grid.horizontalScrollBar()->setValue(40 * metrics.cellWidth - half);
         QCOMPARE(f.grid.epochHeaders()[0].label, QStringLiteral("epoch 1"));

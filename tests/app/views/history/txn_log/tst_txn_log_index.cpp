@@ -18,8 +18,8 @@ VirtualTime ms(int t) {
     return VirtualTime::ofMs(t);
 }
 
-/// A ledger over a trace of three replicas. Helpers like propose() add one record, 1 ms after the last one, and return
-/// its seq.
+/// A transaction log index over a trace of three replicas. Helpers such as propose() add one record 1 ms after the
+/// previous one and return its seq.
 struct Run {
     test::IndexedRecords store;
     TxnLogIndex logIndex{store, store.intervals, trace::EnsembleSettings{Membership::ofSize(3, 0)}};
@@ -80,7 +80,7 @@ private slots:
         QCOMPARE(run.step(written, 2, t), EntryStep::Logged);
         QCOMPARE(run.step(durable, 2, t), EntryStep::Durable);
         QCOMPARE(run.step(acked, 2, t), EntryStep::Acked);
-        QCOMPARE(run.step(committed, 2, t), EntryStep::Acked);  // node 2 has not heard of the commit yet
+        QCOMPARE(run.step(committed, 2, t), EntryStep::Acked);  // node 2 has not received the COMMIT yet
         QCOMPARE(run.step(applied, 2, t), EntryStep::Applied);
         QCOMPARE(run.step(applied, 3, t), EntryStep::Absent);
         const EntryHistory info = run.info(applied, 2, t);
@@ -92,7 +92,7 @@ private slots:
         QCOMPARE(run.info(acked, 2, t).applied, std::uint64_t{0});
     }
 
-    /// A leader that has crashed no longer knows what it committed, and a cut-off node cannot hear of it.
+    /// A crashed leader forgets what it committed, and an isolated node never receives the COMMIT.
     void commitIsKnownOnlyWhereCommittedOrApplied() {
         Run run;
         const TxnRef t = run.create(1, 1);
@@ -132,8 +132,8 @@ private slots:
         QCOMPARE(run.info(cut, 1, tail).removed, cut);
     }
 
-    /// A truncation removes only durable transactions. A transaction that is logged but not durable yet was written
-    /// after the order to truncate, so it stays.
+    /// A truncation removes only durable transactions. A transaction that is logged but not yet durable was appended
+    /// after the truncation was requested, so it remains.
     void keepsEntryLoggedAfterTruncationRequest() {
         Run run;
         const TxnRef old = run.create(1, 1);
@@ -180,7 +180,7 @@ private slots:
         Run run;
         const TxnRef one = run.create(1, 1);
         const TxnRef two = run.create(1, 2);
-        // `other` has the zxid of `two`, but belongs to another history: both follow `one`.
+        // `other` has the same zxid as `two` but belongs to a different history. Both follow `one`.
         trace::Batch fork;
         tree::Txn txn = *run.store.tables().txn(two);
         txn.body = tree::CreateTxn{"/other", tree::Data("y"), tree::openAcl(), tree::ZnodeKind::Persistent, 1};
@@ -195,7 +195,7 @@ private slots:
         QCOMPARE(run.step(installed, 3, one), EntryStep::Durable);
         QCOMPARE(run.step(installed, 3, two), EntryStep::Durable);
         QCOMPARE(run.step(installed, 3, other), EntryStep::Removed);
-        // `two` and `other` have the same zxid, but a column each.
+        // `two` and `other` have the same zxid but separate columns.
         QCOMPARE(run.logIndex.columns().size(), std::size_t{3});
         QVERIFY(*run.logIndex.columnOf(two) != *run.logIndex.columnOf(other));
         const auto applied = run.apply(3, other);

@@ -1,4 +1,4 @@
-// Tests operations on subtrees: the requests that delete, import or move one, and the file format for export.
+// Tests subtree operations: the requests that delete, import or move a subtree, and the export file format.
 #include <QTest>
 
 #include "app/views/znodes/actions/subtree_file.h"

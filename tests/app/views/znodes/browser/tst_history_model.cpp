@@ -1,4 +1,4 @@
-// Tests HistoryModel: the transactions that it lists for a znode, and its updates to a longer or an earlier history.
+// Tests HistoryModel: which transactions it lists for a znode, and how it updates for a longer or earlier history.
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>
 #include <QTest>
@@ -86,7 +86,7 @@ private slots:
     void includesMultisAndClosedSessions() {
         test::SmallEnsemble e;
         e.run("client ada: multi create /a x; create /b y");
-        e.run("client ada: multi create /c x; create /b y");  // refused as a whole, because /b exists
+        e.run("client ada: multi create /c x; create /b y");  // fails atomically because /b exists
         e.apply(tree::CloseSessionTxn{{"/b"}}, e.sessionOf("ada"));
         e.flush();
         HistoryModel model(e.index.tables());

@@ -1,4 +1,4 @@
-// Tests the search below a znode: its matches, their limit, and that it can be stopped.
+// Tests subtree search: matching, the match limit, and cancellation.
 #include <QAbstractItemModelTester>
 #include <QElapsedTimer>
 #include <QTest>

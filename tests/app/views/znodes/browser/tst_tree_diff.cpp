@@ -1,4 +1,4 @@
-// Tests TreeDiff: the kind of each difference between two trees, and the walk from one difference to the next.
+// Tests TreeDiff: classifying the differences between two trees, and navigating between them.
 #include <QTest>
 
 #include "app/views/znodes/browser/tree_diff.h"
@@ -68,7 +68,7 @@ private slots:
         apply(left, 2, create("/a/z", ""));
         apply(left, 3, create("/a-b", ""));
         const TreeDiff diff(left, right);
-        QCOMPARE(diff.all().at(0).path, std::string("/a/z"));  // below /a, so before /a-b
+        QCOMPARE(diff.all().at(0).path, std::string("/a/z"));  // a child of /a, so it precedes /a-b
         QCOMPARE(diff.all().at(1).path, std::string("/a-b"));
         QCOMPARE(diff.next("/"), 0);
         QCOMPARE(diff.next("/a"), 0);

@@ -1,8 +1,9 @@
-// Somebody types, saves, looks at other znodes and quits at random, while others write and delete the same znodes and
-// the ensemble breaks. Each word that was typed must be found again: the ensemble has had it, or it stands in the
-// editor of its znode and is asked about before the window closes. Environment variables: QS_TEXT_SEED is the first
-// seed (default 1), QS_TEXT_SEEDS the number of seeds (default 4), QS_TEXT_STEPS the number of steps for each seed
-// (default 400).
+// Fuzzes the znode editor. A simulated user types, saves, switches znodes and reopens the window at random, while other
+// clients write and delete the same znodes and faults are injected. No typed word may be lost. Each must either have
+// reached the ensemble, or still be in its znode's editor and trigger a prompt before the window closes.
+//
+// Environment variables: QS_TEXT_SEED is the first seed (default 1), QS_TEXT_SEEDS is the number of seeds (default 4),
+// and QS_TEXT_STEPS is the number of steps per seed (default 400).
 #include <QApplication>
 #include <QComboBox>
 #include <QDialog>
@@ -31,7 +32,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// An ensemble that refuses what is impossible at the moment, as it does behind a window.
+/// An ensemble that rejects currently impossible commands, as a real backend does.
 struct Ensemble : RunFixture {
     void submit(const command::Command& command) override {
         const auto result = simulator.execute(command, trace::CommandSource::User);
@@ -61,7 +62,7 @@ public:
         m_ensemble.trySubmit("client other at all");
         for (const auto& [path, data] : Znodes)
             m_ensemble.trySubmit("client other: create " + std::string(path) + " \"" + data + "\"");
-        std::string lines;  // of a text that is converted and checked aside
+        std::string lines;  // long enough to be converted and validated in the background
         while (lines.size() <= 2 * LongLineEdit::LargeTextThreshold)
             lines += "line " + std::to_string(lines.size()) + "\\n";
         m_ensemble.trySubmit("client other: set /long \"" + lines + "\"");
@@ -69,7 +70,7 @@ public:
         open();
     }
 
-    /// Does one thing. Returns its name.
+    /// Performs one random action and returns its name.
     const char* act() {
         struct Action {
             int weight;
@@ -104,7 +105,8 @@ public:
         return chosen->name;
     }
 
-    /// The first word that is neither saved nor asked about; empty: there is none.
+    /// Describes the first word that is neither saved nor reported as unsaved. Returns an empty string if there is
+    /// none.
     QString lost() {
         forgetSaved();
         const std::vector<std::string> asked = editor().unsavedPaths();
@@ -119,7 +121,8 @@ public:
         return {};
     }
 
-    /// The first word that does not stand in its znode's editor, when each znode is looked at; empty: there is none.
+    /// Visits each znode and describes the first word that is missing from its editor. Returns an empty string if there
+    /// is none.
     QString missing() {
         goLive();
         const std::vector<Word> words = m_words;
@@ -134,7 +137,8 @@ public:
         return {};
     }
 
-    /// Lets the ensemble recover, saves each text and returns the first word that is not in the ensemble then.
+    /// Lets the ensemble recover, saves every text, and describes the first word that still has not reached the
+    /// ensemble.
     QString unsaved() {
         goLive();
         m_ensemble.trySubmit("restart all");
@@ -151,7 +155,7 @@ public:
                     this->merge("mergeOverwrite");
                 } else {
                     save();
-                    save();  // a text that is broken JSON is saved at the second press
+                    save();  // invalid JSON is saved on the second click
                 }
                 runFor(4000);
             }
@@ -205,7 +209,7 @@ private:
     }
     void wait() { runFor(static_cast<int>(m_rng.below(700))); }
 
-    /// Notes the data that the ensemble has had.
+    /// Records all data that the ensemble has applied.
     void noteSaved() {
         const RecordStore& records = m_ensemble.run.index.records();
         for (; m_read < records.size(); ++m_read) {
@@ -225,12 +229,12 @@ private:
 
     ZnodeEditor& editor() const { return *m_panel->findChild<ZnodeEditor*>(); }
     bool isShown(const std::string& path) const { return editor().path() == path; }
-    /// Goes into a large value of which only the beginning is shown.
+    /// Loads a large value if only its preview is shown.
     void enter() const {
         if (find<QLabel>("znodeProblem")->text().startsWith(u"Preview of"_s))
             find<QWidget>("znodePrettyData")->setFocus();
     }
-    /// Whether the text of the editor has the word, as text or as hex.
+    /// Returns true if the editor contains the word as text or as hex.
     bool shows(const Word& word) const {
         enter();
         QString shown = text()->text();
@@ -249,7 +253,7 @@ private:
     void type() {
         typeAround([] {});
     }
-    /// Types a word, and lets `meanwhile` happen in the middle of it. The keys go wherever the keyboard is.
+    /// Types a word and calls `meanwhile` partway through. The remaining keys go to whichever widget has focus.
     void typeAround(const std::function<void()>& meanwhile) {
         enter();
         QPlainTextEdit* edit = text();
@@ -275,7 +279,7 @@ private:
             runFor(300);
         });
     }
-    /// Takes a value of the history into the editor. Words may go only if he is asked, and agrees.
+    /// Loads a value from the history into the editor. Words may be discarded only if the user confirms.
     void restore() {
         auto* tabs = find<QTabWidget>("znodeDetails");
         auto* history = find<QTreeView>("znodeHistory");
@@ -353,7 +357,7 @@ private:
         answerQuestion();
     }
 
-    /// Shows a moment of the past, or the present again.
+    /// Moves the cursor to a random time in history, or goes live if already viewing history.
     void toggleHistory() {
         TraceIndex& index = m_ensemble.run.index;
         if (!index.isLive()) return goLive();
@@ -369,8 +373,8 @@ private:
     Rng m_rng;
     Ensemble m_ensemble;
     std::unique_ptr<ZnodePanel> m_panel;
-    std::vector<Word> m_words;                       ///< those that the ensemble has not had yet
-    std::map<std::string, std::string> m_savedData;  ///< all data that each znode has had
+    std::vector<Word> m_words;                       ///< words that have not reached the ensemble yet
+    std::map<std::string, std::string> m_savedData;  ///< all data ever written to each znode
     std::uint64_t m_read = 0;
     int m_count = 0;
     int m_typed = 0;
@@ -387,7 +391,7 @@ class TstUnsavedEdits : public QObject {
 
 private slots:
     void noTypedWordIsLost() {
-        QApplication::setDoubleClickInterval(0);  // two presses at once are meant
+        QApplication::setDoubleClickInterval(0);  // two quick clicks are intentional
         const std::uint64_t first = numberFrom("QS_TEXT_SEED", 1);
         const std::uint64_t seeds = numberFrom("QS_TEXT_SEEDS", 4);
         const std::uint64_t steps = numberFrom("QS_TEXT_STEPS", 400);

@@ -1,4 +1,4 @@
-// Tests the whole znode panel with real events, over a small ensemble that answers the requests of the panel.
+// Tests the whole Znodes panel with real events, on a small ensemble that serves the panel's requests.
 #include <QApplication>
 #include <QClipboard>
 #include <QComboBox>
@@ -100,7 +100,6 @@ class TstZnodePanel : public QObject {
     Q_OBJECT
 
 private slots:
-    /// A panel that is made late knows what happened before.
     void showsEarlierStateWhenCreatedLate() {
         Fixture b;
         b.e.run("client ada: create /a x");
@@ -142,7 +141,7 @@ private slots:
         b.inDialog("znodeCreate", [&b](QWidget& d) {
             QTest::keyClicks(in<QLineEdit>(d, "newZnodeName"), u"x"_s);
             QTest::keyClicks(in<QPlainTextEdit>(d, "newZnodeData"), u"long text"_s);
-            b.e.create("/a/x");  // somebody else is faster
+            b.e.create("/a/x");  // another client creates it first
             QTest::keyClick(in<QLineEdit>(d, "newZnodeName"), Qt::Key_Return);
         });
         b.settle();
@@ -153,7 +152,7 @@ private slots:
         QVERIFY(in<QLabel>(*again, "newZnodeHint")->text().contains(u"already"_s));
         again->close();
         auto* question = qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
-        QVERIFY(question && again->isVisible());  // nothing typed is lost by a key
+        QVERIFY(question && again->isVisible());  // a keystroke must not discard the input
         question->button(QMessageBox::Discard)->click();
         QVERIFY(!again->isVisible());
     }
@@ -183,7 +182,7 @@ private slots:
         QCOMPARE(b.panel.unsavedChangesText(), isRefused ? u"/a, /a/x"_s : u"/a"_s);
         if (!isRefused) return;
 
-        ZnodePanel next(b.e.index, b.state, b.clients, b.e);  // as after a change of the language
+        ZnodePanel next(b.e.index, b.state, b.clients, b.e);  // as after a language change
         next.takeUnsavedEditsFrom(b.panel);
         emit in<QLabel>(next, "znodeUnsaved")->linkActivated(u"/a/x"_s);
         QWidget* again = QApplication::activeModalWidget();
@@ -209,7 +208,7 @@ private slots:
         QTRY_VERIFY(QApplication::activeModalWidget());
         QWidget& again = *QApplication::activeModalWidget();
         QVERIFY(in<QLabel>(again, "aclRefusal")->text().endsWith(u"world:anyone:ra"_s));
-        QTest::keyClick(again.focusWidget(), Qt::Key_Return);  // meant for the dialog as it was before
+        QTest::keyClick(again.focusWidget(), Qt::Key_Return);  // a keystroke intended for the earlier dialog
         QVERIFY(again.isVisible());
         in<QPushButton>(again, "aclSave")->click();
         QCOMPARE(b.last(), u"client you: setacl /a world:anyone:cdra 1"_s);
@@ -365,7 +364,7 @@ private slots:
         QVERIFY2(b.last().startsWith(u"client you: create %1/n"_s.arg(flags)), qPrintable(b.last()));
     }
 
-    /// Servers that were kept running tell a new window all that has happened.
+    /// Servers that ran in the background replay their whole trace when the GUI reattaches.
     void replayedResponsesProduceNoNotices() {
         Fixture b;
         b.e.create("/a", "old");
@@ -410,7 +409,7 @@ private slots:
         QVERIFY(b.find<QPushButton>("znodeMerge")->isVisible());
     }
 
-    /// A change of language replaces the window, and with it the panel.
+    /// A language change recreates the window, including the panel.
     void unsavedTextSurvivesPanelReplacement() {
         Fixture b;
         b.e.create("/a", "old");
@@ -457,7 +456,7 @@ private slots:
         QVERIFY(next.findChild<QPushButton*>(u"znodeSave"_s)->isEnabled());
     }
 
-    /// The client of the window outlives the window, for example when a change of language builds a new one.
+    /// The GUI's client outlives the window, which is recreated after a language change, for example.
     void doesNotRestartRunningGuiClient() {
         Fixture b;
         b.e.create("/a", "x");
@@ -609,7 +608,7 @@ private slots:
         QVERIFY(!b.e.tree().find("/a") && !b.e.tree().find("/b") && b.e.tree().find("/c"));
     }
 
-    /// The text that was typed stays in sight, and another znode is not chosen in its place.
+    /// If the znode has unsaved text, the text stays visible and the selection does not move.
     void remoteDeleteSelectsParentUnlessTextIsUnsaved() {
         Fixture b;
         for (const char* path : {"/p", "/p/a", "/p/b", "/p/c"})
@@ -643,7 +642,7 @@ private slots:
         });
         auto* stop = b.find<QPushButton>("runStop");
         QVERIFY(stop->isVisible());
-        QVERIFY(!b.action("znodeDelete")->isEnabled());  // no second series of writes at the same time
+        QVERIFY(!b.action("znodeDelete")->isEnabled());  // only one batch of writes can run at a time
         const qsizetype sent = b.e.commands.size();
         QTest::mouseClick(stop, Qt::LeftButton);
         QVERIFY(!stop->isVisible());
@@ -669,7 +668,7 @@ private slots:
             asked = true;
             auto* target = in<QLineEdit>(d, "importTarget");
             QCOMPARE(target->text(), u"/a"_s);
-            QVERIFY(!in<QPushButton>(d, "importConfirm")->isEnabled());  // all znodes of the file exist already
+            QVERIFY(!in<QPushButton>(d, "importConfirm")->isEnabled());  // every znode in the file already exists
             target->setText(u"/copy"_s);
             QTest::mouseClick(in<QPushButton>(d, "importConfirm"), Qt::LeftButton);
         });
@@ -856,7 +855,7 @@ private slots:
                  u"the parent /a does not exist"_s);
     }
 
-    /// The first hit lies across the end of a piece of the long line.
+    /// The first match spans two segments of the long line.
     void showsMatchInLargeValueAndFindsNext() {
         Fixture b;
         b.e.create("/a", std::string(49'997, 'x') + "needle" + std::string(5000, 'x') + "NEEDLE");
@@ -1077,7 +1076,7 @@ private slots:
         QVERIFY2(b.find<QLabel>("stat0")->text().startsWith(u"6 "_s), qPrintable(b.find<QLabel>("stat0")->text()));
     }
 
-    /// The history lists changes of children only on request, which the link to one of them implies.
+    /// The history omits child changes by default. Following the pzxid link turns them on.
     void statLinksToLastChildChange() {
         Fixture b;
         b.e.create("/a", "x");

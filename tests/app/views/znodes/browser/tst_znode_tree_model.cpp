@@ -1,5 +1,4 @@
-// Tests ZnodeTreeModel: its rows are the children in the tree, and an update inserts and removes only the rows that
-// changed.
+// Tests that the rows of ZnodeTreeModel match the tree, and that an update inserts and removes only the changed rows.
 #include <QAbstractItemModelTester>
 #include <QPersistentModelIndex>
 #include <QSignalSpy>
@@ -19,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Changes a tree by transactions with consecutive zxids.
+/// Modifies a tree using transactions with consecutive zxids.
 class TreeBuilder {
 public:
     void create(const std::string& path, const std::string& data = {}) {
@@ -75,7 +74,7 @@ private:
     std::map<std::string, int> m_counts;
 };
 
-/// Checks the rules for item models during a test. It fetches no rows itself, because that would expand the whole tree.
+/// Checks the item model contract during a test. It does not fetch rows, because that would expand the whole tree.
 struct Tester {
     explicit Tester(ZnodeTreeModel& model) : tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest) {
         tester.setUseFetchMore(false);
@@ -83,7 +82,7 @@ struct Tester {
     QAbstractItemModelTester tester;
 };
 
-/// A few changes, or now and then hundreds, in a tree of three levels.
+/// Makes a few changes, or occasionally hundreds, to a three-level tree.
 void changeAtRandom(TreeBuilder& builder, Rng& rng) {
     const auto below = [&rng](const std::string& path, unsigned names) {
         return path + "/" + std::to_string(rng.below(names));
@@ -119,7 +118,7 @@ QStringList names(const ZnodeTreeModel& model, const QModelIndex& parent) {
 class TstZnodeTreeModel : public QObject {
     Q_OBJECT
 
-    /// Compares the rows below `parent` with those of `wanted`, and expands in `wanted` what is expanded in `model`.
+    /// Compares the rows under `parent` with those of `wanted`, expanding the same rows in `wanted` as in `model`.
     static void sameRows(const ZnodeTreeModel& model, const QModelIndex& parent, ZnodeTreeModel& wanted,
                          const QModelIndex& wantedParent) {
         QCOMPARE(names(model, parent), names(wanted, wantedParent));
@@ -407,8 +406,7 @@ private slots:
         QVERIFY2(source.comparison().diff().all().empty(), "a late result replaced a newer one");
     }
 
-    /// The thread that compares holds the last copies of the trees here, and is still freeing them when its result is
-    /// taken.
+    /// The comparison thread holds the last copies of the trees, and is still freeing them when its result is consumed.
     void comparisonFinishesOnlyOnce() {
         TreeComparison comparison;
         const QSignalSpy changed(&comparison, &TreeComparison::changed);

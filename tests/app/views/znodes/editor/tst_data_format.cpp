@@ -1,5 +1,5 @@
-// Tests the formats in which znode data are shown: showing and reading back changes no byte, an error names its place,
-// and the pretty view keeps every token.
+// Tests the display formats for znode data: round trips preserve every byte, errors have a location, and
+// pretty-printing preserves every token.
 #include <QJsonDocument>
 #include <QTest>
 
@@ -38,7 +38,7 @@ private slots:
 
     void previewsTextWithCrlf() {
         QCOMPARE(previewOf(qs::tree::Data("one\r\ntwo\r\n")), u"one two"_s);
-        for (const char* begin : {"", "1", "12"}) {  // the part that is looked at may end between CR and LF
+        for (const char* begin : {"", "1", "12"}) {  // the inspected prefix may end between CR and LF
             std::string text = begin;
             while (text.size() < 10'000)
                 text += "a\r\n";

@@ -1,4 +1,4 @@
-// Tests the steps from one difference to the next, in the dialogs that merge and compare values.
+// Tests navigation between differences in the merge and compare dialogs.
 #include <QLabel>
 #include <QTest>
 #include <QToolButton>
@@ -29,7 +29,7 @@ QString countIn(const QWidget& dialog) {
     return dialog.findChild<QLabel*>(u"differenceCount"_s)->text();
 }
 
-/// The four characters behind the cursor of the pane; empty: the cursor is out of sight.
+/// Returns the four characters after the pane's cursor, or an empty string if the cursor is not visible.
 QString shownIn(const QWidget& dialog, const char* pane) {
     const auto* edit = dialog.findChild<LongLineEdit*>(QLatin1String(pane));
     QTextCursor cursor = edit->textCursor();

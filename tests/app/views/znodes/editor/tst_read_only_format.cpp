@@ -1,4 +1,4 @@
-// Tests the ways to read data that cannot be edited: each with an example, and with data that it does not fit.
+// Tests each read-only data format with valid and invalid input.
 #include <QTest>
 
 #include "app/views/znodes/editor/read_only_format.h"
@@ -20,7 +20,7 @@ private slots:
         QCOMPARE(formatReadOnly(compressed, ReadOnlyFormat::Decompressed).value(), u"{\n  \"a\": [\n    1\n  ]\n}"_s);
         QVERIFY(!formatReadOnly(compressed.substr(0, compressed.size() - 1), ReadOnlyFormat::Decompressed));
         QVERIFY(!formatReadOnly("text", ReadOnlyFormat::Decompressed));
-        std::string huge = compressed;  // says that it unpacks to 16 MB
+        std::string huge = compressed;  // claims a decompressed size of 16 MB
         huge.replace(huge.size() - 4, 4, std::string("\0\0\0\x01", 4));
         QVERIFY(!formatReadOnly(huge, ReadOnlyFormat::Decompressed));
     }
@@ -46,8 +46,8 @@ private slots:
     void showsOtherEncodingsAndLineEndingsAsPlainText() {
         QVERIFY(formatReadOnly("caf\xe9", ReadOnlyFormat::Plain));
         QCOMPARE(formatReadOnly("one\rtwo\r\nthree", ReadOnlyFormat::Plain).value(), u"one↵\ntwo\nthree"_s);
-        QVERIFY(!formatReadOnly("café", ReadOnlyFormat::Plain));               // the editor takes it
-        QVERIFY(!formatReadOnly(bytes("cafe00babe"), ReadOnlyFormat::Plain));  // no text at all
+        QVERIFY(!formatReadOnly("café", ReadOnlyFormat::Plain));               // editable as is
+        QVERIFY(!formatReadOnly(bytes("cafe00babe"), ReadOnlyFormat::Plain));  // not text
     }
 
     void truncatesLongHexDump() {

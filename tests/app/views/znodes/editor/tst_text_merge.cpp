@@ -1,4 +1,4 @@
-// Tests the three-way merge by lines, and the places at which texts differ.
+// Tests the line-based three-way merge and the ranges in which texts differ.
 #include <QTest>
 
 #include "app/views/znodes/editor/text_merge.h"

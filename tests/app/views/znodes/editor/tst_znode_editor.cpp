@@ -1,5 +1,5 @@
-// Tests the znode editor with real key strokes: saving against a version, and the merge after another client has
-// changed the znode.
+// Tests the znode editor with real keystrokes: versioned saves, and merging after another client has modified the
+// znode.
 #include <QApplication>
 #include <QComboBox>
 #include <QDialog>
@@ -327,7 +327,7 @@ private slots:
         b.editor.save();
         QCOMPARE(b.saved.size(), 0);
         QVERIFY(b.notice->text().contains(u"syntax error"_s));
-        b.editor.save();  // by a double click, before anybody can have read that
+        b.editor.save();  // a double-click, before the user could have read the warning
         QCOMPARE(b.saved.size(), 0);
         QTest::qWait(QApplication::doubleClickInterval() + 1);
         b.editor.save();
@@ -363,7 +363,7 @@ private slots:
         QCOMPARE(b.format->currentText(), u"Hex"_s);
     }
 
-    /// Undo must not show old text in the format of the text that came later.
+    /// Undo must not show the old text in the format of the newer text.
     void undoRestoresTextWithItsFormat() {
         Fixture b;
         b.open("[1,2]", 0);
@@ -409,7 +409,7 @@ private slots:
         QCOMPARE(b.editor.unsavedPaths(), std::vector<std::string>{"/new/a"});
     }
 
-    /// The save to the old path is refused, and no answer comes for the new one.
+    /// The save to the old path is rejected, and no response arrives for the new path.
     void canSaveAgainAfterMoveDuringSave() {
         Fixture b;
         b.open("old", 0);
@@ -424,7 +424,7 @@ private slots:
         QCOMPARE(b.saved.last().first().value<std::string>(), std::string("/b"));
     }
 
-    /// The new znode has the version of the old one, so a server would take the text.
+    /// The new znode has the same version as the old one, so the server would accept the write.
     void doesNotOverwriteRecreatedZnode() {
         Fixture b;
         b.open("old", 0);
@@ -465,7 +465,7 @@ private slots:
         QVERIFY(b.save->isEnabled());
     }
 
-    /// The answer was lost, and the znode shows that the text was saved all the same.
+    /// The response was lost, but the znode shows that the save succeeded.
     void detectsSuccessAfterUnknownOutcome() {
         Fixture b;
         b.open("old", 0);
@@ -498,7 +498,7 @@ private slots:
         b.format->setCurrentIndex(3);
         QVERIFY(b.text->isVisible());
         QVERIFY(b.text->toPlainText().startsWith(u"63 61 66 e9"_s));
-        b.format->setCurrentIndex(5);  // it is no gzip file
+        b.format->setCurrentIndex(5);  // the data is not gzip
         QCOMPARE(b.format->currentText(), u"Hex"_s);
         b.format->setCurrentIndex(4);
         QCOMPARE(read->toPlainText().section(u'\n', 0, 0), u"00000  63 61 66 e9 20 61 75 20  caf· au "_s);
@@ -511,7 +511,7 @@ private slots:
         QCOMPARE(b.problem->text(), u"Read-only. Select Hex to edit the data."_s);
     }
 
-    /// The conversion of long text may take longer than a key may.
+    /// Converting long text on every keystroke would block the UI.
     void convertsLongTextWhenIdleAndBeforeSave() {
         Fixture b;
         b.open(std::string(500'000, 'x'), 0);
@@ -699,7 +699,7 @@ private slots:
         QCOMPARE(b.notice->text(), u"Saved as version 1."_s);
     }
 
-    /// Once the save has succeeded, the text is not unsaved, whatever others have written to the znode since then.
+    /// Once the save has succeeded, the text is no longer unsaved, regardless of later writes by other clients.
     void saveCompletedWhileAnotherZnodeIsShownLeavesNoUnsavedText() {
         Fixture b;
         b.open("old", 0);
