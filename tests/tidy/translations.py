@@ -17,7 +17,7 @@ PLACE = re.compile(r"%(?:L?\d+|n)")
 LITERAL = r'((?:"(?:[^"\\]|\\.)*"\s*)+)'
 PHRASE = re.compile(r'PHRASE\(\w+,\s*' + LITERAL + r'\)')
 # Id, name and promise of a check, as its constructor gives them.
-CHECK = re.compile(r'Check\(\s*"[A-Z]-\d+",\s*' + LITERAL + r',\s*' + LITERAL)
+CHECK = re.compile(r'Checker\(\s*"[A-Z]-\d+",\s*' + LITERAL + r',\s*' + LITERAL)
 # A call of tr() or trPlural() (engine/trace/text/description.h), a comment for translators, or any other comment.
 PATTERN = re.compile(r'\btr(Plural)?\(\s*' + LITERAL + r'|(//:.*)|//.*')
 # Options of lupdate for each language. English needs only the plural forms.
