@@ -9,6 +9,7 @@
 #include "app/backend/net/port_block.h"
 #include "app/backend/simulator/simulator_backend.h"
 #include "app/common/save_file.h"
+#include "engine/base/renamed_arguments.h"
 #include "engine/client/session/connect_string.h"
 #include "engine/simulation/simulator/simulator_bounds.h"
 
@@ -225,7 +226,7 @@ ParsedArguments ArgumentParser::parse(const QStringList& arguments) {
         const bool informational = m_help || m_version;
         if (m_app.remaining_size() > 0 || !informational) {
             const CLI::results_t& junit = m_app.get_option("--junit")->results();
-            return BadArguments{QString::fromUtf8(error.what()),
+            return BadArguments{QString::fromStdString(renamedArgumentError(m_app.remaining(), error.what())),
                                 junit.empty() || informational ? QString() : QString::fromStdString(junit.back())};
         }
     }

@@ -1,0 +1,20 @@
+#include "engine/base/renamed_arguments.h"
+
+#include <utility>
+
+#include "engine/base/format.h"
+
+namespace qs {
+
+std::string renamedArgumentError(const std::vector<std::string>& arguments, std::string_view otherwise) {
+    static constexpr std::pair<std::string_view, std::string_view> Renamed[] = {
+        {"--world", "--backend"}, {"--keep-running", "--detach"}, {"--inputs", "--record-inputs"},
+        {"swarm", "fuzz"},        {"explore", "model-check"},     {"operators", "fuzz-ops"}};
+    for (const std::string& argument : arguments)
+        for (const auto& [before, now] : Renamed)
+            if (argument.substr(0, argument.find('=')) == before)
+                return fmt::format("{} has been renamed to {}", before, now);
+    return std::string(otherwise);
+}
+
+}  // namespace qs
