@@ -312,7 +312,7 @@ Result<StreamReader> StreamReader::open(std::string_view bytes) {
     const std::string_view family = StreamMagic.substr(0, StreamMagic.size() - 1);
     if (bytes.substr(0, family.size()) != family) return Error{"byte 0", "not a trace file: missing QSTRACE signature"};
     if (bytes.substr(0, StreamMagic.size()) != StreamMagic)
-        return Error{fmt::format("byte {}", family.size()), "unsupported trace version; this build reads version 7"};
+        return Error{fmt::format("byte {}", family.size()), "unsupported trace version; this build reads version 8"};
     Cursor c(bytes, StreamMagic.size());
     EnsembleSettings settings;
     readMembership(c, settings.membership);

@@ -2,7 +2,7 @@
 // same seed and commands produce identical bytes on every machine, compiler and build type.
 //
 //   stream  = header section*
-//   header  = "QSTRACE7" u64 voters u64 observers          node sets; bit n represents node n
+//   header  = "QSTRACE8" u64 voters u64 observers          node sets; bit n represents node n
 //             u32 count (u8 node u32 weight)*              explicit voter weights
 //             u32 count (u64 group)*                       voter groups, as node sets
 //             i64 tick u32 initLimit u32 syncLimit i64 finalizeWait i64 maxNotificationInterval i64 connectTimeout
@@ -35,7 +35,7 @@
 
 namespace qs::trace {
 
-inline constexpr std::string_view StreamMagic = "QSTRACE7";
+inline constexpr std::string_view StreamMagic = "QSTRACE8";
 
 class StreamWriter {
 public:
