@@ -4,7 +4,9 @@ namespace qs::recipe {
 
 void Provider::begin(Actions& out) {
     m_stage = Stage::Registering;
-    sendRequest({.verb = client::Verb::Create, .path = entry(), .data = client(), .ephemeral = true}, out);
+    // The entry holds an example address, which ends in the number of the instance.
+    const std::string address = "10.0.0." + client().substr(client().rfind('-') + 1) + ":8080";
+    sendRequest({.verb = client::Verb::Create, .path = entry(), .data = address, .ephemeral = true}, out);
 }
 
 void Provider::verifyEntry(Actions& out) {

@@ -21,8 +21,15 @@ std::uint32_t defaultClientCount(Recipe recipe) {
 
 constexpr std::array Names{"ada", "bob", "cem", "dan", "eve", "fay", "gus", "ida", "jan", "kim", "leo", "mia"};
 
-std::string freeName(const std::function<bool(const std::string&)>& isTaken) {
+/// Returns the first unused name, such as orders-2 for an instance of the service "orders", or bob if `service` is
+/// empty.
+std::string freeName(const std::string& service, const std::function<bool(const std::string&)>& isTaken) {
     for (int round = 1;; ++round) {
+        if (!service.empty()) {
+            std::string name = service + "-" + std::to_string(round);
+            if (!isTaken(name)) return name;
+            continue;
+        }
         for (const char* each : Names) {
             std::string name = round == 1 ? each : each + std::to_string(round);
             if (!isTaken(name)) return name;
@@ -68,8 +75,12 @@ Text RecipeClients::run(const command::RunRecipe& request, const std::function<b
     for (const std::string& client : group.clients)
         applySettings(client, out);
     const std::size_t count = request.clients.value_or(static_cast<std::uint32_t>(before));
-    while (group.clients.size() < count)
-        start(request.recipe, freeName([&](const std::string& name) { return has(name) || isTaken(name); }), out);
+    const auto isUsed = [&](const std::string& name) { return has(name) || isTaken(name); };
+    while (group.clients.size() < count) {
+        std::string service;
+        if (request.recipe == Recipe::Registry) service = countOf<Reader>(group) < Consumers ? "web" : "orders";
+        start(request.recipe, freeName(service, isUsed), out);
+    }
     while (group.clients.size() > count)
         stopNewest(request.recipe, out);
     recordGroup(request.recipe, out);

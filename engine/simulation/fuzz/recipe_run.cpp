@@ -17,8 +17,9 @@ constexpr const char* Lock = "/lock";
 constexpr int NamesPerClient = 8;
 /// Client names in start order: three for configuration management, five for the registry, three for the naming
 /// service, four for the lock and three for leader election.
-constexpr const char* ClientNames[] = {"ada", "bob", "cem", "dan",  "eve",  "fay",  "gus",  "ida",  "jan",
-                                       "kim", "leo", "mia", "ada2", "bob2", "cem2", "dan2", "eve2", "fay2"};
+constexpr const char* ClientNames[] = {"ada",      "bob",      "cem", "web-1", "web-2", "orders-1",
+                                       "orders-2", "orders-3", "dan", "eve",   "fay",   "gus",
+                                       "ida",      "jan",      "kim", "leo",   "mia",   "ada2"};
 
 sim::SimulatorConfig drawRecipeConfig(const SeedOptions& options, Rng& rng) {
     static constexpr std::int64_t Latencies[] = {2, 5, 10, 20};
@@ -142,13 +143,13 @@ private:
     }
 
     /// Describes the first condition that has not converged yet, or returns an empty string. ada publishes the
-    /// configuration that bob and cem read. dan and eve discover fay, gus and ida.
+    /// configuration that bob and cem read. The web clients discover the orders instances.
     std::string disagreement() {
         if (!m_simulator.converged()) return "the servers have different data: " + m_simulator.status();
         for (const char* reader : {"bob", "cem"})
             if (m_known[reader] != "end") return std::string(reader) + " has the value " + m_known[reader];
-        for (const char* consumer : {"dan", "eve"})
-            if (m_known[consumer] != "fay gus ida")
+        for (const char* consumer : {"web-1", "web-2"})
+            if (m_known[consumer] != "orders-1 orders-2 orders-3")
                 return std::string(consumer) + " sees these instances: " + m_known[consumer];
         if (m_numbers.size() != std::size_t{3} * NamesPerClient)
             return "unexpected number of names assigned: " + std::to_string(m_numbers.size());
