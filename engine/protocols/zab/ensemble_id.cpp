@@ -10,7 +10,7 @@ const EnsembleId& preferredId(const EnsembleId& a, const EnsembleId& b) {
 }
 
 bool areDifferentEnsembles(std::uint64_t a, std::uint64_t b) {
-    return a != 0 && b != 0 && a != b && !QS_MUTANT(StrangerVotes);
+    return a != 0 && b != 0 && a != b && !QS_MUTANT(ForeignPeerVotes);
 }
 
 }  // namespace qs::zab

@@ -176,7 +176,7 @@ void Leader::onLearnerInfo(Core& core, NodeId from, const LearnerInfo& m, Effect
         // A learner whose currentEpoch is later must hold data from another ensemble, because a later leader would have
         // needed the quorum that this leader has. Such a learner stays excluded.
         const bool isForeignPeer =
-            serving() && (!m.currentEpoch || *m.currentEpoch > m_epoch) && !QS_MUTANT(LeaderYieldsToStranger);
+            serving() && (!m.currentEpoch || *m.currentEpoch > m_epoch) && !QS_MUTANT(LeaderYieldsToForeignPeer);
         if (isMember(core, from) && countsTowardQuorum(core, from, m.observer) && m.acceptedEpoch > m_epoch &&
             !isForeignPeer && !QS_MUTANT(AcceptsLowerEpoch)) {
             core.saveAcceptedEpoch(m.acceptedEpoch, out);
@@ -311,7 +311,7 @@ void Leader::decideAckEpochs(Core& core, Effects& out) {
     core.adoptStandaloneWrites(Zxid::of(m_epoch, core.config.startCounter + 1), out);
     m_initialEnd = core.history().lastZxid();
     m_committed = m_initialEnd;  // the whole initial history is committed when the epoch is established
-    core.fastForward(m_initialEnd, QS_MUTANT(VainHistoryStays), out);
+    core.fastForward(m_initialEnd, QS_MUTANT(UncommittedHistoryStays), out);
     proposeId(core, out);
     m_currentPersist = core.saveCurrentEpoch(m_epoch, out);
     announce(core, Phase::Synchronization, m_epoch, out);
