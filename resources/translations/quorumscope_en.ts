@@ -4,17 +4,17 @@
 <context>
     <name>AclDialog</name>
     <message numerus="yes">
-        <source>The %n znode(s) below will lose the ACLs that they have, also stricter ones. They are changed one after the other, up to the first refusal, and nothing takes that back.</source>
+        <source>This replaces the ACL of %n descendant(s), even where it is stricter. Znodes are updated one at a time, stopping at the first error. This cannot be undone.</source>
         <translation>
-            <numerusform>The %n znode below will lose the ACL that it has, also a stricter one, and nothing takes that back.</numerusform>
-            <numerusform>The %n znodes below will lose the ACLs that they have, also stricter ones. They are changed one after the other, up to the first refusal, and nothing takes that back.</numerusform>
+            <numerusform>This replaces the ACL of %n descendant, even where it is stricter. Znodes are updated one at a time, stopping at the first error. This cannot be undone.</numerusform>
+            <numerusform>This replaces the ACL of %n descendants, even where it is stricter. Znodes are updated one at a time, stopping at the first error. This cannot be undone.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Replace the ACLs of the %n znode(s) &amp;below it, too</source>
+        <source>Apply to the whole su&amp;btree (%n descendant(s))</source>
         <translation>
-            <numerusform>Replace the ACL of the %n znode &amp;below it, too</numerusform>
-            <numerusform>Replace the ACLs of the %n znodes &amp;below it, too</numerusform>
+            <numerusform>Apply to the whole su&amp;btree (%n descendant)</numerusform>
+            <numerusform>Apply to the whole su&amp;btree (%n descendants)</numerusform>
         </translation>
     </message>
 </context>
@@ -25,6 +25,51 @@
         <translation>
             <numerusform>%n program connected</numerusform>
             <numerusform>%n programs connected</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>BackendButton</name>
+    <message numerus="yes">
+        <source>Simulator: ZAB, %n node(s)</source>
+        <translation>
+            <numerusform>Simulator: ZAB, %n node</numerusform>
+            <numerusform>Simulator: ZAB, %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Local cluster: ZAB, %n node(s)</source>
+        <translation>
+            <numerusform>Local cluster: ZAB, %n node</numerusform>
+            <numerusform>Local cluster: ZAB, %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Simulator: Paxos, %n node(s)</source>
+        <translation>
+            <numerusform>Simulator: Paxos, %n node</numerusform>
+            <numerusform>Simulator: Paxos, %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Simulator: AP store, %n node(s)</source>
+        <translation>
+            <numerusform>Simulator: AP store, %n node</numerusform>
+            <numerusform>Simulator: AP store, %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Simulator: leaderless, %n node(s)</source>
+        <translation>
+            <numerusform>Simulator: leaderless, %n node</numerusform>
+            <numerusform>Simulator: leaderless, %n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Simulate &amp;%n node(s)</source>
+        <translation>
+            <numerusform>Simulate &amp;%n node</numerusform>
+            <numerusform>Simulate &amp;%n nodes</numerusform>
         </translation>
     </message>
 </context>
@@ -45,100 +90,100 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n session(s) lost</source>
+        <source>%n session(s) expired</source>
         <translation>
-            <numerusform>session lost</numerusform>
-            <numerusform>%n sessions lost</numerusform>
+            <numerusform>%n session expired</numerusform>
+            <numerusform>%n sessions expired</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n refused</source>
+        <source>%n rejected</source>
         <translation>
-            <numerusform>%n refused</numerusform>
-            <numerusform>%n refused</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>CallTexts</name>
-    <message numerus="yes">
-        <source>%n part(s)</source>
-        <translation>
-            <numerusform>%n part</numerusform>
-            <numerusform>%n parts</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n name(s)</source>
-        <translation>
-            <numerusform>%n name</numerusform>
-            <numerusform>%n names</numerusform>
+            <numerusform>%n rejected</numerusform>
+            <numerusform>%n rejected</numerusform>
         </translation>
     </message>
 </context>
 <context>
-    <name>Captions</name>
+    <name>CallStrings</name>
     <message numerus="yes">
-        <source>%n message(s) lost</source>
+        <source>%n operation(s)</source>
         <translation>
-            <numerusform>A message is lost</numerusform>
-            <numerusform>%n messages are lost</numerusform>
+            <numerusform>%n operation</numerusform>
+            <numerusform>%n operations</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n message(s) come twice</source>
+        <source>%n child(ren)</source>
         <translation>
-            <numerusform>A message comes twice</numerusform>
-            <numerusform>%n messages come twice</numerusform>
+            <numerusform>%n child</numerusform>
+            <numerusform>%n children</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>CaptionFormatter</name>
+    <message numerus="yes">
+        <source>Its %n uncommitted write(s) may be committed later or discarded.</source>
+        <translation>
+            <numerusform>Its %n uncommitted write may be committed later or discarded.</numerusform>
+            <numerusform>Its %n uncommitted writes may be committed later or discarded.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n write(s) of it are not decided: each may survive or be dropped.</source>
+        <source>%n write(s) got no response, so the outcome is unknown.</source>
         <translation>
-            <numerusform>%n write of it is not decided: it may survive or be dropped.</numerusform>
-            <numerusform>%n writes of it are not decided: each may survive or be dropped.</numerusform>
+            <numerusform>%n write got no response, so the outcome is unknown.</numerusform>
+            <numerusform>%n writes got no response, so the outcome is unknown.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n write(s) have no answer: unknown, not failed.</source>
+        <source>%n link(s) cut</source>
         <translation>
-            <numerusform>%n write has no answer: unknown, not failed.</numerusform>
-            <numerusform>%n writes have no answer: unknown, not failed.</numerusform>
+            <numerusform>%n link cut</numerusform>
+            <numerusform>%n links cut</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n link(s) are cut</source>
+        <source>%n link(s) healed</source>
         <translation>
-            <numerusform>%n link is cut</numerusform>
-            <numerusform>%n links are cut</numerusform>
+            <numerusform>%n link healed</numerusform>
+            <numerusform>%n links healed</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n link(s) work again</source>
+        <source>%n message(s) dropped</source>
         <translation>
-            <numerusform>%n link works again</numerusform>
-            <numerusform>%n links work again</numerusform>
+            <numerusform>%n message dropped</numerusform>
+            <numerusform>%n messages dropped</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n undecided write(s) came with it and are committed now.</source>
+        <source>%n message(s) duplicated</source>
         <translation>
-            <numerusform>%n undecided write came with it and is committed now.</numerusform>
-            <numerusform>%n undecided writes came with it and are committed now.</numerusform>
+            <numerusform>%n message duplicated</numerusform>
+            <numerusform>%n messages duplicated</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n undecided write(s) are not in it and will be dropped.</source>
+        <source>This commits %n pending write(s) in that history.</source>
         <translation>
-            <numerusform>%n undecided write is not in it and will be dropped.</numerusform>
-            <numerusform>%n undecided writes are not in it and will be dropped.</numerusform>
+            <numerusform>This commits %n pending write in that history.</numerusform>
+            <numerusform>This commits %n pending writes in that history.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Node %1, its leader, sends it %n write(s) (DIFF).</source>
+        <source>%n pending write(s) not in that history will be discarded.</source>
         <translation>
-            <numerusform>Node %1, its leader, sends it %n write (DIFF).</numerusform>
-            <numerusform>Node %1, its leader, sends it %n writes (DIFF).</numerusform>
+            <numerusform>%n pending write not in that history will be discarded.</numerusform>
+            <numerusform>%n pending writes not in that history will be discarded.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The leader, node %1, sends it %n write(s) (DIFF).</source>
+        <translation>
+            <numerusform>The leader, node %1, sends it %n write (DIFF).</numerusform>
+            <numerusform>The leader, node %1, sends it %n writes (DIFF).</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -149,86 +194,86 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n write(s) may or may not be done.</source>
+        <source>%n write(s) may or may not have been applied.</source>
         <translation>
-            <numerusform>The write may or may not be done.</numerusform>
-            <numerusform>%n writes may or may not be done.</numerusform>
+            <numerusform>%n write may or may not have been applied.</numerusform>
+            <numerusform>%n writes may or may not have been applied.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n client(s) have left</source>
+        <source>%n session(s) expired</source>
         <translation>
-            <numerusform>%n client has left</numerusform>
-            <numerusform>%n clients have left</numerusform>
+            <numerusform>%n session expired</numerusform>
+            <numerusform>%n sessions expired</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n ephemeral znode(s) went with it: %1.</source>
+        <source>%n session(s) closed</source>
         <translation>
-            <numerusform>%n ephemeral znode went with it: %1.</numerusform>
-            <numerusform>%n ephemeral znodes went with it: %1.</numerusform>
+            <numerusform>%n session closed</numerusform>
+            <numerusform>%n sessions closed</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n client(s) are now at other nodes</source>
+        <source>This deleted %n ephemeral znode(s): %1.</source>
         <translation>
-            <numerusform>%n client is now at another node</numerusform>
-            <numerusform>%n clients are now at other nodes</numerusform>
+            <numerusform>This deleted %n ephemeral znode: %1.</numerusform>
+            <numerusform>This deleted %n ephemeral znodes: %1.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n client(s) are told (%1).</source>
+        <source>%n client(s) moved to other nodes</source>
         <translation>
-            <numerusform>%n client is told (%1).</numerusform>
-            <numerusform>%n clients are told (%1).</numerusform>
+            <numerusform>%n client moved to other nodes</numerusform>
+            <numerusform>%n clients moved to other nodes</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n client(s) have lost their sessions</source>
+        <source>Notified %n client(s) (%1).</source>
         <translation>
-            <numerusform>%n client has lost its session</numerusform>
-            <numerusform>%n clients have lost their sessions</numerusform>
+            <numerusform>Notified %n client (%1).</numerusform>
+            <numerusform>Notified %n clients (%1).</numerusform>
         </translation>
     </message>
 </context>
 <context>
-    <name>CardWords</name>
+    <name>CardText</name>
     <message numerus="yes">
-        <source>read %1: %n write(s) old</source>
+        <source>read %1: %n write(s) behind</source>
         <translation>
-            <numerusform>read %1: %n write old</numerusform>
-            <numerusform>read %1: %n writes old</numerusform>
+            <numerusform>read %1: %n write behind</numerusform>
+            <numerusform>read %1: %n writes behind</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>ChallengeBox</name>
     <message numerus="yes">
-        <source>The shortest known way takes %n move(s):</source>
+        <source>A value was chosen after you delivered %n message(s).</source>
         <translation>
-            <numerusform>The shortest known way takes %n move:</numerusform>
-            <numerusform>The shortest known way takes %n moves:</numerusform>
+            <numerusform>A value was chosen after you delivered %n message.</numerusform>
+            <numerusform>A value was chosen after you delivered %n messages.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1. After that, %n more move(s).</source>
+        <source>%n message(s) delivered, no value chosen yet.</source>
         <translation>
-            <numerusform>%1. After that, %n more move.</numerusform>
-            <numerusform>%1. After that, %n more moves.</numerusform>
+            <numerusform>%n message delivered, no value chosen yet.</numerusform>
+            <numerusform>%n messages delivered, no value chosen yet.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>A value is chosen. You have delivered %n message(s).</source>
+        <source>%1. Then %n more move(s).</source>
         <translation>
-            <numerusform>A value is chosen. You have delivered %n message.</numerusform>
-            <numerusform>A value is chosen. You have delivered %n messages.</numerusform>
+            <numerusform>%1. Then %n more move.</numerusform>
+            <numerusform>%1. Then %n more moves.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n message(s) delivered, and nothing is chosen.</source>
+        <source>The shortest known solution takes %n move(s):</source>
         <translation>
-            <numerusform>%n message delivered, and nothing is chosen.</numerusform>
-            <numerusform>%n messages delivered, and nothing is chosen.</numerusform>
+            <numerusform>The shortest known solution takes %n move:</numerusform>
+            <numerusform>The shortest known solution takes %n moves:</numerusform>
         </translation>
     </message>
 </context>
@@ -243,12 +288,33 @@
     </message>
 </context>
 <context>
-    <name>CompareWords</name>
+    <name>CompareText</name>
     <message numerus="yes">
-        <source>%1 has %n confirmed write(s) at risk</source>
+        <source>clients read siblings %n time(s), e.g. %1</source>
         <translation>
-            <numerusform>%1 has %n confirmed write at risk</numerusform>
-            <numerusform>%1 has %n confirmed writes at risk</numerusform>
+            <numerusform>clients read siblings %n time, e.g. %1</numerusform>
+            <numerusform>clients read siblings %n times, e.g. %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has %n acknowledged write(s) at risk</source>
+        <translation>
+            <numerusform>%1 has %n acknowledged write at risk</numerusform>
+            <numerusform>%1 has %n acknowledged writes at risk</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 lost %n acknowledged write(s)</source>
+        <translation>
+            <numerusform>%1 lost %n acknowledged write</numerusform>
+            <numerusform>%1 lost %n acknowledged writes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 lost %n acknowledged write(s) to the partition</source>
+        <translation>
+            <numerusform>%1 lost %n acknowledged write to the partition</numerusform>
+            <numerusform>%1 lost %n acknowledged writes to the partition</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -259,41 +325,20 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 has lost %n confirmed write(s)</source>
+        <source>needs %n node(s)</source>
         <translation>
-            <numerusform>%1 has lost %n confirmed write</numerusform>
-            <numerusform>%1 has lost %n confirmed writes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n nodes each</source>
-        <translation>
-            <numerusform>%n node each</numerusform>
-            <numerusform>%n nodes each</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n time(s) clients found several, as %1</source>
-        <translation>
-            <numerusform>%n time clients found several, as %1</numerusform>
-            <numerusform>%n times clients found several, as %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 has lost %n confirmed write(s) to the other side</source>
-        <translation>
-            <numerusform>%1 has lost %n confirmed write to the other side</numerusform>
-            <numerusform>%1 has lost %n confirmed writes to the other side</numerusform>
+            <numerusform>needs %n node</numerusform>
+            <numerusform>needs %n nodes</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>ConfigScene</name>
     <message numerus="yes">
-        <source>%n client(s) have it</source>
+        <source>cached by %n client(s)</source>
         <translation>
-            <numerusform>%n client has it</numerusform>
-            <numerusform>%n clients have it</numerusform>
+            <numerusform>cached by %n client</numerusform>
+            <numerusform>cached by %n clients</numerusform>
         </translation>
     </message>
 </context>
@@ -310,6 +355,13 @@
 <context>
     <name>DeleteDialog</name>
     <message numerus="yes">
+        <source>There are too many znodes to delete atomically, so this takes %n transaction(s), children first. It stops at the first error, without restoring what was already deleted.</source>
+        <translation>
+            <numerusform>There are too many znodes to delete atomically, so this takes %n transaction, children first. It stops at the first error, without restoring what was already deleted.</numerusform>
+            <numerusform>There are too many znodes to delete atomically, so this takes %n transactions, children first. It stops at the first error, without restoring what was already deleted.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%1 and %n more znode(s)</source>
         <translation>
             <numerusform>%1 and %n more znode</numerusform>
@@ -317,42 +369,35 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Delete %1 and the %n znode(s) below?</source>
+        <source>Delete %1 and %n descendant(s)?</source>
         <translation>
-            <numerusform>Delete %1 and the %n znode below?</numerusform>
-            <numerusform>Delete %1 and the %n znodes below?</numerusform>
+            <numerusform>Delete %1 and %n descendant?</numerusform>
+            <numerusform>Delete %1 and %n descendants?</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>EnsembleButtonRow</name>
     <message numerus="yes">
-        <source>They are too many to go at once: %n transaction(s), children first. It stops at the first refusal, and what is deleted by then stays deleted.</source>
+        <source>%n active fault(s)</source>
         <translation>
-            <numerusform>They are too many to go at once: %n transaction, children first. It stops at the first refusal, and what is deleted by then stays deleted.</numerusform>
-            <numerusform>They are too many to go at once: %n transactions, children first. It stops at the first refusal, and what is deleted by then stays deleted.</numerusform>
+            <numerusform>%n active fault</numerusform>
+            <numerusform>%n active faults</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>EnsembleForm</name>
     <message numerus="yes">
-        <source>%1: no room below 65536 for %n node(s).</source>
+        <source>%1: not enough ports below 65536 for %n node(s).</source>
         <translation>
-            <numerusform>%1: no room below 65536 for %n node.</numerusform>
-            <numerusform>%1: no room below 65536 for %n nodes.</numerusform>
+            <numerusform>%1: not enough ports below 65536 for %n node.</numerusform>
+            <numerusform>%1: not enough ports below 65536 for %n nodes.</numerusform>
         </translation>
     </message>
 </context>
 <context>
-    <name>EnsembleRow</name>
-    <message numerus="yes">
-        <source>%n fault(s) are active</source>
-        <translation>
-            <numerusform>%n fault is active</numerusform>
-            <numerusform>%n faults are active</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>EnsembleSketch</name>
+    <name>EnsembleOverview</name>
     <message numerus="yes">
         <source>and %n more</source>
         <translation>
@@ -384,27 +429,27 @@
 <context>
     <name>FaultPanel</name>
     <message numerus="yes">
-        <source>The disk of %1 takes %n time(s) as long for a sync</source>
+        <source>%1 (%n more link(s) cut)</source>
         <translation>
-            <numerusform>The disk of %1 takes %n time as long for a sync</numerusform>
-            <numerusform>The disk of %1 takes %n times as long for a sync</numerusform>
+            <numerusform>%1 (%n more link cut)</numerusform>
+            <numerusform>%1 (%n more links cut)</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1, and %n more link(s) are cut</source>
+        <source>Disk syncs on node %1 are %n× slower</source>
         <translation>
-            <numerusform>%1, and %n more link is cut</numerusform>
-            <numerusform>%1, and %n more links are cut</numerusform>
+            <numerusform>Disk syncs on node %1 are %n× slower</numerusform>
+            <numerusform>Disk syncs on node %1 are %n× slower</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>FutureChoice</name>
     <message numerus="yes">
-        <source>This scenario has %n futures, which begin alike. Which one shall be played?</source>
+        <source>This scenario has %n branches with the same beginning. Which one do you want to play?</source>
         <translation>
-            <numerusform>This scenario has one future. Shall it be played?</numerusform>
-            <numerusform>This scenario has %n futures, which begin alike. Which one shall be played?</numerusform>
+            <numerusform>This scenario has %n branch. Do you want to play it?</numerusform>
+            <numerusform>This scenario has %n branches with the same beginning. Which one do you want to play?</numerusform>
         </translation>
     </message>
 </context>
@@ -428,17 +473,17 @@
 <context>
     <name>ImportDialog</name>
     <message numerus="yes">
-        <source>Creates %1, overwrites %2, leaves %3 as they are; %n request(s), and it stops at the first refusal.</source>
+        <source>%n znode(s) from %1, as of zxid %2</source>
         <translation>
-            <numerusform>Creates %1, overwrites %2, leaves %3 as they are; %n request, and it stops at the first refusal.</numerusform>
-            <numerusform>Creates %1, overwrites %2, leaves %3 as they are; %n requests, and it stops at the first refusal.</numerusform>
+            <numerusform>%n znode from %1, as of zxid %2</numerusform>
+            <numerusform>%n znodes from %1, as of zxid %2</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n znode(s) of %1, as of zxid %2</source>
+        <source>Creates %1, overwrites %2 and skips %3, using %n request(s). Stops at the first error.</source>
         <translation>
-            <numerusform>%n znode of %1, as of zxid %2</numerusform>
-            <numerusform>%n znodes of %1, as of zxid %2</numerusform>
+            <numerusform>Creates %1, overwrites %2 and skips %3, using %n request. Stops at the first error.</numerusform>
+            <numerusform>Creates %1, overwrites %2 and skips %3, using %n requests. Stops at the first error.</numerusform>
         </translation>
     </message>
 </context>
@@ -460,7 +505,7 @@
     </message>
 </context>
 <context>
-    <name>LampsPanel</name>
+    <name>InvariantsPanel</name>
     <message numerus="yes">
         <source>%n not tested yet</source>
         <translation>
@@ -482,122 +527,122 @@
 <context>
     <name>LockScene</name>
     <message numerus="yes">
-        <source>%n client(s) were told that a place is free</source>
+        <source>%n client(s) notified that a znode was deleted</source>
         <translation>
-            <numerusform>%n client was told that a place is free</numerusform>
-            <numerusform>%n clients were told that a place is free</numerusform>
+            <numerusform>%n client notified that a znode was deleted</numerusform>
+            <numerusform>%n clients notified that a znode was deleted</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>MainWindow</name>
     <message numerus="yes">
-        <source>This is the first of %n futures in the file. File &gt; Open lets you choose.</source>
+        <source>Playing the first of %n branches. Use File &gt; Open to select another.</source>
         <translation>
-            <numerusform>This is the only future in the file.</numerusform>
-            <numerusform>This is the first of %n futures in the file. File &gt; Open lets you choose.</numerusform>
+            <numerusform>Playing the first of %n branch. Use File &gt; Open to select another.</numerusform>
+            <numerusform>Playing the first of %n branches. Use File &gt; Open to select another.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>MergeDialog</name>
     <message numerus="yes">
-        <source>⚠ %n conflict(s), from line %1 on: you both changed the same lines. The text on the left has yours there, so saving it undoes their change of those lines.</source>
+        <source>⚠ %n conflict(s), starting at line %1. Where both sides changed the same lines, the text on the left uses yours, so saving it will overwrite theirs.</source>
         <translation>
-            <numerusform>⚠ %n conflict, from line %1 on: you both changed the same lines. The text on the left has yours there, so saving it undoes their change of those lines.</numerusform>
-            <numerusform>⚠ %n conflicts, from line %1 on: you both changed the same lines. The text on the left has yours there, so saving it undoes their change of those lines.</numerusform>
+            <numerusform>⚠ %n conflict, starting at line %1. Where both sides changed the same lines, the text on the left uses yours, so saving it will overwrite theirs.</numerusform>
+            <numerusform>⚠ %n conflicts, starting at line %1. Where both sides changed the same lines, the text on the left uses yours, so saving it will overwrite theirs.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>MessageCards</name>
     <message numerus="yes">
-        <source>%n more message(s): see the Inbox</source>
+        <source>%n more in the Messages panel</source>
         <translation>
-            <numerusform>%n more message: see the Inbox</numerusform>
-            <numerusform>%n more messages: see the Inbox</numerusform>
+            <numerusform>%n more in the Messages panel</numerusform>
+            <numerusform>%n more in the Messages panel</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>NetworkShapes</name>
     <message numerus="yes">
-        <source>It takes %n node(s).</source>
+        <source>Requires at least %n node(s).</source>
         <translation>
-            <numerusform>It takes %n node.</numerusform>
-            <numerusform>It takes %n nodes.</numerusform>
+            <numerusform>Requires at least %n node.</numerusform>
+            <numerusform>Requires at least %n nodes.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>Paxos</name>
     <message numerus="yes">
-        <source>%1 is chosen, and %n node(s) know it</source>
+        <source>%1 is chosen and known to %n node(s)</source>
         <translation>
-            <numerusform>%1 is chosen, and %n node knows it</numerusform>
-            <numerusform>%1 is chosen, and %n nodes know it</numerusform>
+            <numerusform>%1 is chosen and known to %n node</numerusform>
+            <numerusform>%1 is chosen and known to %n nodes</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>PaxosCaptions</name>
     <message numerus="yes">
-        <source>%n link(s) are cut</source>
+        <source>%n link(s) cut</source>
         <translation>
-            <numerusform>%n link is cut</numerusform>
-            <numerusform>%n links are cut</numerusform>
+            <numerusform>%n link cut</numerusform>
+            <numerusform>%n links cut</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n link(s) work again</source>
+        <source>%n link(s) healed</source>
         <translation>
-            <numerusform>%n link works again</numerusform>
-            <numerusform>%n links work again</numerusform>
+            <numerusform>%n link healed</numerusform>
+            <numerusform>%n links healed</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n message(s) lost</source>
+        <source>%n message(s) dropped</source>
         <translation>
-            <numerusform>%n message lost</numerusform>
-            <numerusform>%n messages lost</numerusform>
+            <numerusform>%n message dropped</numerusform>
+            <numerusform>%n messages dropped</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n message(s) come twice</source>
+        <source>%n message(s) duplicated</source>
         <translation>
-            <numerusform>%n message comes twice</numerusform>
-            <numerusform>%n messages come twice</numerusform>
+            <numerusform>%n message duplicated</numerusform>
+            <numerusform>%n messages duplicated</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 may propose a value after %n more promise(s).</source>
+        <source>%1 needs %n more promise(s) to propose a value.</source>
         <translation>
-            <numerusform>%1 may propose a value after %n more promise.</numerusform>
-            <numerusform>%1 may propose a value after %n more promises.</numerusform>
+            <numerusform>%1 needs %n more promise to propose a value.</numerusform>
+            <numerusform>%1 needs %n more promises to propose a value.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n ballot(s) in a row chose nothing: the proposers overtake each other. That is safe, but may go on for ever.</source>
+        <source>%n ballot(s) in a row failed because the proposers preempt each other. This livelock is safe, but can last forever.</source>
         <translation>
-            <numerusform>%n ballot chose nothing: the proposers overtake each other. That is safe, but may go on for ever.</numerusform>
-            <numerusform>%n ballots in a row chose nothing: the proposers overtake each other. That is safe, but may go on for ever.</numerusform>
+            <numerusform>%n ballot in a row failed because the proposers preempt each other. This livelock is safe, but can last forever.</numerusform>
+            <numerusform>%n ballots in a row failed because the proposers preempt each other. This livelock is safe, but can last forever.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>It is chosen as soon as %n more acceptor(s) accept it in this ballot.</source>
+        <source>The value needs %n more acceptor(s) in this ballot to be chosen.</source>
         <translation>
-            <numerusform>It is chosen as soon as %n more acceptor accepts it in this ballot.</numerusform>
-            <numerusform>It is chosen as soon as %n more acceptors accept it in this ballot.</numerusform>
+            <numerusform>The value needs %n more acceptor in this ballot to be chosen.</numerusform>
+            <numerusform>The value needs %n more acceptors in this ballot to be chosen.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>PaxosInbox</name>
     <message numerus="yes">
-        <source>%n message(s) under way</source>
+        <source>%n message(s) in flight</source>
         <translation>
-            <numerusform>%n message under way</numerusform>
-            <numerusform>%n messages under way</numerusform>
+            <numerusform>%n message in flight</numerusform>
+            <numerusform>%n messages in flight</numerusform>
         </translation>
     </message>
 </context>
@@ -619,32 +664,42 @@
     </message>
 </context>
 <context>
+    <name>PlaybackController</name>
+    <message numerus="yes">
+        <source>&amp;%n virtual second(s) from now</source>
+        <translation>
+            <numerusform>&amp;%n virtual second from now</numerusform>
+            <numerusform>&amp;%n virtual seconds from now</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>PlotView</name>
     <message numerus="yes">
-        <source>%n network cut(s)</source>
+        <source>%n link outage(s)</source>
         <translation>
-            <numerusform>%n network cut</numerusform>
-            <numerusform>%n network cuts</numerusform>
+            <numerusform>%n link outage</numerusform>
+            <numerusform>%n link outages</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>RecipePage</name>
     <message numerus="yes">
-        <source>Time stands still, and %n client(s) are on their way.</source>
+        <source>Paused. %n client(s) still connecting.</source>
         <translation>
-            <numerusform>Time stands still, and %n client is on its way.</numerusform>
-            <numerusform>Time stands still, and %n clients are on their way.</numerusform>
+            <numerusform>Paused. %n client still connecting.</numerusform>
+            <numerusform>Paused. %n clients still connecting.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>RegistryScene</name>
     <message numerus="yes">
-        <source>Knows all %n service(s).</source>
+        <source>Up to date with %n instance(s).</source>
         <translation>
-            <numerusform>Knows the only service.</numerusform>
-            <numerusform>Knows all %n services.</numerusform>
+            <numerusform>Up to date with %n instance.</numerusform>
+            <numerusform>Up to date with %n instances.</numerusform>
         </translation>
     </message>
 </context>
@@ -661,17 +716,17 @@
 <context>
     <name>RunFiles</name>
     <message numerus="yes">
-        <source>Exported: %n zoo.cfg file(s) in %1</source>
+        <source>Exported %n zoo.cfg file(s) to %1</source>
         <translation>
-            <numerusform>Exported: %n zoo.cfg file in %1</numerusform>
-            <numerusform>Exported: %n zoo.cfg files in %1</numerusform>
+            <numerusform>Exported %n zoo.cfg file to %1</numerusform>
+            <numerusform>Exported %n zoo.cfg files to %1</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n program(s) still connected: %1.</source>
+        <source>%n client(s) still connected: %1.</source>
         <translation>
-            <numerusform>%n program still connected: %1.</numerusform>
-            <numerusform>%n programs still connected: %1.</numerusform>
+            <numerusform>%n client still connected: %1.</numerusform>
+            <numerusform>%n clients still connected: %1.</numerusform>
         </translation>
     </message>
 </context>
@@ -688,10 +743,10 @@
 <context>
     <name>SessionView</name>
     <message numerus="yes">
-        <source>%n session(s); an ephemeral goes with its session, not with its connection.</source>
+        <source>%n session(s). Ephemerals are tied to the session, not to the connection.</source>
         <translation>
-            <numerusform>%n session; an ephemeral goes with its session, not with its connection.</numerusform>
-            <numerusform>%n sessions; an ephemeral goes with its session, not with its connection.</numerusform>
+            <numerusform>%n session. Ephemerals are tied to the session, not to the connection.</numerusform>
+            <numerusform>%n sessions. Ephemerals are tied to the session, not to the connection.</numerusform>
         </translation>
     </message>
 </context>
@@ -712,37 +767,37 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n film(s)</source>
+        <source>%n demo(s)</source>
         <translation>
-            <numerusform>%n film</numerusform>
-            <numerusform>%n films</numerusform>
+            <numerusform>%n demo</numerusform>
+            <numerusform>%n demos</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>StatusSentence</name>
     <message numerus="yes">
-        <source>Nobody can write: it takes %n node(s).</source>
+        <source>Writes are unavailable: they need %n node(s).</source>
         <translation>
-            <numerusform>Nobody can write: it takes %n node.</numerusform>
-            <numerusform>Nobody can write: it takes %n nodes.</numerusform>
+            <numerusform>Writes are unavailable: they need %n node.</numerusform>
+            <numerusform>Writes are unavailable: they need %n nodes.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>TargetDialog</name>
     <message numerus="yes">
-        <source>%n znode(s) will move in one multi: all or nothing, with new zxids and versions.</source>
+        <source>%n znode(s) will be moved atomically in one multi, with new zxids and versions.</source>
         <translation>
-            <numerusform>%n znode will move in one multi: all or nothing, with new zxids and versions.</numerusform>
-            <numerusform>%n znodes will move in one multi: all or nothing, with new zxids and versions.</numerusform>
+            <numerusform>%n znode will be moved atomically in one multi, with new zxids and versions.</numerusform>
+            <numerusform>%n znodes will be moved atomically in one multi, with new zxids and versions.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n znode(s) will be created; ephemerals become persistent.</source>
+        <source>%n znode(s) will be created. Ephemeral znodes become persistent.</source>
         <translation>
-            <numerusform>%n znode will be created; ephemerals become persistent.</numerusform>
-            <numerusform>%n znodes will be created; ephemerals become persistent.</numerusform>
+            <numerusform>%n znode will be created. Ephemeral znodes become persistent.</numerusform>
+            <numerusform>%n znodes will be created. Ephemeral znodes become persistent.</numerusform>
         </translation>
     </message>
 </context>
@@ -757,16 +812,6 @@
     </message>
 </context>
 <context>
-    <name>Transport</name>
-    <message numerus="yes">
-        <source>&amp;%n virtual second(s) from now</source>
-        <translation>
-            <numerusform>&amp;%n virtual second from now</numerusform>
-            <numerusform>&amp;%n virtual seconds from now</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>TreePage</name>
     <message numerus="yes">
         <source>%1 of %n child(ren)</source>
@@ -777,7 +822,14 @@
     </message>
 </context>
 <context>
-    <name>TxnWords</name>
+    <name>TxnText</name>
+    <message numerus="yes">
+        <source>multi with %n operation(s)</source>
+        <translation>
+            <numerusform>multi with %n operation</numerusform>
+            <numerusform>multi with %n operations</numerusform>
+        </translation>
+    </message>
     <message numerus="yes">
         <source>%1 has %n byte(s)</source>
         <translation>
@@ -785,16 +837,9 @@
             <numerusform>%1 has %n bytes</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n change(s) in one</source>
-        <translation>
-            <numerusform>%n change in one</numerusform>
-            <numerusform>%n changes in one</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
-    <name>UnsavedLine</name>
+    <name>UnsavedPathsLabel</name>
     <message numerus="yes">
         <source>%n more</source>
         <translation>
@@ -804,59 +849,7 @@
     </message>
 </context>
 <context>
-    <name>WorldChip</name>
-    <message numerus="yes">
-        <source>Servers: ZAB, %n node(s)</source>
-        <translation>
-            <numerusform>Servers: ZAB, %n node</numerusform>
-            <numerusform>Servers: ZAB, %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Lab: ZAB, %n node(s)</source>
-        <translation>
-            <numerusform>Lab: ZAB, %n node</numerusform>
-            <numerusform>Lab: ZAB, %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>A new Lab of &amp;%n node(s)</source>
-        <translation>
-            <numerusform>A new Lab of &amp;%n node</numerusform>
-            <numerusform>A new Lab of &amp;%n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Lab: Paxos, %n node(s)</source>
-        <translation>
-            <numerusform>Lab: Paxos, %n node</numerusform>
-            <numerusform>Lab: Paxos, %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Lab: AP store, %n node(s)</source>
-        <translation>
-            <numerusform>Lab: AP store, %n node</numerusform>
-            <numerusform>Lab: AP store, %n nodes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Lab: leaderless, %n node(s)</source>
-        <translation>
-            <numerusform>Lab: leaderless, %n node</numerusform>
-            <numerusform>Lab: leaderless, %n nodes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ZnodeActions</name>
-    <message numerus="yes">
-        <source>%n znode(s) exported to %1.</source>
-        <translation>
-            <numerusform>%n znode exported to %1.</numerusform>
-            <numerusform>%n znodes exported to %1.</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%n byte(s) saved to %1.</source>
         <translation>
@@ -865,10 +858,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n znode(s) are on the clipboard; paste them in the window of any ensemble.</source>
+        <source>Copied %n znode(s) to the clipboard for pasting into any ensemble.</source>
         <translation>
-            <numerusform>%n znode is on the clipboard; paste it in the window of any ensemble.</numerusform>
-            <numerusform>%n znodes are on the clipboard; paste them in the window of any ensemble.</numerusform>
+            <numerusform>Copied %n znode to the clipboard for pasting into any ensemble.</numerusform>
+            <numerusform>Copied %n znodes to the clipboard for pasting into any ensemble.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n znode(s) exported to %1.</source>
+        <translation>
+            <numerusform>%n znode exported to %1.</numerusform>
+            <numerusform>%n znodes exported to %1.</numerusform>
         </translation>
     </message>
 </context>
