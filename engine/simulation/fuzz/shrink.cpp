@@ -51,7 +51,7 @@ private:
         sim::SimulatorConfig config = m_scenario.config;
         config.seed = seed;
         sim::Simulator simulator(config);
-        checkerId::Suite suite(simulator.setting());
+        check::Suite suite(simulator.setting());
         Items done;
         const auto runAndCheck = [&](VirtualTime until) {
             simulator.runUntil(until);
