@@ -18,7 +18,7 @@ public class Lock extends InterProcessMutex {  // a subclass, because getLockPat
             try {
                 own = zk.checkExists().forPath(lock.getLockPath());
                 if (own == null) continue;  // the session has expired, so acquire the lock again
-                // The lock can be lost at any time. Send the token with each write, and reject lower tokens there.
+                // The lock can be lost at any time. Send this fencing token with each write so that storage can reject stale ones.
                 System.out.println("the lock is mine, token 0x" + Long.toHexString(own.getCzxid()));
             } finally {
                 lock.release();

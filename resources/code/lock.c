@@ -39,7 +39,7 @@ int main(void) {
         zhandle_t *zk = zookeeper_init(servers, on_event, 10000, NULL, NULL, 0);
         struct Stat own;
         int rc = acquire(zk, &own);
-        // The lock can be lost at any time. Send the token with each write, and reject lower tokens there.
+        // The lock can be lost at any time. Send this fencing token with each write so that storage can reject stale ones.
         if (rc == ZOK) printf("the lock is mine, token %#llx\n", (unsigned long long)own.czxid);
         zookeeper_close(zk);  // closing the session releases the lock
         if (rc == ZOK) return 0;

@@ -10,6 +10,6 @@ while own is None:  # if the session has expired, acquire the lock again
     with lock:
         own = zk.retry(zk.exists, "/lock/" + lock.node)
         if own:
-            # The lock can be lost at any time. Send the token with each write, and reject lower tokens there.
+            # The lock can be lost at any time. Send this fencing token with each write so that storage can reject stale ones.
             print("the lock is mine, token", hex(own.czxid))
 zk.stop()

@@ -10,7 +10,7 @@ static const char servers[] = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183";
 static atomic_int changed;  // a watch has fired, or the connection state has changed
 static void on_event(zhandle_t *zk, int type, int state, const char *path, void *context) { changed = 1; }
 
-// Registers this service unless it is registered, prints all services, and watches the list.
+// Registers this service if necessary, prints all services, and watches the list.
 static int refresh(zhandle_t *zk) {
     const char where[] = "127.0.0.1:8080";
     struct String_vector names;
@@ -18,7 +18,7 @@ static int refresh(zhandle_t *zk) {
     int rc = zoo_create(zk, "/services/billing", where, sizeof where - 1, &ZOO_OPEN_ACL_UNSAFE, ZOO_EPHEMERAL, NULL, 0);
     if (rc == ZOK || rc == ZNODEEXISTS) rc = zoo_get_children(zk, "/services", 1, &names);
     if (rc != ZOK) return rc;
-    printf("listed:");
+    printf("registered:");
     for (int i = 0; i < names.count; ++i) printf(" %s", names.data[i]);
     printf("\n");
     deallocate_String_vector(&names);

@@ -20,7 +20,7 @@ def register():
 
 @zk.add_listener
 def reconnected(state):
-    if state == "CONNECTED":  # the session may be a new one, which has no entry yet
+    if state == "CONNECTED":  # this may be a new session that has not registered yet
         zk.handler.spawn(register)
 
 
@@ -29,7 +29,7 @@ register()
 
 @zk.ChildrenWatch("/services")
 def changed(names):
-    print("listed:", sorted(names))
+    print("registered:", sorted(names))
     if "billing" not in names:  # the entry belonged to an earlier process
         register()
 
