@@ -1,7 +1,7 @@
-# Interoperability tests: clients and servers of other origin against our programs. Clients are python3-kazoo, cli_mt
-# and a C program on the C client, and zkCli and a Java program on the Java client. The server process runs alone, in an
-# ensemble, and together with Apache ZooKeeper. All peers come from packages of the distribution. A
-# missing peer fails the test.
+# Interoperability tests, which run third-party clients and servers against our programs. The clients are python3-kazoo,
+# cli_mt, zkCli, and test programs built on the C and Java client libraries. The server runs standalone, in an ensemble,
+# and together with Apache ZooKeeper. All third-party software comes from distribution packages. A missing dependency
+# fails the test.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Charts)
 add_executable(lock_words lock_words.cpp)
 target_link_libraries(lock_words PRIVATE app_model)
@@ -10,14 +10,14 @@ add_executable(look_into look_into.cpp)
 target_link_libraries(look_into PRIVATE app_workspaces)
 set_target_properties(look_into PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES app_workspaces Qt6::Charts)
-# This window lies beside quorumscope-replica, where it looks for its servers.
+# This GUI executable must be next to quorumscope-replica, which it launches from its own directory.
 add_executable(press_in_debug press_in_debug.cpp)
 target_link_libraries(press_in_debug PRIVATE app_shell Qt6::Test)
 
 set(python /usr/bin/python3 -B -W ignore)
 set(port 23100)
 
-# qs_interop_tests(LABELS PROGRAM NAME...) adds a test for each script test_NAME.py, with 200 ports of its own.
+# qs_interop_tests(LABELS PROGRAM NAME...) adds a test for each script test_NAME.py and reserves 200 ports for it.
 macro(qs_interop_tests labels program)
   foreach(name ${ARGN})
     qs_add_test(interop_${name} "${labels}" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
@@ -35,7 +35,7 @@ qs_interop_tests("interop;full" quorumscope-replica clients lost_writes reconfig
                  kazoo_suite)
 qs_interop_tests("interop;full" look_into attach)
 
-# Checks that hostile.py works and that sessions survive. So short a measurement says nothing about speed.
+# Checks that hostile.py works and that sessions survive. The run is too short to measure performance.
 qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/hostile.py
             $<TARGET_FILE:quorumscope-replica> nobody acl multi names children data --seconds 1)
 # Installs the Debian package in a minimal system. Requires root and debootstrap.

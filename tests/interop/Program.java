@@ -1,6 +1,7 @@
-// Tests the Java client of ZooKeeper step by step. The program prints "kill" and waits for a line on standard input;
-// meanwhile the calling test kills the leader.
-// usage: Program HOSTS; exit status 0 after "done", 1 after the name of the step that failed.
+// Tests the ZooKeeper Java client step by step. The program prints "kill" and waits for a line on standard input
+// while the calling test kills the leader.
+// usage: Program HOSTS
+// Prints "done" and exits with status 0, or prints the failed step and exits with status 1.
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -43,11 +44,11 @@ public class Program {
             require(step + ": " + e.code(), e.code() == code);
             return;
         }
-        require(step + " does not fail", false);
+        require(step + " did not fail", false);
     }
 
-    /** Repeats the call while the connection is lost. */
-    static <T> T insist(Callable<T> call) throws Exception {
+    /** Retries the call on connection loss. */
+    static <T> T retry(Callable<T> call) throws Exception {
         while (true) {
             try {
                 return call.call();
@@ -72,13 +73,13 @@ public class Program {
         final Stat stat = new Stat();
         require("create2",
             zk.create("/j/s-", null, open, CreateMode.PERSISTENT_SEQUENTIAL, stat).equals("/j/s-0000000000"));
-        require("its stat", stat.getCzxid() == stat.getMzxid() && stat.getVersion() == 0);
+        require("create2 stat", stat.getCzxid() == stat.getMzxid() && stat.getVersion() == 0);
         zk.create("/j/e", null, open, CreateMode.EPHEMERAL, stat);
-        require("its owner", stat.getEphemeralOwner() == zk.getSessionId());
+        require("ephemeral owner", stat.getEphemeralOwner() == zk.getSessionId());
         zk.create("/j/c", null, open, CreateMode.CONTAINER);
         zk.create("/j/t", null, open, CreateMode.PERSISTENT_WITH_TTL, new Stat(), 600_000);
         require("children", zk.getChildren("/j", false).size() == 4);
-        require("all of them", zk.getAllChildrenNumber("/j") == 4);
+        require("getAllChildrenNumber", zk.getAllChildrenNumber("/j") == 4);
         require("ephemerals", zk.getEphemerals().equals(List.of("/j/e")));
         require("data", Arrays.equals(zk.getData("/j", false, stat), bytes("1")));
         fails("bad version", KeeperException.Code.BADVERSION, () -> zk.setData("/j", bytes("2"), 7));
@@ -87,7 +88,7 @@ public class Program {
             return null;
         });
         fails("no such znode", KeeperException.Code.NONODE, () -> zk.getData("/none", false, stat));
-        require("who it is", zk.whoAmI().stream().anyMatch(each -> each.getUser().equals("127.0.0.1")));
+        require("whoAmI", zk.whoAmI().stream().anyMatch(each -> each.getUser().equals("127.0.0.1")));
         require("configuration", zk.getData(ZooDefs.CONFIG_NODE, false, stat) != null);
     }
 
@@ -96,31 +97,31 @@ public class Program {
         zk.getData("/j", queue, null);
         zk.exists("/j/new", queue);
         zk.setData("/j", bytes("2"), 0);
-        awaitEvent("a watch of data", Watcher.Event.EventType.NodeDataChanged, "/j");
+        awaitEvent("data watch", Watcher.Event.EventType.NodeDataChanged, "/j");
         zk.create("/j/new", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        awaitEvent("a watch of what was not", Watcher.Event.EventType.NodeCreated, "/j/new");
+        awaitEvent("exists watch", Watcher.Event.EventType.NodeCreated, "/j/new");
         zk.addWatch("/j", queue, AddWatchMode.PERSISTENT_RECURSIVE);
         zk.setData("/j/new", bytes("x"), -1);
-        awaitEvent("a recursive watch", Watcher.Event.EventType.NodeDataChanged, "/j/new");
+        awaitEvent("recursive watch", Watcher.Event.EventType.NodeDataChanged, "/j/new");
         zk.delete("/j/new", -1);
-        awaitEvent("a second time", Watcher.Event.EventType.NodeDeleted, "/j/new");
+        awaitEvent("recursive watch fires again", Watcher.Event.EventType.NodeDeleted, "/j/new");
         zk.removeWatches("/j", queue, Watcher.WatcherType.Any, false);
-        require("its end",
+        require("watch removal",
             events.poll(WAIT_S, TimeUnit.SECONDS).getType() == Watcher.Event.EventType.PersistentWatchRemoved);
     }
 
-    static void together(ZooKeeper zk) throws Exception {
+    static void batches(ZooKeeper zk) throws Exception {
         final Transaction good = zk.transaction();
         good.create("/j/m", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT).check("/j", 1).delete("/j/m", 0);
         require("multi", good.commit().size() == 3);
         try {
             zk.multi(List.of(
                 Op.create("/j/m", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT), Op.check("/j", 9)));
-            require("a refused multi does not fail", false);
+            require("invalid multi did not fail", false);
         } catch (KeeperException.BadVersionException e) {
-            require("what refused it", ((OpResult.ErrorResult) e.getResults().get(1)).getErr() == e.code().intValue());
+            require("multi error code", ((OpResult.ErrorResult) e.getResults().get(1)).getErr() == e.code().intValue());
         }
-        require("reads together",
+        require("multiRead",
             zk.multi(List.of(Op.getData("/j"), Op.getChildren("/j"), Op.getData("/none"))).size() == 3);
         final CountDownLatch answers = new CountDownLatch(WRITES);
         final AtomicInteger wrong = new AtomicInteger();
@@ -131,16 +132,16 @@ public class Program {
                 answers.countDown();
             }, null);
         }
-        require("all are answered", answers.await(WAIT_S, TimeUnit.SECONDS));
-        require("in order", wrong.get() == 0);
+        require("all writes complete", answers.await(WAIT_S, TimeUnit.SECONDS));
+        require("responses in order", wrong.get() == 0);
     }
 
-    static void rights(ZooKeeper zk) throws Exception {
+    static void acls(ZooKeeper zk) throws Exception {
         zk.addAuthInfo("digest", bytes("ann:pw"));
         zk.create("/own", bytes("o"), ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
-        require("whose it is", zk.getACL("/own", new Stat()).get(0).getId().getId().startsWith("ann:"));
+        require("ACL identity", zk.getACL("/own", new Stat()).get(0).getId().getId().startsWith("ann:"));
         zk.setACL("/own", Arrays.asList(new ACL(ZooDefs.Perms.READ, new Id("world", "anyone"))), 0);
-        fails("no right any more", KeeperException.Code.NOAUTH, () -> zk.setData("/own", bytes("x"), -1));
+        fails("write permission revoked", KeeperException.Code.NOAUTH, () -> zk.setData("/own", bytes("x"), -1));
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -151,18 +152,18 @@ public class Program {
         require("connects", connected.await(WAIT_S, TimeUnit.SECONDS));
         znodes(zk);
         watches(zk);
-        together(zk);
-        rights(zk);
+        batches(zk);
+        acls(zk);
         final long session = zk.getSessionId();
-        insist(() -> zk.getData("/j", (Watcher) event -> {
+        retry(() -> zk.getData("/j", (Watcher) event -> {
             if (event.getType() != Watcher.Event.EventType.None) events.add(event);
         }, null));
         System.out.println("kill");
         if (System.in.read() < 0) System.exit(1);
-        require("its ephemeral is there", insist(() -> zk.exists("/j/e", false)) != null);
-        insist(() -> zk.setData("/j", bytes("after"), -1));
-        awaitEvent("the watch has outlived it", Watcher.Event.EventType.NodeDataChanged, "/j");
-        require("the same session", zk.getSessionId() == session);
+        require("ephemeral survives failover", retry(() -> zk.exists("/j/e", false)) != null);
+        retry(() -> zk.setData("/j", bytes("after"), -1));
+        awaitEvent("watch survives failover", Watcher.Event.EventType.NodeDataChanged, "/j");
+        require("session survives failover", zk.getSessionId() == session);
         zk.close();
         System.out.println("done");
     }

@@ -14,13 +14,13 @@ import java.util.Scanner;
 import java.util.StringJoiner;
 
 /**
- * Tells what the classes of Apache's server make of single lines of zoo.cfg. Reads the lines from standard input, and
- * writes the value that each one sets, or "refused". Each line gets classes of its own, because some of them read their
- * settings when they are loaded.
+ * Reports how Apache ZooKeeper interprets individual zoo.cfg lines. Reads the lines from standard input and prints the
+ * resulting value of each, or "refused". Each line uses a new class loader, because some classes read their settings
+ * at load time.
  */
 public class Settings {
     private static final String SERVER = "org.apache.zookeeper.server.";
-    /** Keys that Apache takes as -D flags alone, since they have no prefix "zookeeper.". */
+    /** Keys that ZooKeeper accepts only as -D flags, because they lack the "zookeeper." prefix. */
     private static final List<String> FLAGS = List.of("jute.maxbuffer");
 
     private final ClassLoader classes;
@@ -47,7 +47,7 @@ public class Settings {
         return constructor.newInstance(arguments);
     }
 
-    private String words() throws Exception {
+    private String enabledCommands() throws Exception {
         StringJoiner out = new StringJoiner(" ");
         for (String word : List.of("conf", "ruok", "srvr", "stat"))
             if ((Boolean) classes.loadClass(SERVER + "command.FourLetterCommands").getMethod("isEnabled", String.class)
@@ -85,7 +85,7 @@ public class Settings {
             case "jute.maxbuffer":
                 return field("org.apache.jute.BinaryInputArchive", "maxBuffer", null);
             case "4lw.commands.whitelist":
-                return words();
+                return enabledCommands();
             case "clientPort":
             case "clientPortAddress":
                 InetSocketAddress at = (InetSocketAddress) call(parser, "getClientPortAddress", config);

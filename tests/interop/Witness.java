@@ -1,4 +1,4 @@
-// A program on Curator that tells what happens to it, in the words of witness.py.
+// A Curator client that reports its session events in the same format as witness.py.
 //
 //   java Witness HOSTS
 import java.util.*;
@@ -16,23 +16,23 @@ public class Witness {
         });
         zk.start();
         Set<Long> sessions = new HashSet<>();
-        Queue<String> news = new ArrayDeque<>();
-        for (int returns = 0, late = 0; ; Thread.sleep(50)) {
+        Queue<String> events = new ArrayDeque<>();
+        for (int reconnects = 0, late = 0; ; Thread.sleep(50)) {
             while (connected.tryAcquire()) {
                 boolean isNew = sessions.add(zk.getZookeeperClient().getZooKeeper().getSessionId());
-                news.add(isNew ? "session-" + sessions.size() : "back-" + ++returns);
+                events.add(isNew ? "session-" + sessions.size() : "back-" + ++reconnects);
             }
             try {
-                while (!news.isEmpty()) {
-                    if (zk.checkExists().forPath("/" + news.peek()) == null) zk.create().forPath("/" + news.peek());
-                    System.out.println(news.remove());
+                while (!events.isEmpty()) {
+                    if (zk.checkExists().forPath("/" + events.peek()) == null) zk.create().forPath("/" + events.peek());
+                    System.out.println(events.remove());
                 }
                 long begin = System.nanoTime();
                 zk.checkExists().forPath("/");
                 late = System.nanoTime() - begin > 800_000_000 ? late + 1 : 0;
-                if (late == 3) news.add("late");
+                if (late == 3) events.add("late");
             } catch (KeeperException e) {
-                // the listener hears when it goes on
+                // the listener is notified when the client reconnects
             }
         }
     }

@@ -1,4 +1,4 @@
-"""Builds and starts Java programs on Curator, as the distribution ships it."""
+"""Builds and runs Java programs that use the distribution's Curator package."""
 
 import os
 import shutil
@@ -15,11 +15,11 @@ if shutil.which("javac") is None or not all(os.path.exists(jar) for jar in JARS.
 
 
 def javac(folder, *sources):
-    """The command that compiles the sources into the folder."""
+    """Returns the command that compiles the sources into `folder`."""
     return ["javac", "-cp", JARS, "-d", folder, *sources]
 
 
 def java(folder, *arguments):
-    """The command that runs a class, which may lie in the folder."""
+    """Returns the command that runs a class, with `folder` on the class path."""
     return ["java", "-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
             "-cp", JARS + ":" + folder, *arguments]

@@ -1,5 +1,5 @@
-"""Starts and controls `quorumscope --headless`. Tests wait for conditions, each with a deadline, and rarely for a
-fixed time."""
+"""Starts and controls `quorumscope --headless`. Tests wait for conditions with a deadline and rarely sleep for a fixed
+time."""
 
 import os
 import queue
@@ -19,14 +19,15 @@ SKIPPED = 77  # exit status that CTest reports as a skipped test, see CMakeLists
 
 
 def require(condition, what, deadline=DEADLINE, every=0.02):
-    """Returns the first true value of condition(). Fails with `what` if there is none within `deadline` seconds."""
+    """Polls condition() and returns its first truthy value. Fails after `deadline` seconds, with `what` describing the
+    expected condition."""
     end = time.monotonic() + deadline
     while True:
         value = condition()
         if value:
             return value
         if time.monotonic() > end:
-            raise AssertionError("not within %g s: %s" % (deadline, what))
+            raise AssertionError("timed out after %g s waiting until %s" % (deadline, what))
         time.sleep(every)
 
 
@@ -46,19 +47,19 @@ def free_block(count, first=FIRST_PORT):
         finally:
             for probe in probes:
                 probe.close()
-    raise AssertionError("no %d free ports" % count)
+    raise AssertionError("cannot find %d consecutive free ports" % count)
 
 
 def four_letter_word(port, word, deadline):
-    """Sends a four-letter word to a loopback port and returns the answer."""
-    with socket.create_connection(("127.0.0.1", port), timeout=deadline) as link:
-        link.sendall(word.encode())
-        answer = b""
+    """Sends a four-letter word to a loopback port and returns the response."""
+    with socket.create_connection(("127.0.0.1", port), timeout=deadline) as sock:
+        sock.sendall(word.encode())
+        response = b""
         while True:
-            piece = link.recv(65536)
-            if not piece:
-                return answer.decode()
-            answer += piece
+            chunk = sock.recv(65536)
+            if not chunk:
+                return response.decode()
+            response += chunk
 
 
 def run(arguments, stdin=b"", timeout=DEADLINE):
@@ -68,15 +69,15 @@ def run(arguments, stdin=b"", timeout=DEADLINE):
 
 
 def servers_of(folder):
-    """Process ids of the servers whose zoo.cfg lies below the folder."""
+    """Returns the PIDs of the servers whose zoo.cfg is under `folder`."""
     out = []
     for entry in os.listdir("/proc"):
         try:
             with open("/proc/%s/cmdline" % entry, "rb") as file:
-                words = file.read().split(b"\0")
+                argv = file.read().split(b"\0")
         except OSError:
             continue
-        if len(words) > 1 and words[0].endswith(b"quorumscope-replica") and words[1].startswith(folder.encode() + b"/"):
+        if len(argv) > 1 and argv[0].endswith(b"quorumscope-replica") and argv[1].startswith(folder.encode() + b"/"):
             out.append(int(entry))
     return out
 
@@ -84,18 +85,19 @@ def servers_of(folder):
 class Headless:
     """A running headless ensemble, as a context manager."""
 
-    def __init__(self, replicas=3, observers=0, arguments=(), world="lab", configured=None):
-        """`configured` is the first client port, if the arguments name servers that are configured already."""
+    def __init__(self, replicas=3, observers=0, arguments=(), backend="sim", configured=None):
+        """If `arguments` refers to servers that are already configured, pass their first client port as
+        `configured`."""
         self.nodes = replicas + observers
         self.port = configured or free_block(self.nodes)
-        chosen = [] if configured else ["--replicas", str(replicas), "--observers", str(observers),
+        ensemble_options = [] if configured else ["--replicas", str(replicas), "--observers", str(observers),
                                         "--client-port", str(self.port)]
         self.process = subprocess.Popen(
-            [PROGRAM, "--headless", "--world", world, *chosen, *arguments],
+            [PROGRAM, "--headless", "--backend", backend, *ensemble_options, *arguments],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
         self.log = []
-        self._answers = queue.Queue()
-        self._readers = [threading.Thread(target=self._read, args=(self.process.stdout, self._answers.put)),
+        self._responses = queue.Queue()
+        self._readers = [threading.Thread(target=self._read, args=(self.process.stdout, self._responses.put)),
                          threading.Thread(target=self._read, args=(self.process.stderr, self.log.append))]
         for reader in self._readers:
             reader.daemon = True
@@ -109,32 +111,32 @@ class Headless:
         stream.close()
 
     def line(self, deadline=DEADLINE):
-        """The next line of standard output."""
+        """Returns the next line of standard output."""
         try:
-            return self._answers.get(timeout=deadline)
+            return self._responses.get(timeout=deadline)
         except queue.Empty:
             raise AssertionError("no line on standard output within %g s; log: %s" % (deadline, self.log))
 
     def no_more_lines(self):
-        return self._answers.empty()
+        return self._responses.empty()
 
     def send(self, text):
         self.process.stdin.write((text + "\n").encode())
         self.process.stdin.flush()
 
-    def answer(self, text):
-        """Sends one command and returns its one line of answer."""
+    def execute(self, text):
+        """Sends one command and returns its one-line response."""
         self.send(text)
         return self.line()
 
     def ok(self, text):
-        answer = self.answer(text)
-        assert answer.startswith("ok"), "%s: %s" % (text, answer)
-        return answer
+        response = self.execute(text)
+        assert response.startswith("ok"), "%s: %s" % (text, response)
+        return response
 
-    def says(self, begin):
-        """Waits for a log line that starts with `begin`."""
-        require(lambda: any(line.startswith(begin) for line in list(self.log)), "the log says: " + begin)
+    def wait_for_log(self, prefix):
+        """Waits for a log line that starts with `prefix`."""
+        require(lambda: any(line.startswith(prefix) for line in list(self.log)), "the log contains: " + prefix)
 
     def server(self, node):
         return "127.0.0.1:%d" % (self.port + node - 1)
@@ -144,52 +146,52 @@ class Headless:
         return ",".join(self.server(node) for node in range(1, self.nodes + 1))
 
     def word(self, node, word, deadline=DEADLINE):
-        """The answer to a four-letter word; None if the connection is refused or reset."""
+        """Returns the response to a four-letter word, or None if the connection is refused or reset."""
         try:
             return four_letter_word(self.port + node - 1, word, deadline)
         except (ConnectionRefusedError, ConnectionResetError):
             return None
 
     def mode(self, node):
-        """The mode that `srvr` reports: leader, follower, observer or standalone. None while the node does not
-        serve."""
+        """Returns the mode that `srvr` reports (leader, follower, observer or standalone), or None if the node is not
+        serving."""
         for line in (self.word(node, "srvr") or "").splitlines():
             if line.startswith("Mode: "):
                 return line[len("Mode: "):]
         return None
 
     def watched(self, path):
-        """Number of znodes below the path on which clients have left watches, counted at each node."""
+        """Returns the number of watched znodes under `path`, summed over all nodes."""
         lines = [line for node in range(1, self.nodes + 1) for line in (self.word(node, "wchp") or "").splitlines()]
         return len([line for line in lines if line.startswith(path + "/")])
 
     def leader(self):
-        """Waits until exactly one node reports that it leads, and returns its number."""
+        """Waits until exactly one node reports that it is the leader, and returns its ID."""
         def leading():
             found = [node for node in range(1, self.nodes + 1) if self.mode(node) == "leader"]
             return found[0] if len(found) == 1 else None
-        return require(leading, "one node says `Mode: leader`")
+        return require(leading, "exactly one node reports `Mode: leader`")
 
     def serving(self, *nodes):
         for node in nodes or range(1, self.nodes + 1):
-            require(lambda: self.mode(node), "node %d serves" % node)
+            require(lambda: self.mode(node), "node %d is serving" % node)
 
     def quit(self):
-        """Ends the program by closing its standard input. Returns the exit status. Fails if a check has found a
-        violation."""
+        """Stops the program by closing its standard input and returns the exit status. Fails if an invariant was
+        violated."""
         if self.process.poll() is None:
             self.process.stdin.close()
         try:
             status = self.process.wait(DEADLINE)
         except subprocess.TimeoutExpired:
             self.process.kill()
-            raise AssertionError("does not end at the end of its input; log: %s" % self.log)
+            raise AssertionError("the program did not exit at end of input; log: %s" % self.log)
         for reader in self._readers:
             reader.join(DEADLINE)
         self.process.stdin.close()
-        complaints = [line for line in self.log if "violated at record" in line]
-        if complaints:  # a finding is a bug either in the servers or in the check, whatever the clients did
-            raise AssertionError("\n".join(complaints))
+        violations = [line for line in self.log if "violated at record" in line]
+        if violations:  # Regardless of what the clients did, a violation is a bug in a server or a checker.
+            raise AssertionError("\n".join(violations))
         return status
 
     def __enter__(self):
@@ -198,12 +200,12 @@ class Headless:
     def __exit__(self, kind, *_):
         status = self.quit()
         if kind is not None:
-            print("log of the program:\n  " + "\n  ".join(self.log[-40:]), file=sys.stderr)
+            print("program log:\n  " + "\n  ".join(self.log[-40:]), file=sys.stderr)
         elif status != 0:
             raise AssertionError("exit status %d; log: %s" % (status, self.log))
 
 
-def converse(test, command, ensemble):
+def run_with_leader_crash(test, command, ensemble):
     """Runs a client program that prints "kill", waits for a line of input and then prints "done". Kills the leader
     while the program waits."""
     with subprocess.Popen(command + [ensemble.servers], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
@@ -211,15 +213,15 @@ def converse(test, command, ensemble):
         try:
             test.assertEqual(program.stdout.readline(), "kill\n")
             ensemble.ok("kill leader")
-            said, complaints = program.communicate("go on\n", DEADLINE)
+            output, errors = program.communicate("go on\n", DEADLINE)
         finally:
             program.kill()
-    test.assertEqual((said, program.returncode), ("done\n", 0), complaints[-2000:])
+    test.assertEqual((output, program.returncode), ("done\n", 0), errors[-2000:])
 
 
 def main():
-    """Runs the tests of the calling script, prints their number and exits. A test may be skipped only if the
-    machine cannot run it, for example without root. A missing peer is a failure."""
+    """Runs the calling script's tests, prints a summary and exits. A test may be skipped only if the machine cannot run
+    it, for example because it requires root. A missing dependency is a failure."""
     if not os.access(PROGRAM, os.X_OK):
         sys.exit("usage: %s PATH_OF_QUORUMSCOPE" % sys.argv[0])
     signal.signal(signal.SIGPIPE, signal.SIG_IGN)

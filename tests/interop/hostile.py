@@ -1,9 +1,9 @@
-"""Measures how long a client waits for its reads while another one does its worst, and prints a table. Not a test of
-speed: a shared machine is no stopwatch, so the first row says how long the reads take when nobody is hostile.
+"""Measures one client's read latency while another client is hostile, and prints a table. This is not a performance
+test. Timing on a shared machine is unreliable, so the first row gives a baseline without a hostile client.
 
-A client of the same server reads and watches a small znode every 10 ms. Each read is timed from the moment when it was
-due, so that a pause counts for all reads that it delays. Another session only pings, and must live. Exit status: 1 if
-it did not."""
+A client on the same server reads and watches a small znode every 10 ms. Each read is timed from when it was scheduled,
+so a stall counts against every read that it delays. Another session only sends pings and must stay alive. The exit
+status is 1 if that session is lost."""
 
 import argparse
 import multiprocessing
@@ -23,30 +23,30 @@ from wire import EPHEMERAL, SEQUENTIAL, Session, auth, create, delete, multi, nu
 MB = 1000000
 CREATE, DELETE, EXISTS, GET_DATA, SET_DATA, GET_CHILDREN, PING, MULTI, MULTI_READ = 1, 2, 3, 4, 5, 8, 11, 14, 22
 SYNC, AUTH, SET_WATCHES, COUNT, ADD_WATCH, CLOSE = 9, 100, 101, 104, 106, -11
-PERIOD = 0.01  # seconds between two reads
-TIMEOUT_MS = 4000  # of all sessions
+PERIOD = 0.01  # seconds between reads
+TIMEOUT_MS = 4000  # session timeout
 
 
 def packet(count, op, body):
-    """The same request `count` times."""
+    """Returns `count` copies of a request."""
     return (struct.pack(">iii", 8 + len(body), 1, op) + body) * count
 
 
-def again(port, data, answers=1):
-    """Sends the packet whenever `answers` answers to the last one have come."""
+def repeat(port, data, responses=1):
+    """Sends the packet repeatedly, waiting for `responses` responses each time."""
     while True:
         try:
             session = Session(port, TIMEOUT_MS)
             while True:
                 session.link.sendall(data)
-                for _ in range(answers):
+                for _ in range(responses):
                     session.read()
         except OSError:
             time.sleep(0.01)  # the server has closed the connection
 
 
-def deaf(port, data):
-    """Sends the packet on new connections all the time, and reads nothing."""
+def send_without_reading(port, data):
+    """Keeps sending the packet on new connections and never reads the responses."""
     links = []
     while True:
         try:
@@ -59,14 +59,14 @@ def deaf(port, data):
         time.sleep(0.05)
 
 
-# --- Rows: each prepares the servers, and returns what the hostile client does in a loop ----------------------------
+# --- Rows: each function prepares the servers and returns the hostile client's loop ----------------------------------
 
 def nobody(_servers, _port):
     return lambda: time.sleep(1000)
 
 
 def many(port, count, below="/many", name="%d", data=b""):
-    """Creates `count` znodes below a new one."""
+    """Creates a parent znode with `count` children."""
     session = Session(port, TIMEOUT_MS)
     session.ask("create", CREATE, create(below, data))
     at_once = min(1000, MB // 2 // len(name % 0 + below))
@@ -84,18 +84,18 @@ def large(port):
 
 def counts(_servers, port):
     many(port, 100000)
-    return lambda: again(port, packet(300, COUNT, text("/many")), 300)
+    return lambda: repeat(port, packet(300, COUNT, text("/many")), 300)
 
 
-def long_answers(_servers, port):
+def large_responses(_servers, port):
     large(port)
-    return lambda: deaf(port, packet(500, GET_DATA, watch("/large")))
+    return lambda: send_without_reading(port, packet(500, GET_DATA, watch("/large")))
 
 
 def multi_read(_servers, port):
     large(port)
     part = struct.pack(">i?i", GET_DATA, False, -1) + watch("/large")
-    return lambda: again(port, packet(1, MULTI_READ, part * 1200 + struct.pack(">i?i", -1, True, -1)))
+    return lambda: repeat(port, packet(1, MULTI_READ, part * 1200 + struct.pack(">i?i", -1, True, -1)))
 
 
 def flood(_servers, port):
@@ -108,26 +108,26 @@ def flood(_servers, port):
                 try:
                     link.sendall(ask)
                 except OSError:
-                    pass  # the server reads no more
+                    pass  # the server has stopped reading
     return forever
 
 
 def long_acl(_servers, port):
     entries = [(31, "digest", "%d:x" % each) for each in range(30000)]
-    return lambda: again(port, packet(1, CREATE, create("/acl", b"", entries)) + packet(1, DELETE, delete("/acl")), 2)
+    return lambda: repeat(port, packet(1, CREATE, create("/acl", b"", entries)) + packet(1, DELETE, delete("/acl")), 2)
 
 
 def long_multi(_servers, port):
     large(port)
     children = multi(*[(CREATE, create("/large/%d" % each)) for each in range(15000)])
     gone = multi(*[(DELETE, delete("/large/%d" % each)) for each in range(15000)])
-    return lambda: again(port, packet(1, MULTI, children) + packet(1, MULTI, gone), 2)
+    return lambda: repeat(port, packet(1, MULTI, children) + packet(1, MULTI, gone), 2)
 
 
 def long_identities(_servers, port):
     names = b"".join(struct.pack(">iii", 8 + len(body), -4, AUTH) + body for body in
                      (auth("digest", b"%d" % each + b"a" * MB + b":x") for each in range(4)))
-    return lambda: again(port, names + packet(1, CREATE, create("/a")), 5)
+    return lambda: repeat(port, names + packet(1, CREATE, create("/a")), 5)
 
 
 def watches(_servers, port):
@@ -138,14 +138,14 @@ def watches(_servers, port):
         for _ in range(1000):
             greedy.read()
 
-    def come_and_go():
+    def churn():
         alive = time.monotonic()
         while greedy.link:
             Session(port, TIMEOUT_MS).close()
             if time.monotonic() > alive + 1:
                 greedy.link.sendall(packet(1, PING, b""))
                 alive = time.monotonic()
-    return come_and_go
+    return churn
 
 
 def joins(servers, port):
@@ -155,13 +155,13 @@ def joins(servers, port):
     session.close()
     empty = next(each for each in servers.ids if each not in servers.processes)
 
-    def come_and_go():
+    def churn():
         while True:
             servers.start(empty)
-            require(lambda: servers.mode(empty), "the empty server serves")
+            require(lambda: servers.mode(empty), "the empty server is serving")
             servers.kill(empty)
             servers.wipe(empty)
-    return come_and_go
+    return churn
 
 
 def silent(servers, port):
@@ -176,12 +176,12 @@ def silent(servers, port):
 
 def long_names(_servers, port):
     many(port, 6000, "/n", "%06d" + "x" * 4000)
-    return lambda: again(port, packet(1, GET_CHILDREN, watch("/n")))
+    return lambda: repeat(port, packet(1, GET_CHILDREN, watch("/n")))
 
 
 def many_names(_servers, port):
     many(port, 1000000)
-    return lambda: again(port, packet(1, GET_CHILDREN, watch("/many", True)))
+    return lambda: repeat(port, packet(1, GET_CHILDREN, watch("/many", True)))
 
 
 def nested_counts(_servers, port):
@@ -190,16 +190,16 @@ def nested_counts(_servers, port):
     for first in range(0, 500000, 1000):
         session.ask("multi", MULTI, multi(*[(CREATE, create("/many/%d/a" % each))
                                             for each in range(first, first + 1000)]))
-    return lambda: again(port, packet(1, COUNT, text("/many")))
+    return lambda: repeat(port, packet(1, COUNT, text("/many")))
 
 
-def together(connections, port, data, answers=1):
-    """Does again() on several connections."""
+def together(connections, port, data, responses=1):
+    """Runs repeat() on several connections concurrently."""
     for _ in range(connections):
-        threading.Thread(target=again, args=(port, data, answers)).start()
+        threading.Thread(target=repeat, args=(port, data, responses)).start()
 
 
-def crowd_of_lists(_servers, port):
+def concurrent_lists(_servers, port):
     many(port, 12000)
     return lambda: together(55, port, packet(50, GET_CHILDREN, watch("/many")), 50)
 
@@ -214,10 +214,10 @@ def new_quotas(_servers, port):
     many(port, 200000)
     Session(port, TIMEOUT_MS).ask("create", CREATE, create("/zookeeper/quota/many"))
     stats = "/zookeeper/quota/many/zookeeper_stats"
-    return lambda: again(port, packet(1, CREATE, create(stats)) + packet(1, DELETE, delete(stats)), 2)
+    return lambda: repeat(port, packet(1, CREATE, create(stats)) + packet(1, DELETE, delete(stats)), 2)
 
 
-def crowd_of_multis(_servers, port):
+def concurrent_multis(_servers, port):
     return lambda: together(55, port, packet(1, MULTI, multi(*[(DELETE, delete("/n"))] * 50000)))
 
 
@@ -235,45 +235,46 @@ def one_identity(_servers, port):
 
 def long_ephemerals(_servers, port):
     creates = multi(*[(CREATE, create("/" + "x" * 16000, flags=EPHEMERAL | SEQUENTIAL))] * 50)
-    return lambda: again(port, packet(100, MULTI, creates) + packet(1, CLOSE, b""), 102)
+    return lambda: repeat(port, packet(100, MULTI, creates) + packet(1, CLOSE, b""), 102)
 
 
 def long_data(_servers, port):
     Session(port, TIMEOUT_MS).ask("create", CREATE, create("/data"))
-    return lambda: again(port, packet(1, SET_DATA, set_data("/data", bytes(MB))))
+    return lambda: repeat(port, packet(1, SET_DATA, set_data("/data", bytes(MB))))
 
 
 def long_refusals(_servers, port):
-    return lambda: again(port, packet(1, SET_DATA, set_data("/nowhere", bytes(MB))))
+    return lambda: repeat(port, packet(1, SET_DATA, set_data("/nowhere", bytes(MB))))
 
 
 def refusals_by_acl(_servers, port):
     entries = [(31, "ip", "10.1.%d.%d" % divmod(each, 256)) for each in range(40000)]
     Session(port, TIMEOUT_MS).ask("create", CREATE, create("/acl", b"", entries))
-    return lambda: again(port, packet(1000, SET_DATA, set_data("/acl", b"")), 1000)
+    return lambda: repeat(port, packet(1000, SET_DATA, set_data("/acl", b"")), 1000)
 
 
 def restored_watches(_servers, port):
     paths = ["/%05x" % each for each in range(100000)]
-    return lambda: again(port, packet(1, SET_WATCHES, set_watches(0, [], paths, [])) + packet(1, CLOSE, b""), 3)
+    return lambda: repeat(port, packet(1, SET_WATCHES, set_watches(0, [], paths, [])) + packet(1, CLOSE, b""), 3)
 
 
 def ephemerals(_servers, port):
     creates = b"".join(packet(1, MULTI, multi(*[(CREATE, create("/%d" % each, flags=EPHEMERAL))
                                                 for each in range(first, first + 5000)]))
                        for first in range(0, 50000, 5000))
-    return lambda: again(port, creates + packet(1, CLOSE, b""), 12)
+    return lambda: repeat(port, creates + packet(1, CLOSE, b""), 12)
 
 
-def watched(port, watchers, ask, changes, answers=1):
-    """New connections send `ask` for their watches, another one sends the changes, and all leave."""
+def watched(port, watchers, ask, changes, responses=1):
+    """In a loop, new connections send `ask` to set watches, another connection sends the changes, and all
+    disconnect."""
     while True:
         sessions = [Session(port, TIMEOUT_MS) for _ in range(1 + watchers)]
         for each in sessions[1:]:
             each.link.sendall(ask)
             each.read()
         sessions[0].link.sendall(changes)
-        for _ in range(answers):
+        for _ in range(responses):
             sessions[0].read()
         for each in sessions:
             each.link.close()
@@ -285,7 +286,7 @@ def events(_servers, port, watchers=55, multis=1, parts=45000):
     return lambda: watched(port, watchers, packet(1, ADD_WATCH, number("/a", 0)), changes, multis)
 
 
-def events_of_a_crowd(servers, port):
+def events_with_many_watchers(servers, port):
     return events(servers, port, 900, 20, 250)
 
 
@@ -321,7 +322,7 @@ def events_among_writes(servers, port):
 
 
 def deep(port, depth):
-    """Creates a znode at this depth, and returns a multi of 1 MB that changes it."""
+    """Creates a znode at this depth and returns a 1 MB multi that updates it."""
     session = Session(port, TIMEOUT_MS)
     for each in range(1, depth + 1):
         session.ask("create", CREATE, create("/a" * each))
@@ -352,51 +353,52 @@ def watched_ancestors(_servers, port):
     return lambda: watched(port, 300, ask, packet(1, ADD_WATCH, number("/other", 1)) + 10 * changes, 11)
 
 
-ROWS = {  # name: (what the hostile client does, kinds of servers, the one that it asks, function)
-    "nobody": ("nothing", "o", "alone", nobody),
-    "counts": ("300 getAllChildrenNumber over 100,000 znodes in one packet", "o", "alone", counts),
-    "answers": ("500 reads of 1 MB in one packet, nothing read back", "o", "alone", long_answers),
-    "multiread": ("a multiRead that names a znode of 1 MB 1,200 times", "o", "alone", multi_read),
-    "flood": ("500,000 requests before the session is granted", "ooo", "follower", flood),
-    "acl": ("a create with 30,000 ACL entries", "o", "alone", long_acl),
-    "multi": ("a multi with 15,000 children below a znode of 1 MB", "o", "alone", long_multi),
-    "multi3": ("the same at a follower", "ooo", "follower", long_multi),
-    "multi4": ("the same at an observer", "oooo", "observer", long_multi),
-    "names": ("four auth with user names of 1 MB, and a write", "ooo", "follower", long_identities),
-    "watches": ("400,000 watches, and clients that come and go", "o", "alone", watches),
-    "joins": ("an empty server joins an ensemble with 390 MB, and again", "ooo", "leader", joins),
-    "silent": ("260 silent connections to the quorum port", "ooo", "leader", silent),
-    "children": ("getChildren of 6,000 names of 4 KB", "o", "alone", long_names),
-    "million": ("getChildren of 1,000,000 names", "o", "alone", many_names),
-    "nested": ("getAllChildrenNumber over 500,000 parents", "o", "alone", nested_counts),
-    "lists": ("55 connections list 12,000 children", "o", "alone", crowd_of_lists),
-    "between": ("7 connections list 16 MB of names between two writes", "o", "alone", lists_between_writes),
-    "quota": ("a new quota over 200,000 znodes", "o", "alone", new_quotas),
-    "multis": ("55 connections send a refused multi of 50,000 parts", "o", "alone", crowd_of_multis),
-    "orphans": ("8 connections write 1 MB and break, and new ones come", "o", "alone", orphans),
-    "identity": ("20 connections write to a znode whose ACL names anyone 45,000 times", "o", "alone", one_identity),
-    "longpaths": ("5,000 ephemerals with paths of 16 KB, and the end of their session", "o", "alone", long_ephemerals),
-    "data": ("a write of 1 MB", "o", "alone", long_data),
-    "data3": ("a write of 1 MB, three servers", "ooo", "leader", long_data),
-    "refused": ("a write of 1 MB that is refused", "o", "alone", long_refusals),
-    "noauth": ("1,000 writes that an ACL of 40,000 entries refuses", "ooo", "follower", refusals_by_acl),
-    "restore": ("a setWatches of 100,000 paths, and the end of its session", "o", "alone", restored_watches),
-    "ephemerals": ("50,000 ephemerals, and the end of their session", "o", "alone", ephemerals),
-    "ephemerals4": ("the same at an observer", "oooo", "observer", ephemerals),
-    "events": ("a multi of 45,000 changes that 55 connections watch", "o", "alone", events),
-    "crowd": ("20 multis of 250 changes that 900 connections watch", "o", "alone", events_of_a_crowd),
-    "once": ("a multi that fires 5,000 one-shot watches of each of 49 connections", "o", "alone", one_shot_events),
+ROWS = {  # name: (description, server kinds, target server, setup function)
+    "nobody": ("nothing", "o", "standalone", nobody),
+    "counts": ("300 pipelined getAllChildrenNumber requests on 100,000 znodes", "o", "standalone", counts),
+    "answers": ("500 pipelined 1 MB reads whose responses are never read", "o", "standalone", large_responses),
+    "multiread": ("a multiRead that reads a 1 MB znode 1,200 times", "o", "standalone", multi_read),
+    "flood": ("500,000 requests before the session is established", "ooo", "follower", flood),
+    "acl": ("a create with 30,000 ACL entries", "o", "standalone", long_acl),
+    "multi": ("a multi that creates 15,000 children under a 1 MB znode", "o", "standalone", long_multi),
+    "multi3": ("the same on a follower", "ooo", "follower", long_multi),
+    "multi4": ("the same on an observer", "oooo", "observer", long_multi),
+    "names": ("four auth requests with 1 MB user names, then a write", "ooo", "follower", long_identities),
+    "watches": ("session churn with 400,000 watches set", "o", "standalone", watches),
+    "joins": ("an empty server joins an ensemble with 390 MB of data", "ooo", "leader", joins),
+    "silent": ("260 idle connections to the quorum port", "ooo", "leader", silent),
+    "children": ("getChildren of 6,000 names of 4 KB", "o", "standalone", long_names),
+    "million": ("getChildren of 1,000,000 names", "o", "standalone", many_names),
+    "nested": ("getAllChildrenNumber over 500,000 parents", "o", "standalone", nested_counts),
+    "lists": ("55 connections list 12,000 children", "o", "standalone", concurrent_lists),
+    "between": ("7 connections list 16 MB of names between two writes", "o", "standalone", lists_between_writes),
+    "quota": ("a new quota over 200,000 znodes", "o", "standalone", new_quotas),
+    "multis": ("55 connections send a failing multi of 50,000 operations", "o", "standalone", concurrent_multis),
+    "orphans": ("8 clients write 1 MB, drop the connection and reconnect", "o", "standalone", orphans),
+    "identity": ("20 connections write to a znode with 45,000 world:anyone entries", "o", "standalone", one_identity),
+    "longpaths": ("5,000 ephemerals with 16 KB paths, then a session close", "o", "standalone", long_ephemerals),
+    "data": ("a 1 MB write", "o", "standalone", long_data),
+    "data3": ("a 1 MB write, three servers", "ooo", "leader", long_data),
+    "refused": ("a failing 1 MB write", "o", "standalone", long_refusals),
+    "noauth": ("1,000 writes denied by a 40,000-entry ACL", "ooo", "follower", refusals_by_acl),
+    "restore": ("a setWatches of 100,000 paths, then a session close", "o", "standalone", restored_watches),
+    "ephemerals": ("50,000 ephemerals, then a session close", "o", "standalone", ephemerals),
+    "ephemerals4": ("the same on an observer", "oooo", "observer", ephemerals),
+    "events": ("a multi of 45,000 changes watched by 55 connections", "o", "standalone", events),
+    "watchers": ("20 multis of 250 changes watched by 900 connections", "o", "standalone", events_with_many_watchers),
+    "once": ("a multi that fires 5,000 one-shot watches on each of 49 connections", "o", "standalone", one_shot_events),
     "busy": ("100 MB of events while two connections list 100,000 children", "ooo", "leader", events_among_reads),
-    "busier": ("the same while two more write", "ooo", "leader", events_among_writes),
-    "syncs": ("55 watchers with two syncs each behind a multi on a deep znode", "o", "alone", syncs_behind_events),
-    "ancestors": ("multis on a znode whose 200 ancestors 300 connections watch", "o", "alone", watched_ancestors),
+    "busier": ("the same while two more connections write", "ooo", "leader", events_among_writes),
+    "syncs": ("55 watchers with two syncs each behind a multi on a deep znode", "o", "standalone", syncs_behind_events),
+    "ancestors": ("multis on a znode whose 200 ancestors are watched by 300 connections", "o", "standalone",
+                  watched_ancestors),
 }
 
 
 # --- Measurement -----------------------------------------------------------------------------------------------------
 
 class Hostile:
-    """Runs the function in a process of its own, behind all others, and ends what it has started, too."""
+    """Runs the function in a separate low-priority process. On exit, kills that process and its children."""
 
     def __init__(self, forever):
         self.process = multiprocessing.get_context("fork").Process(target=self.run, args=(forever,))
@@ -404,7 +406,7 @@ class Hostile:
     @staticmethod
     def run(forever):
         os.setpgid(0, 0)
-        os.nice(10)  # it stands for a client on another machine
+        os.nice(10)  # models a client on another machine
         forever()
 
     def __enter__(self):
@@ -416,7 +418,7 @@ class Hostile:
 
 
 def reads(port, seconds):
-    """Seconds that each read took, and whether the session that only pings lives."""
+    """Returns the latency of each read in seconds, and whether the ping-only session survived."""
     reader, quiet = Session(port, TIMEOUT_MS), Session(port, TIMEOUT_MS)
     count = int(seconds / PERIOD)
     begin = time.monotonic()
@@ -442,14 +444,14 @@ def reads(port, seconds):
 
 
 def measure(row, seconds):
-    _, kinds, asked, prepare = ROWS[row]
-    observers = [len(kinds)] if asked == "observer" else []
+    _, kinds, target, prepare = ROWS[row]
+    observers = [len(kinds)] if target == "observer" else []
     with Servers(kinds, settings="maxClientCnxns=0", observers=observers) as servers:
         servers.start(*servers.ids[:-1] if prepare is joins else servers.ids)
         servers.serving()
         leader = servers.leader() if len(kinds) > 1 else 1
         others = observers or [each for each in servers.ids if each != leader]
-        at = leader if asked in ("alone", "leader") else others[0]
+        at = leader if target in ("standalone", "leader") else others[0]
         with Hostile(prepare(servers, servers.port(at))):
             time.sleep(0.5)
             return reads(servers.port(at), seconds)
@@ -457,21 +459,21 @@ def measure(row, seconds):
 
 def main():
     options = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    options.add_argument("replica", help="the program quorumscope-replica")
+    options.add_argument("replica", help="path to quorumscope-replica")
     options.add_argument("rows", metavar="ROW", nargs="*", help="one of: " + ", ".join(ROWS))
-    options.add_argument("--seconds", type=float, default=10, help="length of each measurement")
+    options.add_argument("--seconds", type=float, default=10, help="duration of each measurement")
     chosen = options.parse_args()
-    print("| a hostile client repeats | median | 99 of 100 | longest | the session that pings |")
+    print("| hostile workload | p50 | p99 | max | ping-only session |")
     print("|---|---|---|---|---|")
-    all_live = True
+    all_alive = True
     for row in chosen.rows or ROWS:
-        taken, lives = measure(row, chosen.seconds)
-        taken.sort()
-        times = [1000 * taken[min(len(taken) - 1, int(len(taken) * part))] for part in (0.5, 0.99, 1)]
-        print("| %s | %.1f ms | %.1f ms | %.1f ms | %s |" % (ROWS[row][0], *times, "lives" if lives else "HAS ENDED"),
+        latencies, alive = measure(row, chosen.seconds)
+        latencies.sort()
+        times = [1000 * latencies[min(len(latencies) - 1, int(len(latencies) * part))] for part in (0.5, 0.99, 1)]
+        print("| %s | %.1f ms | %.1f ms | %.1f ms | %s |" % (ROWS[row][0], *times, "alive" if alive else "LOST"),
               flush=True)
-        all_live = all_live and lives
-    return 0 if all_live else 1
+        all_alive = all_alive and alive
+    return 0 if all_alive else 1
 
 
 if __name__ == "__main__":

@@ -12,19 +12,19 @@ try:
 except ImportError:
     sys.exit("python3-kazoo is missing: apt-get install python3-kazoo")
 
-# These tests break connections on purpose; kazoo need not report them.
+# These tests break connections on purpose, so suppress kazoo's warnings.
 logging.getLogger("kazoo").setLevel(logging.CRITICAL)
 
 RETRY = dict(max_tries=-1, delay=0.05, backoff=1.2, max_delay=0.5)
 
 
 def client(hosts, timeout=10.0, start=True):
-    """Returns a client that reconnects by itself; connected already, unless `start` is false."""
-    made = KazooClient(hosts=hosts, timeout=timeout, connection_retry=KazooRetry(**RETRY),
+    """Returns a client that reconnects automatically. The client is already connected unless `start` is false."""
+    zk = KazooClient(hosts=hosts, timeout=timeout, connection_retry=KazooRetry(**RETRY),
                        command_retry=KazooRetry(deadline=40, ignore_expire=False, **RETRY))
     if start:
-        made.start(timeout=30)
-    return made
+        zk.start(timeout=30)
+    return zk
 
 
 def stop(*clients):
@@ -34,7 +34,8 @@ def stop(*clients):
 
 
 def found(zk, path):
-    """True if the znode exists; None while the connection is down. Raises an error if the session has expired."""
+    """Returns whether the znode exists, or None while the connection is down. Raises an error if the session has
+    expired."""
     try:
         return zk.exists(path) is not None
     except (ConnectionLoss, OperationTimeoutError):
@@ -42,8 +43,8 @@ def found(zk, path):
 
 
 def synced(zk, path):
-    """True after a sync; None while the connection is down. A leader that has lost its followers still answers reads
-    for syncLimit, so a client that is served may lose its connection once more."""
+    """Returns True after a sync, or None while the connection is down. A leader that has lost its followers keeps
+    serving reads until syncLimit expires, so a connected client may still lose its connection again."""
     try:
         return zk.sync(path) is not None
     except (ConnectionLoss, OperationTimeoutError):
@@ -52,7 +53,7 @@ def synced(zk, path):
 
 def write(zk, path, data):
     """Creates a znode and retries until the write is acknowledged. NodeExistsError counts as success, because an
-    attempt whose answer was lost may have taken effect."""
+    attempt whose response was lost may have taken effect."""
     end = time.monotonic() + 40
     while True:
         try:

@@ -1,5 +1,4 @@
-"""Ensembles of server processes: quorumscope-replica, Apache ZooKeeper as the distribution ships it, or both
-together."""
+"""Runs ensembles of server processes: quorumscope-replica, the distribution's Apache ZooKeeper, or a mix of both."""
 
 import os
 import shutil
@@ -12,12 +11,12 @@ from harness import DEADLINE, PROGRAM, four_letter_word, free_block, require
 JARS = ":".join("/usr/share/java/%s.jar" % name for name in ("zookeeper", "slf4j-simple", "commons-cli", "netty-codec"))
 APACHE = ["java", "-Xshare:auto", "-XX:TieredStopAtLevel=1", "-cp", JARS,
           "org.apache.zookeeper.server.quorum.QuorumPeerMain"]
-APACHE_IS_HERE = shutil.which("java") is not None and all(os.path.exists(jar) for jar in JARS.split(":"))
+APACHE_INSTALLED = shutil.which("java") is not None and all(os.path.exists(jar) for jar in JARS.split(":"))
 
 
 def word(port, text, deadline=2.0):
-    """The answer to a four-letter word; empty if the server is down or does not answer. Apache ZooKeeper loses a
-    word that arrives while it is starting."""
+    """Returns the response to a four-letter word, or an empty string if the server is down or does not respond. Apache
+    ZooKeeper drops a command that arrives during startup."""
     try:
         return four_letter_word(port, text, deadline)
     except OSError:
@@ -25,37 +24,38 @@ def word(port, text, deadline=2.0):
 
 
 def ask(port, text):
-    """The answer to a four-letter word of a server that runs, however long it takes."""
-    return require(lambda: word(port, text, 10.0), "an answer to " + text)
+    """Sends a four-letter word to a running server, retrying until it responds. Returns the response."""
+    return require(lambda: word(port, text, 10.0), "the server responds to " + text)
 
 
-def value_of(name, answer):
-    """The value of the line `name: ` in an answer to srvr; None if there is no such line."""
-    for line in answer.splitlines():
+def value_of(name, response):
+    """Returns the value of the field `name` in a srvr response, or None if the field is missing."""
+    for line in response.splitlines():
         if line.startswith(name + ": "):
             return line[len(name) + 2:]
     return None
 
 
 class Servers:
-    """An ensemble, as a context manager. Each letter of `kinds` stands for a server: "o" for quorumscope-replica,
-    "a" for Apache ZooKeeper. Their ids count up from `first`."""
+    """A context manager for an ensemble. Each letter of `kinds` is one server: "o" for quorumscope-replica or "a" for
+    Apache ZooKeeper. Server IDs start at `first`."""
 
     def __init__(self, kinds, settings="", observers=(), inputs=False, members=None, anywhere=False, first=1,
-                 within=()):
+                 wrapper=()):
         self.ids = range(first, first + len(kinds))
         self.kinds = dict(zip(self.ids, kinds))
         self.observers = observers
         self.settings = settings
-        self.own_settings = {}  # further lines of zoo.cfg, by server
-        # Maps each server to the members in its first zoo.cfg, which lists the client addresses, too. A restart keeps
-        # that file, so that a reconfiguration lasts. None: fixed members, and zoo.cfg is written at each start.
+        self.extra_settings = {}  # additional zoo.cfg lines, keyed by server ID
+        # Maps each server to the members in its initial zoo.cfg, which also lists the client addresses. The file is
+        # kept across restarts so that reconfigurations persist. If None, membership is static and zoo.cfg is rewritten
+        # on every start.
         self.members = members
-        self.anywhere = anywhere  # true: clients may connect to any address of the machine, not only to 127.0.0.1
-        self.inputs = inputs  # true: each start of a quorumscope-replica logs its inputs to a file of its own
-        self.within = list(within)  # a command that runs each server, for example with other limits
+        self.anywhere = anywhere  # if true, listen for clients on all interfaces instead of only 127.0.0.1
+        self.inputs = inputs  # if true, each quorumscope-replica start records its inputs to a separate file
+        self.wrapper = list(wrapper)  # command prefix for each server, for example to set resource limits
         self.starts = 0
-        self.alone = set()  # servers whose next start is without the others: they are standalone servers then
+        self.standalone = set()  # servers that will next start in standalone mode
         self.folder = tempfile.mkdtemp(prefix="servers-")
         self.base = free_block(3 * len(kinds))
         self.processes = {}
@@ -73,19 +73,19 @@ class Servers:
             return file.read()
 
     def config(self, server):
-        """Writes zoo.cfg and myid of a server. Returns the path of zoo.cfg."""
+        """Writes a server's zoo.cfg and myid. Returns the path of zoo.cfg."""
         os.makedirs(self.data(server), exist_ok=True)
         path = os.path.join(self.data(server), "zoo.cfg")
         if self.members and os.path.exists(path):
             return path
         lines = ["tickTime=500", "initLimit=10", "syncLimit=4", "dataDir=" + self.data(server),
                  "4lw.commands.whitelist=*", "admin.enableServer=false", "extendedTypesEnabled=true", self.settings,
-                 *self.own_settings.get(server, [])]
+                 *self.extra_settings.get(server, [])]
         if self.members:
             lines += [self.line(each) for each in self.members[server]]
         else:
             lines += ["clientPort=%d" % self.port(server)] + ["clientPortAddress=127.0.0.1"] * (not self.anywhere)
-        if len(self.kinds) > 1 and not self.members and server not in self.alone:
+        if len(self.kinds) > 1 and not self.members and server not in self.standalone:
             lines += [self.line(each).partition(";")[0] for each in self.ids]
         if server in self.observers:
             lines.append("peerType=observer")
@@ -96,28 +96,28 @@ class Servers:
         return path
 
     def line(self, server):
-        """The line of a server in a dynamic configuration."""
+        """Returns the server's entry in a dynamic configuration."""
         return "server.%d=127.0.0.1:%d:%d:%s;127.0.0.1:%d" % (
             server, self.port(server) + 1, self.port(server) + 2,
             "observer" if server in self.observers else "participant", self.port(server))
 
     def start(self, *servers):
         for server in servers or self.ids:
-            assert self.kinds[server] == "o" or APACHE_IS_HERE, "Apache ZooKeeper is missing: apt-get install zookeeper"
+            assert self.kinds[server] == "o" or APACHE_INSTALLED, "Apache ZooKeeper is missing: apt-get install zookeeper"
             command = [PROGRAM] if self.kinds[server] == "o" else APACHE
             path = self.config(server)
             if self.inputs:
                 self.starts += 1
-                command = command + ["--inputs", "%s-%d.inputs" % (self.data(server), self.starts)]
+                command = command + ["--record-inputs", "%s-%d.inputs" % (self.data(server), self.starts)]
             with open(self.data(server) + ".log", "ab") as log:
-                self.processes[server] = subprocess.Popen(self.within + command + [path], stdout=log, stderr=log)
+                self.processes[server] = subprocess.Popen(self.wrapper + command + [path], stdout=log, stderr=log)
 
     def kill(self, server):
         self.processes[server].kill()
         self.processes.pop(server).wait()
 
     def freeze(self, *servers):
-        """Stops the servers with SIGSTOP. Returns when none of their threads runs any more."""
+        """Suspends the servers with SIGSTOP and waits until all their threads have stopped."""
         for each in servers:
             self.processes[each].send_signal(signal.SIGSTOP)
         for each in servers:
@@ -127,13 +127,13 @@ class Servers:
         for each in servers:
             self.processes[each].send_signal(signal.SIGCONT)
 
-    def end(self, server):
-        """Ends the server with SIGTERM. Returns its exit status."""
+    def terminate(self, server):
+        """Stops the server with SIGTERM and returns its exit status."""
         self.processes[server].send_signal(signal.SIGTERM)
         return self.processes.pop(server).wait(DEADLINE)
 
     def logged(self, server, text):
-        """True if a transaction log of the server contains these bytes."""
+        """Returns whether any of the server's transaction logs contains the bytes `text`."""
         folder = os.path.join(self.data(server), "version-2")
         for name in os.listdir(folder):
             if name.startswith("log."):
@@ -145,24 +145,24 @@ class Servers:
     def wipe(self, server):
         shutil.rmtree(os.path.join(self.data(server), "version-2"))
 
-    def fact(self, server, name):
-        """The value of the line `name: ` in the answer to srvr; None if there is no such line. The server must run."""
+    def srvr_field(self, server, name):
+        """Returns the value of the srvr field `name`, or None if the field is missing. The server must be running."""
         return value_of(name, ask(self.port(server), "srvr"))
 
     def mode(self, server):
-        """As the server says within two seconds: leader, follower, observer or standalone. None if it says nothing, or
-        does not serve."""
+        """Returns the server's mode (leader, follower, observer or standalone), or None if the server is not serving or
+        does not respond within two seconds."""
         return value_of("Mode", word(self.port(server), "srvr"))
 
     def leader(self):
         def leading():
             found = [each for each in self.processes if self.mode(each) == "leader"]
             return found if len(found) == 1 else None
-        return require(leading, "one server leads")[0]
+        return require(leading, "exactly one server is the leader")[0]
 
     def serving(self, *servers):
         for each in servers or sorted(self.processes):
-            require(lambda: self.mode(each), "server %d serves; its log ends:\n%s" % (each, self.log(each)[-2000:]))
+            require(lambda: self.mode(each), "server %d is serving; log tail:\n%s" % (each, self.log(each)[-2000:]))
 
     def hosts(self, *servers):
         return ",".join("127.0.0.1:%d" % self.port(each) for each in servers or sorted(self.processes))
@@ -181,13 +181,13 @@ class Servers:
 
 
 def tree_of(zk, path="/"):
-    """All znodes from `path` down, with data, ACL and stat. Leaves out /zookeeper, where each server keeps data of
-    its own."""
+    """Returns the subtree at `path` with each znode's data, ACL and stat. Excludes /zookeeper, which holds per-server
+    data."""
     out = {}
-    waiting = [path]
-    while waiting:
-        at = waiting.pop()
+    pending = [path]
+    while pending:
+        at = pending.pop()
         data, stat = zk.get(at)
         out[at] = (data, tuple(map(str, zk.get_acls(at)[0])), tuple(stat))
-        waiting += [(at if at != "/" else "") + "/" + child for child in zk.get_children(at) if child != "zookeeper"]
+        pending += [(at if at != "/" else "") + "/" + child for child in zk.get_children(at) if child != "zookeeper"]
     return out

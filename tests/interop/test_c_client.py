@@ -1,4 +1,4 @@
-"""Tests the C client libzookeeper_mt with a program, against the Lab (the simulation) and against server processes."""
+"""Runs a program built on the C client (libzookeeper_mt) against the simulator and against a local cluster."""
 
 import os
 import shutil
@@ -7,7 +7,7 @@ import sys
 import tempfile
 import unittest
 
-from harness import Headless, converse, main
+from harness import Headless, run_with_leader_crash, main
 from kazoo_clients import client, stop
 
 SOURCE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "program.c")
@@ -24,21 +24,21 @@ class CClient(unittest.TestCase):
         subprocess.run(["cc", "-std=gnu11", "-Wall", "-Wextra", "-Werror", "-DTHREADED", "-o", self.program, SOURCE,
                         "-lzookeeper_mt", "-lpthread"], check=True)
 
-    def leaves_what_it_wrote(self, ensemble):
-        converse(self, [self.program], ensemble)
+    def assert_writes_persist(self, ensemble):
+        run_with_leader_crash(self, [self.program], ensemble)
         zk = client(ensemble.servers)
         self.assertEqual(zk.get("/c")[0], b"after")
         self.assertEqual(zk.get_children("/c"), ["s-0000000000"])  # the ephemeral was deleted with its session
         stop(zk)
 
-    def test_over_the_lab(self):
-        with Headless() as lab:
-            self.leaves_what_it_wrote(lab)
+    def test_writes_survive_leader_crash_in_simulator(self):
+        with Headless() as ensemble:
+            self.assert_writes_persist(ensemble)
 
-    def test_over_server_processes(self):
-        with Headless(arguments=["--data-dir", os.path.join(self.folder, "servers")], world="local") as local:
+    def test_writes_survive_leader_crash_in_local_cluster(self):
+        with Headless(arguments=["--data-dir", os.path.join(self.folder, "servers")], backend="local") as local:
             local.serving()
-            self.leaves_what_it_wrote(local)
+            self.assert_writes_persist(local)
 
 
 if __name__ == "__main__":

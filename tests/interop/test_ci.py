@@ -1,6 +1,6 @@
-"""Runs the examples of the guide's page on CI: kazoo with pytest, and Curator with JUnit. Their tests pass for a service that
-registers again after its session has expired, and fail for one that forgets to. The test of a lock passes with a fence,
-and fails without one."""
+"""Runs the examples from the CI page of the guide: kazoo with pytest, and Curator with JUnit. Their tests must pass for
+a service that registers again after its session expires, and fail for one that does not. The lock test must pass with a
+fencing token and fail without one."""
 
 import os
 import re
@@ -14,7 +14,7 @@ from curator import java, javac
 from harness import PROGRAM, free_block, main, run
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-FORGETS = ("client.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath(PATH, ADDRESS)")
+REGISTER_ONCE = ("client.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath(PATH, ADDRESS)")
 PYTEST = ["/usr/bin/python3", "-m", "pytest", "-q", "-p", "no:cacheprovider"]
 
 if subprocess.run(["/usr/bin/python3", "-c", "import pytest, kazoo"], capture_output=True, check=False).returncode != 0:
@@ -22,7 +22,7 @@ if subprocess.run(["/usr/bin/python3", "-c", "import pytest, kazoo"], capture_ou
 
 
 def examples():
-    """The files of the page, by name."""
+    """Returns the example files on the page, keyed by file name."""
     with open(os.path.join(HERE, "../../resources/guide/en/ci.md"), encoding="utf-8") as page:
         return dict(re.findall("^`([^`]+)`:\n\n```\n(.*?)```$", page.read(), re.M | re.S))
 
@@ -49,87 +49,89 @@ class Examples(unittest.TestCase):
         self.assertEqual(self.files[name].count(old), 1)
         self.files[name] = self.files[name].replace(old, new)
 
-    def test_kazoo_and_pytest(self):
+    def test_kazoo_example_detects_missing_registration(self):
         pytest = PYTEST + ["test_service.py"]
-        status, said = self.run_in_folder(pytest)
-        self.assertEqual(status, 0, said)
+        status, output = self.run_in_folder(pytest)
+        self.assertEqual(status, 0, output)
         with open(os.path.join(self.folder, "again.xml"), encoding="utf-8") as report:
             self.assertIn('tests="4" failures="0" skipped="0"', report.read())
         self.change("service.py", "zk.add_listener", "# zk.add_listener")
-        status, said = self.run_in_folder(pytest)
-        self.assertEqual(status, 1, said)
-        self.assertIn("/services/billing is not there on node leader within 20s", said)
+        status, output = self.run_in_folder(pytest)
+        self.assertEqual(status, 1, output)
+        self.assertIn("/services/billing does not exist on node leader after 20s", output)
         with open(os.path.join(self.folder, "again.xml"), encoding="utf-8") as report:
             self.assertIn('failures="1" skipped="1"', report.read())
 
-    def test_a_lock_that_is_lost(self):
+    def test_lock_example_detects_missing_fencing(self):
         pytest = PYTEST + ["test_worker.py"]
-        status, said = self.run_in_folder(pytest)
-        self.assertEqual(status, 0, said)
+        status, output = self.run_in_folder(pytest)
+        self.assertEqual(status, 0, output)
         self.change("worker.py", " where not exists (select 1 from work where token > :token)", "")
-        status, said = self.run_in_folder(pytest)
-        self.assertEqual(status, 1, said)
-        self.assertIn("AssertionError: two have worked at once", said)
+        status, output = self.run_in_folder(pytest)
+        self.assertEqual(status, 1, output)
+        message = re.search(r'assert tokens == sorted\(tokens\), "(.+)"', self.files["test_worker.py"]).group(1)
+        self.assertIn("AssertionError: " + message, output)
 
-    def test_curator_and_junit(self):
+    def test_curator_example_detects_missing_registration(self):
         self.files["again.scenario"] = self.files["again.scenario"].replace("python3", "java")
         junit = java(self.folder, "org.junit.runner.JUnitCore", "ServiceTest")
         build = javac(self.folder, "Service.java", "ServiceTest.java")
-        for forgets in (False, True):
-            if forgets:
-                self.change("Service.java", "new PersistentNode(client, CreateMode.EPHEMERAL, false, PATH, ADDRESS).start()", FORGETS)
-            status, said = self.run_in_folder(build)
-            self.assertEqual(status, 0, said)
-            status, said = self.run_in_folder(junit)
-            self.assertEqual(status, 1 if forgets else 0, said)
-            self.assertIn("is not there on node leader within 20s" if forgets else "OK (1 test)", said)
+        for registers_once in (False, True):
+            if registers_once:
+                self.change("Service.java", "new PersistentNode(client, CreateMode.EPHEMERAL, false, PATH, ADDRESS).start()", REGISTER_ONCE)
+            status, output = self.run_in_folder(build)
+            self.assertEqual(status, 0, output)
+            status, output = self.run_in_folder(junit)
+            self.assertEqual(status, 1 if registers_once else 0, output)
+            self.assertIn("does not exist on node leader after 20s" if registers_once else "OK (1 test)", output)
 
 
 class Files(unittest.TestCase):
-    def play(self, text, *arguments):
+    def run_scenario(self, text, *arguments):
         with tempfile.NamedTemporaryFile("w", suffix=".scenario") as file:
             file.write(text)
             file.flush()
             return run(["--headless", file.name, "--client-port", str(free_block(3)), *arguments])
 
-    def test_in_the_lab_and_with_servers(self):
-        """The same file, with a client of its own, in both worlds."""
+    def test_scenario_runs_on_both_backends(self):
+        """Runs the same scenario, which defines its own client, on both backends."""
         text = """client ada at all
 client ada: create /a one
-expect answer ada ok
+expect response ada ok
 expect present path=/a data=one on all
 %s
 kill leader
 expect leader within 30s
 client ada: set /a two
-expect answers ada ok within 30s
+expect responses ada ok within 30s
 expect present path=/a data=two on leader
 verify
 """
-        def servers():
+        def local():
             folder = tempfile.mkdtemp(prefix="ci-")
             self.addCleanup(shutil.rmtree, folder, True)
-            return ["--world", "local", "--data-dir", folder]
+            return ["--backend", "local", "--data-dir", folder]
 
-        for world in list, servers:
-            status, said, log = self.play(text % "wait client ada", *world())
-            self.assertEqual(status, 0, (said, log))
-            self.assertTrue(said[0].startswith("serving 127.0.0.1:"), said)
-            self.assertTrue(said[-1].startswith("ok: "), said)
-            self.assertEqual(said[-1].endswith("of virtual time"), world is list, said)
-            status, said, log = self.play(text % "wait client bob within 1s", *world())
-            self.assertEqual(status, 1, (said, log))
-            self.assertIn("no client bob has connected within 1s", said[-2])
+        for backend in list, local:
+            status, output, log = self.run_scenario(text % "wait client ada", *backend())
+            self.assertEqual(status, 0, (output, log))
+            self.assertTrue(output[0].startswith("serving 127.0.0.1:"), output)
+            self.assertTrue(output[-1].startswith("ok: "), output)
+            self.assertEqual(output[-1].endswith("of virtual time"), backend is list, output)
+            status, output, log = self.run_scenario(text % "wait client bob within 1s", *backend())
+            self.assertEqual(status, 1, (output, log))
+            self.assertIn("client bob has not connected after 1s", output[-2])
 
-    def test_what_needs_a_lab_is_refused(self):
-        status, _, log = self.play("settle\n", "--world", "local", "--data-dir", "/nowhere")
+    def test_local_cluster_rejects_simulator_only_steps(self):
+        status, _, log = self.run_scenario("settle\n", "--backend", "local", "--data-dir", "/nowhere")
         self.assertEqual((status, len(log)), (2, 1))
-        self.assertIn(":1: this step needs a Lab", log[0])
-        status, _, log = self.play("expect leader as A\nhold COMMIT A->2\n", "--world", "local", "--data-dir", "/nowhere")
+        self.assertIn(":1: this step requires the simulator", log[0])
+        status, _, log = self.run_scenario("expect leader as A\nhold COMMIT A->2\n",
+                                   "--backend", "local", "--data-dir", "/nowhere")
         self.assertEqual((status, len(log)), (2, 1))
-        self.assertIn(":2: the Local world cannot do this", log[0])
+        self.assertIn(":2: a local cluster does not support this command", log[0])
 
-    def test_a_failure_counts_when_nobody_reads_of_it(self):
+    def test_failed_expectation_exits_with_1_when_stdout_is_full(self):
         with tempfile.NamedTemporaryFile("w", suffix=".scenario") as file, open("/dev/full", "wb") as full:
             file.write("expect leader\nexpect present path=/never on leader within 1s\n")
             file.flush()

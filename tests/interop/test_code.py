@@ -1,6 +1,5 @@
-"""Runs the programs that the tab Recipes offers for kazoo, Curator and the C client, with the connect string of server
-processes in them, and looks whether a lock of Curator is seen as a lock. Also runs each program through a
-session expiry."""
+"""Runs the kazoo, Curator and C example programs from the Recipes tab against a local cluster, and checks that a
+Curator lock is recognized as a lock. Also tests how each program handles session expiry."""
 
 import contextlib
 import os
@@ -19,9 +18,9 @@ from harness import PROGRAM, Headless, main, require
 from kazoo_clients import client, stop
 
 CODE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../resources/code")
-LOCK_WORDS = os.path.join(os.path.dirname(PROGRAM), "..", "tests", "lock_words")
-# What the program of each recipe says, by any client library.
-SAYS = {"lock": "the lock is mine, token 0x", "election": "I lead", "registry": "billing", "config": "blue",
+LOCK_PRINTER = os.path.join(os.path.dirname(PROGRAM), "..", "tests", "lock_words")
+# Expected output of each recipe's example, for every client library.
+EXPECTED_OUTPUT = {"lock": "the lock is mine, token 0x", "election": "I lead", "registry": "billing", "config": "blue",
         "names": "my name is "}
 CONNECT = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183"
 PING = 11
@@ -51,11 +50,11 @@ def compile_c(source):
 
 class Code(unittest.TestCase):
     def setUp(self):
-        """Each test has servers of its own, since programs that have ended keep their names."""
+        """Each test uses a new cluster, because client names stay reserved after a program exits."""
         self.folder = tempfile.mkdtemp(prefix="code-")
         self.addCleanup(shutil.rmtree, self.folder, True)
         self.trace = os.path.join(self.folder, "trace")
-        self.servers = Headless(arguments=["--trace", self.trace, "--data-dir", self.folder + "/data"], world="local")
+        self.servers = Headless(arguments=["--trace", self.trace, "--data-dir", self.folder + "/data"], backend="local")
         self.servers.serving()
 
     def program(self, name):
@@ -70,30 +69,30 @@ class Code(unittest.TestCase):
         return compile_c(self.program(recipe + ".c"))
 
     def test_every_program_runs(self):
-        for recipe, says in SAYS.items():
+        for recipe, expected in EXPECTED_OUTPUT.items():
             for command in (["/usr/bin/python3", self.program(recipe + ".py")], self.java(recipe), self.c(recipe)):
                 done = subprocess.run(command, capture_output=True, text=True, timeout=60, check=False)
                 self.assertEqual(done.returncode, 0, (command, done.stderr[-2000:]))
-                self.assertIn(says, done.stdout, (command, done.stderr[-2000:]))
+                self.assertIn(expected, done.stdout, (command, done.stderr[-2000:]))
         self.assertEqual(self.servers.quit(), 0)
 
-    def test_the_lock_of_curator_is_seen_as_a_lock(self):
-        """The programs for Curator and for the C client wait behind a znode such as Curator makes, each one for the one
-        before. kazoo gives other names, and would wait for none of them."""
+    def test_curator_lock_is_recognized(self):
+        """The Curator and C examples queue behind a Curator-style lock znode, each watching its predecessor. kazoo
+        names its lock znodes differently and would ignore theirs."""
         zk = client(self.servers.servers)
         zk.create("/lock/_c_1-lock-", b"ada", ephemeral=True, sequence=True, makepath=True)
         waiting = []
         for command in (self.java("lock"), self.c("lock"), self.java("lock")):
             waiting.append(subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True))
-            require(lambda: len(zk.get_children("/lock")) == 1 + len(waiting), "the next one stands in the queue")
-        require(lambda: self.servers.watched("/lock") == len(waiting), "each watches the one before")
-        require(lambda: self.servers.answer("delay client java-2 1ms") == "ok delayed", "the last one has its name")
+            require(lambda: len(zk.get_children("/lock")) == 1 + len(waiting), "the next client is queued")
+        require(lambda: self.servers.watched("/lock") == len(waiting), "each client watches its predecessor")
+        require(lambda: self.servers.execute("delay client java-2 1ms") == "ok delayed", "the last client is named")
         zk.delete("/lock/" + next(name for name in zk.get_children("/lock") if name.startswith("_c_1-")))
         tokens = [int(re.search("token (0x[0-9a-f]+)", each.communicate(timeout=60)[0]).group(1), 16) for each in waiting]
         self.assertEqual(tokens, sorted(tokens))
         stop(zk)
         self.assertEqual(self.servers.quit(), 0)
-        done = subprocess.run([LOCK_WORDS, self.trace, "/lock"], capture_output=True, text=True, timeout=60, check=False)
+        done = subprocess.run([LOCK_PRINTER, self.trace, "/lock"], capture_output=True, text=True, timeout=60, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         queue = done.stdout.splitlines()
         self.assertEqual(queue[0], 'python3 holds; data "ada"')
@@ -120,40 +119,40 @@ class Proxy:
     def _accept(self):
         with contextlib.suppress(OSError):
             while True:
-                near = self.listener.accept()[0]
-                far = socket.create_connection(("127.0.0.1", self.servers.port))
+                downstream = self.listener.accept()[0]
+                upstream = socket.create_connection(("127.0.0.1", self.servers.port))
                 for target in (self._requests, self._responses):
-                    threading.Thread(target=target, args=(near, far), daemon=True).start()
+                    threading.Thread(target=target, args=(downstream, upstream), daemon=True).start()
 
     @staticmethod
-    def _frames(link):
-        with link.makefile("rb") as stream:
+    def _frames(sock):
+        with sock.makefile("rb") as stream:
             while len(length := stream.read(4)) == 4:
                 yield length + stream.read(int.from_bytes(length, "big"))
 
-    def _requests(self, near, far):
+    def _requests(self, downstream, upstream):
         with contextlib.suppress(OSError):
-            for index, frame in enumerate(self._frames(near)):
+            for index, frame in enumerate(self._frames(downstream)):
                 opcode = struct.unpack_from(">i", frame, 8)[0]
                 if index > 0 and opcode != PING and self.expires_at and self.expires_at(opcode, frame):
                     self.expires_at = None
                     return self.expire()  # drops the request; the server closes the connection
-                far.sendall(frame)
-            far.shutdown(socket.SHUT_RDWR)
+                upstream.sendall(frame)
+            upstream.shutdown(socket.SHUT_RDWR)
 
-    def _responses(self, near, far):
-        with near, far, contextlib.suppress(OSError):
+    def _responses(self, downstream, upstream):
+        with downstream, upstream, contextlib.suppress(OSError):
             try:
-                for index, frame in enumerate(self._frames(far)):
+                for index, frame in enumerate(self._frames(upstream)):
                     if index == 0:
                         self.session = struct.unpack_from(">Q", frame, 12)[0] or self.session
-                    near.sendall(frame)
+                    downstream.sendall(frame)
             finally:
-                near.shutdown(socket.SHUT_RDWR)
+                downstream.shutdown(socket.SHUT_RDWR)
 
 
 class Example:
-    """A running example program and the lines that it has printed."""
+    """A running example program and its output."""
 
     def __init__(self, command):
         self.process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
@@ -162,13 +161,13 @@ class Example:
         self.reader.start()
 
     def wait_for(self, condition, what):
-        """Returns the first true value of condition(). Fails if the program exits first."""
+        """Polls condition() and returns its first truthy value. Fails if the program exits first."""
         def check():
             running = self.reader.is_alive()
             value = condition()
             assert value or running, "exited before %s; output: %s" % (what, self.lines)
             return value
-        return require(check, what)
+        return require(check, "the example produces " + what)
 
     def prints(self, text, count=1):
         """Waits until `count` lines contain the text. Returns the last such line."""
@@ -185,7 +184,7 @@ class SessionExpiry(unittest.TestCase):
         cls.addClassCleanup(stop, cls.zk)
         cls.proxy = Proxy(cls.servers)
         cls.addClassCleanup(cls.proxy.listener.close)
-        subprocess.run(javac(cls.folder, *[cls.source(recipe.capitalize() + ".java") for recipe in SAYS]), check=True)
+        subprocess.run(javac(cls.folder, *[cls.source(recipe.capitalize() + ".java") for recipe in EXPECTED_OUTPUT]), check=True)
 
     @classmethod
     def source(cls, name):
@@ -234,7 +233,7 @@ class SessionExpiry(unittest.TestCase):
         def check(example):
             waiting = self.expire_in_queue(example, "/lock")
             successor = self.enqueue()
-            # Expire the session right after the listing that shows the example that it holds the lock.
+            # Expire the session right after the getChildren call that tells the example it holds the lock.
             opcodes = []
             self.proxy.expires_at = lambda opcode, frame: opcodes.append(opcode) or GET_CHILDREN & set(opcodes[:-1])
             self.zk.delete(self.holder)

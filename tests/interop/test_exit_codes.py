@@ -1,4 +1,4 @@
-"""Tests the exit codes and result files of the three programs when they lose a standard stream or are stopped."""
+"""Tests the exit codes and output files of the three programs when a standard stream fails or a signal arrives."""
 
 import os
 import pathlib
@@ -16,7 +16,7 @@ REPLICA = PROGRAM + "-replica"
 RESOURCES = pathlib.Path(__file__).resolve().parents[2] / "resources"
 COMPARISON = RESOURCES / "comparisons/no_fault_still_a_price.comparison"
 LESSON = RESOURCES / "scenarios/stale_read.scenario"
-EARLIER = '<testsuite tests="1" failures="0"/>\n'
+PREVIOUS_REPORT = '<testsuite tests="1" failures="0"/>\n'
 
 
 def execute(command, **options):
@@ -50,27 +50,27 @@ class Streams(Case):
         return [*([program, option] for program in (PROGRAM, SIM, REPLICA) for option in ("--help", "--version")),
                 [SIM, "run", self.passing], [SIM, "list", "checks"], headless(self.passing), headless()]
 
-    def assert_output_lost(self, **options):
+    def assert_write_error(self, **options):
         for command in self.commands():
             with self.subTest(command):
                 done = execute(command, **options)
                 self.assertEqual(done.returncode, 2, done.stderr)
                 self.assertEqual(done.stderr.count("cannot write to standard output"), 1, done.stderr)
 
-    def test_full_disk(self):
+    def test_reports_full_disk(self):
         with open("/dev/full", "wb") as full:
-            self.assert_output_lost(stdout=full)
+            self.assert_write_error(stdout=full)
 
-    def test_closed_output(self):
-        self.assert_output_lost(preexec_fn=lambda: os.close(1))
+    def test_reports_closed_stdout(self):
+        self.assert_write_error(preexec_fn=lambda: os.close(1))
 
-    def test_closed_pipe(self):
+    def test_reports_broken_pipe(self):
         reader, writer = os.pipe()
         os.close(reader)
         self.addCleanup(os.close, writer)
-        self.assert_output_lost(stdout=writer, restore_signals=False)  # The programs inherit an ignored SIGPIPE.
+        self.assert_write_error(stdout=writer, restore_signals=False)  # The programs inherit an ignored SIGPIPE.
 
-    def test_closed_input(self):
+    def test_reports_closed_stdin(self):
         done = execute(headless(), preexec_fn=lambda: os.close(0))
         self.assertEqual(done.returncode, 2, done.stderr)
         self.assertIn("cannot read standard input", done.stderr)
@@ -81,16 +81,16 @@ class Streams(Case):
             servers.serving()
             for descriptor in range(3):
                 self.assertEqual(os.readlink("/proc/%d/fd/%d" % (servers.processes[1].pid, descriptor)), "/dev/null")
-            self.assertEqual(servers.end(1), 0)
+            self.assertEqual(servers.terminate(1), 0)
 
-    def test_server_reports_lost_inputs(self):
+    def test_server_reports_failure_to_record_inputs(self):
         with Servers("o") as servers:
-            servers.processes[1] = subprocess.Popen([REPLICA, "--inputs", "/dev/full", servers.config(1)],
+            servers.processes[1] = subprocess.Popen([REPLICA, "--record-inputs", "/dev/full", servers.config(1)],
                                                     stderr=subprocess.DEVNULL)
             servers.serving()
-            self.assertEqual(servers.end(1), 1)
+            self.assertEqual(servers.terminate(1), 1)
 
-    def test_trace_that_exceeds_the_file_size_limit(self):
+    def test_fails_when_trace_exceeds_file_size_limit(self):
         done = execute(headless(self.passing, "--trace", self.out), preexec_fn=limit_file_size(100))
         self.assertEqual(done.returncode, 2, done.stderr)
 
@@ -104,65 +104,65 @@ class Results(Case):
                 *([SIM, "run", scenario, option, self.out] for option in ("--trace", "--trace-json", "--transcript")),
                 [SIM, "compare", comparison, "--history", self.folder / "out"]]
 
-    def assert_set_aside(self):
+    def assert_previous_report_renamed(self):
         self.assertFalse(self.out.exists())
-        self.assertEqual((self.folder / "out-1.quorumscope-old").read_text(), EARLIER)
+        self.assertEqual((self.folder / "out-1.quorumscope-old").read_text(), PREVIOUS_REPORT)
 
-    def test_early_error(self):
+    def test_early_error_preserves_previous_result(self):
         bad = self.write("bad", "nonsense\n")
         for command in self.commands(bad, bad, bad):
-            for more in [], ["--bogus"]:
-                with self.subTest(command + more):
-                    self.out.write_text(EARLIER)
-                    done = execute(command + more)
+            for extra in [], ["--bogus"]:
+                with self.subTest(command + extra):
+                    self.out.write_text(PREVIOUS_REPORT)
+                    done = execute(command + extra)
                     self.assertEqual(done.returncode, 2, done.stderr)
                     if "--junit" in command:
-                        self.assert_set_aside()
+                        self.assert_previous_report_renamed()
                     else:
-                        self.assertEqual(self.out.read_text(), EARLIER)
+                        self.assertEqual(self.out.read_text(), PREVIOUS_REPORT)
 
     def test_other_file_is_not_renamed(self):
         self.assertEqual(execute(headless("--junit", self.passing)).returncode, 2)
         self.assertTrue(self.passing.exists())
 
-    def test_failed_write_keeps_the_earlier_report(self):
-        self.out.write_text(EARLIER)
+    def test_failed_write_keeps_previous_report(self):
+        self.out.write_text(PREVIOUS_REPORT)
         done = execute(headless(self.passing, "--junit", self.out), preexec_fn=limit_file_size(0))
         self.assertEqual(done.returncode, 2, done.stderr)
-        self.assertEqual(self.out.read_text(), EARLIER)
+        self.assertEqual(self.out.read_text(), PREVIOUS_REPORT)
 
     def test_finished_run_replaces_the_result(self):
         for command in self.commands(self.passing, LESSON, COMPARISON):
             with self.subTest(command):
-                self.out.write_text(EARLIER)
+                self.out.write_text(PREVIOUS_REPORT)
                 self.out.chmod(0o600)
                 done = execute(command)
                 self.assertEqual(done.returncode, 0, done.stderr)
-                self.assertNotEqual(self.out.read_bytes(), EARLIER.encode())
+                self.assertNotEqual(self.out.read_bytes(), PREVIOUS_REPORT.encode())
                 self.assertEqual(self.out.stat().st_mode & 0o777, 0o600)
                 self.assertEqual(list(self.folder.glob("*-old")), [])
 
-    def test_signal(self):
+    def test_signal_leaves_no_stale_report(self):
         endless = self.write("endless.scenario", "wait 3600s\n")
         for number, status in ((signal.SIGINT, 130), (signal.SIGTERM, 143), (signal.SIGHUP, -signal.SIGHUP),
                                (signal.SIGKILL, -signal.SIGKILL)):
             with self.subTest(number):
-                self.out.write_text(EARLIER)
+                self.out.write_text(PREVIOUS_REPORT)
                 with subprocess.Popen(headless(endless, "--junit", self.out), stdout=subprocess.PIPE,
                                       stderr=subprocess.DEVNULL,
                                       preexec_fn=lambda: signal.signal(signal.SIGHUP, signal.SIG_DFL)) as process:
                     self.assertIn(b"serving", process.stdout.readline())
                     process.send_signal(number)
                     self.assertEqual(process.wait(DEADLINE), status)
-                self.assert_set_aside()
+                self.assert_previous_report_renamed()
 
-    def test_standard_output_as_result_file(self):
-        self.out.write_text(EARLIER)
+    def test_writes_result_to_stdout(self):
+        self.out.write_text(PREVIOUS_REPORT)
         with open(self.out, "ab") as log:
             self.assertEqual(execute([SIM, "run", self.passing, "--trace-json", "/dev/stdout"], stdout=log).returncode, 0)
         self.assertIn("ok: ", self.out.read_text())
 
-    def test_missing_font(self):
+    def test_reports_missing_font(self):
         latin = execute(["fc-match", "-f", "%{file}", "DejaVu Sans"]).stdout
         (self.folder / "latin").mkdir()
         (self.folder / "latin/font.ttf").symlink_to(latin)

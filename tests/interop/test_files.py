@@ -1,5 +1,5 @@
-"""Tests how the three programs treat files: a failed write keeps the old file, a cluster directory must be private and
-our own, and secrets are not visible to other users."""
+"""Tests file handling in the three programs. A failed write must keep the old file, a cluster directory must be private
+and created by Quorumscope, and secrets must not be visible to other users."""
 
 import os
 import pathlib
@@ -44,7 +44,7 @@ class Files(unittest.TestCase):
         self.home = pathlib.Path(temporary.name)
         self.cluster = self.home / "cluster"
         self.port = str(free_block(3))
-        self.local = [PROGRAM, "--world", "local", "--data-dir", str(self.cluster), "--client-port", self.port]
+        self.local = [PROGRAM, "--backend", "local", "--data-dir", str(self.cluster), "--client-port", self.port]
 
     def run_program(self, command, commands="quit\n", **options):
         return subprocess.run(command, input=commands, capture_output=True, text=True, timeout=600, check=False,
@@ -55,9 +55,9 @@ class Files(unittest.TestCase):
         self.assertEqual(result.returncode, 0, result.stderr)
 
     def assert_refused(self, reason, protected):
-        """Checks that neither a headless run nor the window's daemon touches the directory `protected`."""
+        """Checks that neither a headless run nor the daemon modifies the directory `protected`."""
         before = contents(protected)
-        for extra in [], ["--keep-running"]:
+        for extra in [], ["--detach"]:
             result = self.run_program(self.local + ["--headless"] + extra, "kill 3\ndisk 3 wipe\nend\n")
             self.assertNotEqual(result.returncode, 0)
             self.assertIn(reason, result.stderr)
@@ -97,25 +97,27 @@ class Files(unittest.TestCase):
         log.write_bytes(old)
         config = self.home / "zoo.cfg"
         config.write_text("dataDir=/proc/nowhere\nclientPort=%s\n" % self.port)
-        self.assertIn("/proc/nowhere", self.run_program([REPLICA, config, "--inputs", log]).stderr)
+        self.assertIn("/proc/nowhere", self.run_program([REPLICA, config, "--record-inputs", log]).stderr)
         self.assertEqual(log.read_bytes(), old)
 
-    def test_input_log_replaces_no_other_file(self):
+    def test_input_log_does_not_overwrite_other_files(self):
         (self.home / "myid").write_text("1\n")
         config = self.home / "zoo.cfg"
         config.write_text("dataDir=%s\nclientPort=%s\n" % (self.home, self.port))
-        self.assertIn("would overwrite", self.run_program([REPLICA, config, "--inputs", self.home / "myid"]).stderr)
+        self.assertIn("would overwrite",
+                      self.run_program([REPLICA, config, "--record-inputs", self.home / "myid"]).stderr)
         self.assertEqual((self.home / "myid").read_text(), "1\n")
         snapshot = self.home / "version-2" / "snapshot.0"
         snapshot.parent.mkdir(mode=0o700)
         (self.home / "link").symlink_to(snapshot)
         for log in snapshot, self.home / "link":
-            self.assertIn("among the server's", self.run_program([REPLICA, config, "--inputs", log]).stderr)
+            self.assertIn("must not be in the snapshot or transaction log directory",
+                          self.run_program([REPLICA, config, "--record-inputs", log]).stderr)
 
-    def test_window_keeps_no_copy_of_each_large_read(self):
+    def test_gui_does_not_copy_every_large_read(self):
         scenario = self.home / "reads.scenario"
         for reads in "repeat 2000 client a: get /x\nfreeze client a\n", \
-                "repeat 50 client a: get /x\nexpect answers a ok\n" * 40:
+                "repeat 50 client a: get /x\nexpect responses a ok\n" * 40:
             scenario.write_text("expect leader\nclient a at 1\nclient a: create /x %s\nwait 1s\n%swait 20s\n"
                                 % ("x" * 1_000_000, reads))
             result = self.run_program([PROGRAM, "--scenario", scenario, "--at", "20s", "--screenshot",
@@ -127,12 +129,12 @@ class Files(unittest.TestCase):
         scenario = self.home / "short.scenario"
         scenario.write_text("wait 10ms\n")
         for command in [PROGRAM, "--headless", scenario, "--junit"], [SIMULATOR, "run", scenario, "--trace"], \
-                [REPLICA, scenario, "--inputs"]:
+                [REPLICA, scenario, "--record-inputs"]:
             self.assertIn("would overwrite", self.run_program(command + [scenario]).stderr)
         self.assertEqual(scenario.read_text(), "wait 10ms\n")
 
     @unittest.skipUnless(os.geteuid() == 0, "only root can create a link that another user owns")
-    def test_server_refuses_a_link_of_another_user(self):
+    def test_server_refuses_symlink_owned_by_another_user(self):
         (self.home / "victim").mkdir()
         (self.home / "version-2").symlink_to("victim")
         os.lchown(self.home / "version-2", 12345, 12345)
@@ -147,7 +149,7 @@ class Files(unittest.TestCase):
 
     def test_report_limits_messages_in_flight(self):
         comparison = self.home / "held.comparison"
-        comparison.write_text("system eventual replicas=9 entropy=1ms\nsystem zab replicas=9\nload rate=1/s until=5s\n"
+        comparison.write_text("system eventual replicas=9 antiEntropy=1ms\nsystem zab replicas=9\nload rate=1/s until=5s\n"
                               "at 2s hold all<->all\nat 86400s\n")
         result = self.run_program([PROGRAM, "--headless", "compare", comparison, "--report", self.home / "report.html"])
         self.assertIn("messages in flight", result.stderr)
@@ -182,11 +184,11 @@ class Files(unittest.TestCase):
                 self.cluster.rename(self.home / str(number))
 
     def test_secret_is_private(self):
-        window = subprocess.Popen(self.local + ["--keep-running", "--set", "sessionSecret=" + SECRET],
+        gui = subprocess.Popen(self.local + ["--detach", "--set", "sessionSecret=" + SECRET],
                                   env={**os.environ, "HOME": str(self.home)}, stderr=subprocess.DEVNULL)
         self.addCleanup(self.run_program, self.local + ["--headless"], "end\n")
-        self.addCleanup(window.wait)
-        self.addCleanup(window.kill)
+        self.addCleanup(gui.wait)
+        self.addCleanup(gui.kill)
         require(lambda: len(servers_of(str(self.cluster))) == 3, "the servers are running")
         self.assertEqual([line for line in command_lines() if SECRET in line], [])
         self.assertEqual(self.cluster.stat().st_mode & 0o777, 0o700)

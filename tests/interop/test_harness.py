@@ -1,4 +1,4 @@
-"""Tests the exit status of test scripts: CTest must tell a skipped script from one that passed and one that failed."""
+"""Tests the exit status of test scripts. CTest must be able to distinguish passed, failed and skipped scripts."""
 
 import os
 import subprocess
@@ -28,12 +28,12 @@ class ExitStatus(unittest.TestCase):
         script = SCRIPT % (os.path.dirname(os.path.abspath(__file__)), before, test)
         return subprocess.run([sys.executable, "-B", "-c", script, PROGRAM], capture_output=True).returncode
 
-    def test_tests(self):
+    def test_exit_status_reflects_result(self):
         self.assertEqual(self.status("pass"), 0)
         self.assertEqual(self.status("self.fail()"), 1)
         self.assertEqual(self.status("self.skipTest('')"), 77)
 
-    def test_missing_package(self):
+    def test_missing_package_fails(self):
         self.assertEqual(self.status("pass", "sys.modules['kazoo'] = None; import kazoo_clients"), 1)
 
 

@@ -1,4 +1,4 @@
-"""Tests the interface of `quorumscope --headless`: one line of answer per command, exit statuses, refusals, busy
+"""Tests the `quorumscope --headless` interface: one response line per command, exit statuses, rejected input, busy
 ports and signals."""
 
 import signal
@@ -19,35 +19,36 @@ class Arguments(unittest.TestCase):
         self.assertEqual(len(err), 1, err)
         return err[0]
 
-    def test_unknown_option(self):
+    def test_rejects_unknown_option(self):
         self.assertIn("bogus", self.refused("--headless", "--bogus"))
 
-    def test_too_few_replicas(self):
+    def test_rejects_too_few_replicas(self):
         self.assertIn("--replicas", self.refused("--headless", "--replicas", "0"))
 
-    def test_too_many_replicas(self):
+    def test_rejects_too_many_replicas(self):
         self.assertIn("--replicas", self.refused("--headless", "--replicas", "10"))
 
-    def test_port_out_of_range(self):
+    def test_rejects_port_out_of_range(self):
         self.assertIn("--client-port", self.refused("--headless", "--client-port", "99999"))
 
-    def test_ports_run_over_the_end(self):
+    def test_rejects_port_range_above_65535(self):
         self.assertIn("--client-port", self.refused("--headless", "--replicas", "3", "--client-port", "65534"))
 
-    def test_ports_of_a_scenario_run_over_the_end(self):
+    def test_rejects_scenario_port_range_above_65535(self):
         with tempfile.NamedTemporaryFile("w", suffix=".scenario") as file:
             file.write("ensemble zab replicas=9\nwait 1s\n")
             file.flush()
             status, _, err = run(["--client-port", "65531", file.name])
             self.assertEqual(status, 2, err)
-            # Qt may say before that there is no runtime folder.
-            self.assertEqual(err[-1], "quorumscope: client port 65531 leaves no room below 65536 for 9 nodes")
+            # Qt may first print a warning about the missing runtime directory.
+            self.assertEqual(err[-1], "quorumscope: client port 65531 is too high for 9 nodes: "
+                                      "all ports must be below 65536")
 
     def test_control_characters_in_errors_are_escaped(self):
         self.assertIn(r"/\x1b\x7f", self.refused("--headless", "/\x1b\x7f"))
         self.assertIn(r"\x1b", self.refused("--headless", "--replicas", "\x1b"))
 
-    def test_name_of_a_scenario_is_escaped(self):
+    def test_scenario_name_is_escaped(self):
         with tempfile.TemporaryDirectory() as folder:
             with open(folder + "/s.scenario", "w") as file:
                 file.write(r'scenario "\xff\x1b\xc2\x9b\xef\xbf\xbf"' + "\nverify\n")
@@ -58,23 +59,23 @@ class Arguments(unittest.TestCase):
             self.assertEqual(xml.parse(folder + "/out.xml").getroot().get("name"), escaped)
             self.assertIn("ok: " + escaped, "\n".join(out))
 
-    def test_unknown_world(self):
-        self.assertIn("world", self.refused("--headless", "--world", "mars"))
+    def test_rejects_unknown_backend(self):
+        self.assertIn("--backend expects", self.refused("--headless", "--backend", "mars"))
 
-    def test_trace_cannot_be_written(self):
+    def test_rejects_unwritable_trace_file(self):
         self.assertIn("/nowhere", self.refused("--headless", "--client-port", str(free_block(3)), "--trace",
                                                "/nowhere/at/all.trace"))
 
-    def test_busy_port(self):
+    def test_busy_port_error_suggests_free_range(self):
         port = free_block(3)
         with socket.socket() as other:
-            # Allows a port in TIME_WAIT, because free_block() counts it as free, too.
+            # Allow a port in TIME_WAIT, because free_block() also considers it free.
             other.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             other.bind(("127.0.0.1", port + 1))
             other.listen()
             line = self.refused("--headless", "--replicas", "3", "--client-port", str(port))
         self.assertIn("port %d is in use" % (port + 1), line)
-        self.assertIn("next free block", line)
+        self.assertIn("next free range", line)
 
 
 class Scenarios(unittest.TestCase):
@@ -95,15 +96,15 @@ class Scenarios(unittest.TestCase):
         self.assertEqual([line.split(",")[0] for line in ends], ["ok: b: one", "failed: b: two"])
         self.assertEqual([suite.get("failures") for suite in suites], ["0", "1"])
 
-    def test_a_trace_is_of_one_future(self):
+    def test_rejects_trace_of_multiple_branches(self):
         with tempfile.NamedTemporaryFile() as trace:
             status, out, err = self.play("branch \"one\"\n  kill 1\nbranch \"two\"\n  kill 2\n", "--trace", trace.name)
         self.assertEqual((status, out), (2, []))
-        self.assertIn("a trace is of one future", err[0])
+        self.assertIn("cannot write a trace for a scenario with several branches", err[0])
 
 
 class Commands(unittest.TestCase):
-    def test_a_store_without_a_leader_serves_at_once(self):
+    def test_ap_store_serves_immediately(self):
         port = free_block(3)
         status, out, err = run(["--headless", "--protocol", "eventual", "--client-port", str(port)],
                                b"client a at 1\nquit\n", 20)
@@ -111,68 +112,68 @@ class Commands(unittest.TestCase):
         self.assertTrue(out[0].startswith("serving 127.0.0.1:%d," % port), out)
         self.assertEqual(out[1:], ["ok started client a", "ok quit"])
 
-    def test_serving_line_names_every_port(self):
-        with Headless(replicas=3, observers=1) as lab:
-            self.assertEqual(lab.first_line, "serving " + lab.servers)
+    def test_serving_line_lists_every_port(self):
+        with Headless(replicas=3, observers=1) as sim:
+            self.assertEqual(sim.first_line, "serving " + sim.servers)
 
-    def test_one_line_each_in_order(self):
-        with Headless() as lab:
+    def test_each_command_gets_one_response_in_order(self):
+        with Headless() as sim:
             for text in ("status", "kill 2", "cut 1->3", "bogus", "restart 2", "heal all", "help"):
-                lab.send(text)
-            answers = [lab.line() for _ in range(7)]
+                sim.send(text)
+            answers = [sim.line() for _ in range(7)]
             self.assertEqual([answer.split()[0] for answer in answers],
                              ["ok", "ok", "ok", "error", "ok", "ok", "ok"], answers)
-            self.assertTrue(lab.ok("status"))
-            self.assertTrue(lab.no_more_lines())
+            self.assertTrue(sim.ok("status"))
+            self.assertTrue(sim.no_more_lines())
 
-    def test_impossible_commands_do_not_end_the_run(self):
-        with Headless() as lab:
+    def test_invalid_commands_do_not_end_the_run(self):
+        with Headless() as sim:
             for text in ("restart 1", "kill 9", "thaw 1", "heal 1->2", "x: get /a", "frobnicate", "kill",
                          "conn 1 open 1", "conn 1 send 00"):
-                self.assertTrue(lab.answer(text).startswith("error "), text)
-            lab.ok("kill 1")
-            self.assertTrue(lab.answer("kill 1").startswith("error "))
-            lab.ok("restart all")
-            self.assertTrue(lab.answer("restart all").startswith("error "))
-            lab.serving()
+                self.assertTrue(sim.execute(text).startswith("error "), text)
+            sim.ok("kill 1")
+            self.assertTrue(sim.execute("kill 1").startswith("error "))
+            sim.ok("restart all")
+            self.assertTrue(sim.execute("restart all").startswith("error "))
+            sim.serving()
 
-    def test_blank_lines_and_comments_have_no_answer(self):
-        with Headless() as lab:
-            lab.send("\n   \n# a comment")
-            self.assertTrue(lab.ok("status"))
-            self.assertTrue(lab.no_more_lines())
+    def test_empty_lines_and_comments_get_no_response(self):
+        with Headless() as sim:
+            sim.send("\n   \n# a comment")
+            self.assertTrue(sim.ok("status"))
+            self.assertTrue(sim.no_more_lines())
 
-    def test_overlong_line(self):
-        with Headless() as lab:
-            self.assertTrue(lab.answer("kill " + "9" * 200000).startswith("error "))
-            lab.ok("status")
+    def test_rejects_overlong_line(self):
+        with Headless() as sim:
+            self.assertTrue(sim.execute("kill " + "9" * 200000).startswith("error "))
+            sim.ok("status")
 
-    def test_longest_line(self):
-        with Headless() as lab:
+    def test_line_limit_is_64_kib(self):
+        with Headless() as sim:
             allowed = 64 * 1024
             digits = allowed - len("kill ")
-            self.assertIn("%d bytes at most" % allowed, lab.answer("kill " + "9" * (digits + 1)))
-            self.assertNotIn("at most", lab.answer("kill " + "9" * digits))
+            self.assertIn("command too long (limit: %d bytes)" % allowed, sim.execute("kill " + "9" * (digits + 1)))
+            self.assertNotIn("command too long", sim.execute("kill " + "9" * digits))
 
-    def test_commands_given_before_serving_wait(self):
+    def test_commands_are_queued_until_serving(self):
         port = free_block(3)
         status, out, _ = run(["--headless", "--client-port", str(port)], b"kill leader\nstatus\nquit\nstatus\n")
         self.assertEqual(status, 0)
         self.assertTrue(out[0].startswith("serving 127.0.0.1:%d," % port), out)
         self.assertEqual([line.split()[0] for line in out], ["serving", "ok", "ok", "ok"], out)
 
-    def test_end_of_input_is_quit(self):
+    def test_quits_at_end_of_input(self):
         status, out, _ = run(["--headless", "--client-port", str(free_block(3))], b"status")
         self.assertEqual(status, 0)
         self.assertEqual([line.split()[0] for line in out], ["serving", "ok"], out)
 
-    def test_signals_mean_quit(self):
+    def test_quits_on_sigint_and_sigterm(self):
         for number in (signal.SIGINT, signal.SIGTERM):
-            lab = Headless()
-            lab.process.send_signal(number)
-            self.assertEqual(lab.process.wait(20), 0)
-            self.assertEqual(lab.quit(), 0)
-            require(lambda: self.can_bind(lab.port), "the port is free again")
+            sim = Headless()
+            sim.process.send_signal(number)
+            self.assertEqual(sim.process.wait(20), 0)
+            self.assertEqual(sim.quit(), 0)
+            require(lambda: self.can_bind(sim.port), "the port is free again")
 
     def can_bind(self, port):
         with socket.socket() as probe:
@@ -183,28 +184,28 @@ class Commands(unittest.TestCase):
             except OSError:
                 return False
 
-    def test_simulated_client(self):
-        with Headless() as lab:
-            lab.ok("client x at all")
-            lab.ok('client x: create /x "hello"')
-            require(lambda: any("x #1: " in line and "/x" in line for line in lab.log), "the answer is logged")
+    def test_simulated_client_response_is_logged(self):
+        with Headless() as sim:
+            sim.ok("client x at all")
+            sim.ok('client x: create /x "hello"')
+            require(lambda: any("x #1: " in line and "/x" in line for line in sim.log), "the response is logged")
 
-    def test_one_replica(self):
-        with Headless(replicas=1) as lab:
-            self.assertEqual(lab.word(1, "ruok"), "imok")
+    def test_single_replica_responds_to_ruok(self):
+        with Headless(replicas=1) as sim:
+            self.assertEqual(sim.word(1, "ruok"), "imok")
 
-    def test_nine_replicas_and_observers(self):
-        with Headless(replicas=9, observers=2) as lab:
-            lab.serving()
-            modes = [lab.mode(node) for node in range(1, 12)]
+    def test_nine_replicas_and_two_observers_serve(self):
+        with Headless(replicas=9, observers=2) as sim:
+            sim.serving()
+            modes = [sim.mode(node) for node in range(1, 12)]
             self.assertEqual(modes.count("leader"), 1, modes)
             self.assertEqual(modes[9:], ["observer", "observer"])
 
-    def test_speed(self):
-        with Headless(arguments=["--speed", "10"]) as lab:
-            lab.ok("kill leader")
+    def test_elects_leader_at_tenfold_speed(self):
+        with Headless(arguments=["--speed", "10"]) as sim:
+            sim.ok("kill leader")
             start = time.monotonic()
-            lab.leader()
+            sim.leader()
             self.assertLess(time.monotonic() - start, 20)
 
 
@@ -214,10 +215,10 @@ class Trace(unittest.TestCase):
         import tempfile
         with tempfile.TemporaryDirectory() as folder:
             name = os.path.join(folder, "run.trace")
-            with Headless(arguments=["--trace", name]) as lab:
-                lab.ok("kill leader")
-                lab.leader()
-                lab.ok("restart all")
+            with Headless(arguments=["--trace", name]) as sim:
+                sim.ok("kill leader")
+                sim.leader()
+                sim.ok("restart all")
             self.assertGreater(os.path.getsize(name), 10000)
 
 

@@ -23,18 +23,18 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 class WithEnsemble(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.lab = Headless(replicas=3, observers=1)
-        cls.lab.serving()
+        cls.sim = Headless(replicas=3, observers=1)
+        cls.sim.serving()
 
     @classmethod
     def tearDownClass(cls):
-        status = cls.lab.quit()
-        assert status == 0, "exit status %d; log: %s" % (status, cls.lab.log)
+        status = cls.sim.quit()
+        assert status == 0, "exit status %d; log: %s" % (status, cls.sim.log)
 
 
 class Data(WithEnsemble):
     def setUp(self):
-        self.zk = client(self.lab.servers)
+        self.zk = client(self.sim.servers)
         self.addCleanup(stop, self.zk)
 
     def test_create_get_set_delete(self):
@@ -70,12 +70,12 @@ class Data(WithEnsemble):
         self.assertEqual(self.zk.sync("/open"), "/open")
         self.zk.add_auth("digest", "someone:secret")
 
-    def test_no_children_under_an_ephemeral(self):
+    def test_ephemeral_cannot_have_children(self):
         self.zk.create("/fleeting", ephemeral=True)
         with self.assertRaises(NoChildrenForEphemeralsError):
             self.zk.create("/fleeting/child")
 
-    def test_a_large_value(self):
+    def test_large_value_round_trips(self):
         value = os.urandom(1000 * 1000)
         self.zk.create("/large", value)
         self.assertEqual(self.zk.get("/large")[0], value)
@@ -83,15 +83,15 @@ class Data(WithEnsemble):
 
     def test_every_server_shows_the_write(self):
         self.zk.create("/everywhere", b"yes")
-        for node in range(1, self.lab.nodes + 1):
-            other = client(self.lab.server(node))
+        for node in range(1, self.sim.nodes + 1):
+            other = client(self.sim.server(node))
             try:
                 other.sync("/")
                 self.assertEqual(other.get("/everywhere")[0], b"yes", "node %d" % node)
             finally:
                 stop(other)
 
-    def test_many_requests_at_once(self):
+    def test_pipelined_requests_all_succeed(self):
         self.zk.create("/many")
         pending = [self.zk.create_async("/many/%04d" % i, b"x") for i in range(500)]
         for each in pending:
@@ -115,11 +115,11 @@ class Data(WithEnsemble):
         self.assertEqual([type(r) for r in results], [RolledBackError, BadVersionError, RuntimeInconsistency])
         self.assertEqual(self.zk.get_children("/multi"), ["child"])
 
-    def test_digest_acl_keeps_others_out(self):
+    def test_digest_acl_denies_other_clients(self):
         self.zk.add_auth("digest", "alice:secret")
         self.zk.create("/private", b"hers", acl=[make_digest_acl("alice", "secret", all=True)])
         self.zk.create("/mine", b"hers", acl=CREATOR_ALL_ACL)
-        other = client(self.lab.servers)
+        other = client(self.sim.servers)
         self.addCleanup(stop, other)
         for path in ("/private", "/mine"):
             self.assertEqual(self.zk.get(path)[0], b"hers")
@@ -129,18 +129,18 @@ class Data(WithEnsemble):
         other.add_auth("digest", "alice:secret")
         self.assertEqual(other.get("/private")[0], b"hers")
         self.zk.set_acls("/private", OPEN_ACL_UNSAFE)
-        third = client(self.lab.servers)
+        third = client(self.sim.servers)
         self.addCleanup(stop, third)
-        require(lambda: third.sync("/private") and third.get("/private")[0] == b"hers", "the open ACL")
+        require(lambda: third.sync("/private") and third.get("/private")[0] == b"hers", "the open ACL takes effect")
 
 
 class Watches(WithEnsemble):
     def setUp(self):
-        self.watcher = client(self.lab.server(1))
-        self.writer = client(self.lab.server(2))
+        self.watcher = client(self.sim.server(1))
+        self.writer = client(self.sim.server(2))
         self.addCleanup(stop, self.watcher, self.writer)
 
-    def test_each_kind_fires_once(self):
+    def test_each_watch_type_fires_once(self):
         events = []
         self.watcher.exists("/w", watch=events.append)
         self.watcher.get_children("/", watch=events.append)
@@ -164,9 +164,9 @@ class Watches(WithEnsemble):
 
 
 class Sessions(WithEnsemble):
-    def test_ephemeral_goes_with_a_closed_session(self):
-        owner = client(self.lab.server(1))
-        other = client(self.lab.server(3))
+    def test_ephemeral_is_deleted_when_session_closes(self):
+        owner = client(self.sim.server(1))
+        other = client(self.sim.server(3))
         self.addCleanup(stop, other)
         owner.create("/closing", b"", ephemeral=True)
         self.assertEqual(other.exists("/closing").ephemeralOwner, owner.client_id[0])
@@ -176,37 +176,37 @@ class Sessions(WithEnsemble):
         self.assertTrue(gone.wait(20), "the watch on the ephemeral fires")
         self.assertIsNone(other.exists("/closing"))
 
-    def test_ephemeral_goes_with_a_killed_process_after_the_timeout(self):
-        other = client(self.lab.server(3))
+    def test_ephemeral_of_killed_process_is_deleted_after_timeout(self):
+        other = client(self.sim.server(3))
         self.addCleanup(stop, other)
-        owner = subprocess.Popen([sys.executable, os.path.join(HERE, "ephemeral_owner.py"), self.lab.server(1),
+        owner = subprocess.Popen([sys.executable, os.path.join(HERE, "ephemeral_owner.py"), self.sim.server(1),
                                   "/killed", "4"], stdout=subprocess.PIPE)
         self.addCleanup(owner.stdout.close)
         self.assertEqual(owner.stdout.readline(), b"ready\n")
         os.kill(owner.pid, signal.SIGKILL)
         owner.wait(20)
         killed = time.monotonic()
-        self.assertIsNotNone(other.exists("/killed"), "a lost connection is no end of a session")
+        self.assertIsNotNone(other.exists("/killed"), "a connection loss does not end the session")
         require(lambda: other.exists("/killed") is None, "the session expires")
-        self.assertGreater(time.monotonic() - killed, 1.5, "not before its timeout")
+        self.assertGreater(time.monotonic() - killed, 1.5, "the session must not expire before its timeout")
 
-    def test_idle_session_lives_on(self):
-        owners = [client(self.lab.server(node), timeout=4.0) for node in (1, 4)]
+    def test_idle_session_stays_alive(self):
+        owners = [client(self.sim.server(node), timeout=4.0) for node in (1, 4)]
         self.addCleanup(stop, *owners)
         sessions = [owner.client_id[0] for owner in owners]
         states = []
         for node, owner in enumerate(owners):
             owner.add_listener(states.append)
             owner.create("/idle-%d" % node, ephemeral=True)
-        time.sleep(12)  # three session timeouts, in which the clients send only pings
+        time.sleep(12)  # three session timeouts, during which the clients send only pings
         self.assertEqual(states, [])
         for node, owner in enumerate(owners):
             self.assertEqual(owner.get("/idle-%d" % node)[1].ephemeralOwner, sessions[node])
 
-    def test_silent_client_is_gone_after_its_timeout(self):
-        other = client(self.lab.server(3))
+    def test_session_of_stopped_process_expires(self):
+        other = client(self.sim.server(3))
         self.addCleanup(stop, other)
-        owner = subprocess.Popen([sys.executable, os.path.join(HERE, "ephemeral_owner.py"), self.lab.server(1),
+        owner = subprocess.Popen([sys.executable, os.path.join(HERE, "ephemeral_owner.py"), self.sim.server(1),
                                   "/stopped", "2"], stdout=subprocess.PIPE)
         self.addCleanup(owner.stdout.close)
         self.addCleanup(owner.wait)
@@ -218,7 +218,7 @@ class Sessions(WithEnsemble):
     def test_unknown_session_is_expired(self):
         import struct
         request = struct.pack(">iqiqi16s?", 0, 0, 6000, 0x1234567890, 16, bytes(16), False)
-        with socket.create_connection(("127.0.0.1", self.lab.port), timeout=20) as link:
+        with socket.create_connection(("127.0.0.1", self.sim.port), timeout=20) as link:
             link.sendall(struct.pack(">i", len(request)) + request)
             answer = b""
             while True:
@@ -230,7 +230,7 @@ class Sessions(WithEnsemble):
         self.assertEqual((length, protocol, timeout, session), (37, 0, 0, 0))
 
     def test_sequential_names_are_unique(self):
-        clients = [client(self.lab.server(node)) for node in (1, 2, 3, 4)]
+        clients = [client(self.sim.server(node)) for node in (1, 2, 3, 4)]
         self.addCleanup(stop, *clients)
         clients[0].create("/queue")
         names = []
@@ -250,7 +250,7 @@ class Sessions(WithEnsemble):
         self.assertEqual(sorted(names), ["/queue/n-%010d" % i for i in range(100)])
 
     def test_lock_recipe(self):
-        clients = [client(self.lab.server(node)) for node in (1, 2)]
+        clients = [client(self.sim.server(node)) for node in (1, 2)]
         self.addCleanup(stop, *clients)
         inside = []
         for zk in clients:
@@ -259,31 +259,31 @@ class Sessions(WithEnsemble):
         self.assertEqual([len(children) for children in inside], [1, 1])
 
 
-class Words(WithEnsemble):
+class FourLetterWords(WithEnsemble):
     def test_ruok_and_isro(self):
-        for node in range(1, self.lab.nodes + 1):
-            self.assertEqual(self.lab.word(node, "ruok"), "imok")
-            self.assertEqual(self.lab.word(node, "isro"), "rw")
+        for node in range(1, self.sim.nodes + 1):
+            self.assertEqual(self.sim.word(node, "ruok"), "imok")
+            self.assertEqual(self.sim.word(node, "isro"), "rw")
 
-    def test_srvr(self):
-        answer = self.lab.word(1, "srvr").splitlines()
+    def test_srvr_reports_version_and_mode(self):
+        answer = self.sim.word(1, "srvr").splitlines()
         self.assertTrue(answer[0].startswith("Zookeeper version: 3.8.6-quorumscope"), answer)
         keys = [line.split(":")[0] for line in answer]
         for key in ("Latency min/avg/max", "Received", "Sent", "Connections", "Outstanding", "Zxid", "Mode",
                     "Node count"):
             self.assertIn(key, keys)
-        modes = [self.lab.mode(node) for node in range(1, self.lab.nodes + 1)]
+        modes = [self.sim.mode(node) for node in range(1, self.sim.nodes + 1)]
         self.assertEqual(sorted(modes), ["follower", "follower", "leader", "observer"])
 
     def test_stat_lists_the_connections(self):
-        zk = client(self.lab.server(2))
+        zk = client(self.sim.server(2))
         self.addCleanup(stop, zk)
-        answer = self.lab.word(2, "stat")
+        answer = self.sim.word(2, "stat")
         self.assertIn("Clients:\n", answer)
         self.assertIn("Mode: ", answer)
 
-    def test_mntr(self):
-        answer = self.lab.word(self.lab.leader(), "mntr")
+    def test_mntr_reports_standard_keys(self):
+        answer = self.sim.word(self.sim.leader(), "mntr")
         pairs = dict(line.split("\t", 1) for line in answer.splitlines())
         self.assertEqual(pairs["zk_server_state"], "leader")
         for key in ("zk_version", "zk_znode_count", "zk_num_alive_connections", "zk_ephemerals_count",

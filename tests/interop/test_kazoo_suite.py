@@ -1,6 +1,6 @@
-"""Runs the tests of kazoo itself, from its Debian package, against quorumscope-replica. They start the servers
-themselves with `java`; a script of that name comes first in PATH and starts quorumscope-replica with the same
-configuration. Skipped if the tests or their dependencies are missing."""
+"""Runs kazoo's own test suite, from its Debian package, against quorumscope-replica. The suite starts its servers by
+running `java`, so a script with that name is placed first in PATH and starts quorumscope-replica with the same
+configuration. Requires the suite and its dependencies."""
 
 import importlib.util
 import os
@@ -12,16 +12,16 @@ import unittest
 
 from harness import PROGRAM, free_block, main
 
-# Tests of features that quorumscope-replica does not have, tests without a server, and repetitions of other tests.
-LEFT_OUT = [
-    # Resumes a session of the ensemble on a read-only server, which Apache ZooKeeper 3.8.0 refuses, too.
+# Tests for unsupported features, tests that need no server, and duplicates of other tests.
+EXCLUDED = [
+    # Resumes an ensemble session on a read-only server, which Apache ZooKeeper 3.8.0 also rejects.
     "TestReadOnlyMode",
     "sasl",  # SASL authentication is not implemented
-    "gevent", "eventlet",  # the same tests with other event loops of the client
+    "gevent", "eventlet",  # the same tests with different client event loops
 ]
 
-# Script that takes the place of java. The harness of kazoo passes some settings as Java system properties; the script
-# appends them to the configuration file. The servers do not wait for the disk: some of these tests give a write 0.1 s.
+# A replacement for java. The kazoo harness passes some settings as Java system properties, and this script appends
+# them to the configuration file. It also disables fsync, because some tests allow only 0.1 s for a write.
 JAVA = """#!/bin/sh
 for each; do
   case "$each" in
@@ -41,7 +41,7 @@ TESTS = os.path.dirname(importlib.util.find_spec("kazoo.tests").origin)
 
 
 class KazooSuite(unittest.TestCase):
-    def test_all_that_is_served(self):
+    def test_supported_features_pass(self):
         with tempfile.TemporaryDirectory(prefix="kazoo-") as folder:
             java = os.path.join(folder, "java")
             with open(java, "w", encoding="utf-8") as file:
@@ -52,7 +52,7 @@ class KazooSuite(unittest.TestCase):
                            "PYTHONDONTWRITEBYTECODE": "1"}
             done = subprocess.run(
                 [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", "-k",
-                 " and ".join("not " + name for name in LEFT_OUT), TESTS],
+                 " and ".join("not " + name for name in EXCLUDED), TESTS],
                 cwd=folder, env=environment, capture_output=True, timeout=280, check=False)
         lines = done.stdout.decode().splitlines()
         print("\n".join(line for line in lines if line.startswith(("FAILED", "ERROR")) or line == lines[-1]))

@@ -1,6 +1,6 @@
-"""Ensembles started with --keep-running. A headless process of its own, the keeper, runs the servers, so they survive
-the window that started them. A later window or headless run takes them over with their whole trace, and the command
-`end` stops them without leaving a process."""
+"""Tests clusters started with --detach. A separate headless process, the daemon, runs the servers, so they outlive the
+GUI that started them. A later GUI or headless run reattaches and receives the complete trace. The `end` command stops
+the cluster and leaves no process behind."""
 
 import os
 import shutil
@@ -15,9 +15,9 @@ from kazoo_clients import client, stop
 SERVERS = 1, 2, 3
 
 
-class KeepRunning(unittest.TestCase):
+class Detach(unittest.TestCase):
     def setUp(self):
-        self.folder = tempfile.mkdtemp(prefix="kept-")
+        self.folder = tempfile.mkdtemp(prefix="detach-")
         self.port = free_block(len(SERVERS))
         self.addCleanup(shutil.rmtree, self.folder, True)
         self.home = tempfile.mkdtemp(prefix="home-")
@@ -25,12 +25,13 @@ class KeepRunning(unittest.TestCase):
         self.addCleanup(self.clear)
 
     def clear(self):
-        """Kills the processes that a failed test has left."""
-        for pid in self.keepers():
+        """Kills any processes that a failed test left behind."""
+        for pid in self.daemons():
             os.kill(pid, signal.SIGKILL)
 
-    def keepers(self):
-        listed = subprocess.run(["pgrep", "-f", "--", "--headless.*" + self.folder], stdout=subprocess.PIPE, check=False)
+    def daemons(self):
+        listed = subprocess.run(["pgrep", "-f", "--", "--headless.*" + self.folder], stdout=subprocess.PIPE,
+                                check=False)
         return [int(pid) for pid in listed.stdout.split()]
 
     def serves(self):
@@ -39,154 +40,157 @@ class KeepRunning(unittest.TestCase):
         except OSError:
             return False
 
-    def begin(self, *more):
-        """Starts the ensemble from a window and then kills the window. Waits for a new keeper process, because one
-        of an earlier ensemble may still be ending."""
-        before = set(self.keepers())
-        window = subprocess.Popen([PROGRAM, "--world", "local", "--data-dir", self.folder, "--client-port", str(self.port),
-                                   "--keep-running", *more],
+    def start_detached(self, *more):
+        """Starts the cluster from the GUI and then kills the GUI. Waits for a new daemon, because the daemon of an
+        earlier cluster may still be shutting down."""
+        before = set(self.daemons())
+        gui = subprocess.Popen([PROGRAM, "--backend", "local", "--data-dir", self.folder, "--client-port",
+                                str(self.port),
+                                   "--detach", *more],
                                   env={**os.environ, "HOME": self.home}, stdout=subprocess.DEVNULL,
                                   stderr=subprocess.DEVNULL)
         try:
-            require(lambda: set(self.keepers()) - before, "the window has begun one")
-            require(lambda: not set(self.keepers()) & before and self.serves(), "the ensemble of the window serves")
+            require(lambda: set(self.daemons()) - before, "the GUI starts a daemon")
+            require(lambda: not set(self.daemons()) & before and self.serves(),
+                    "the cluster started by the GUI is serving")
         finally:
-            window.kill()
-            window.wait(10)
+            gui.kill()
+            gui.wait(10)
 
-    def taken_up(self, *more):
-        return Headless(len(SERVERS), 0, ["--data-dir", self.folder, *more], world="local", configured=self.port)
+    def reattach(self, *more):
+        return Headless(len(SERVERS), 0, ["--data-dir", self.folder, *more], backend="local", configured=self.port)
 
     def end(self):
-        local = self.taken_up()
+        local = self.reattach()
         local.serving()
         local.ok("end")
         self.assertEqual(local.process.wait(10), 0)
-        require(lambda: not servers_of(self.folder) and not self.keepers(), "nothing is left")
+        require(lambda: not servers_of(self.folder) and not self.daemons(), "no process is left running")
 
-    def test_it_outlives_the_window_and_is_taken_up(self):
-        self.begin("--set", "maxSessionTimeout=44000")
+    def test_cluster_outlives_gui_and_can_be_reattached(self):
+        self.start_detached("--set", "maxSessionTimeout=44000")
         before = servers_of(self.folder)
         self.assertEqual(len(before), len(SERVERS))
         zk = client("127.0.0.1:%d" % self.port)
-        zk.create("/kept", b"while nobody looks")
+        zk.create("/kept", b"written while detached")
         trace = os.path.join(self.folder, "seen.trace")
         simulator = os.path.join(os.path.dirname(PROGRAM), "quorumscope-sim")
 
         def written():
             return subprocess.run([simulator, "trace", trace], stdout=subprocess.PIPE, text=True, check=False).stdout
 
-        with self.taken_up("--trace", trace) as local:
+        with self.reattach("--trace", trace) as local:
             local.serving()
             self.assertEqual(local.ok("status").count("serving"), len(SERVERS))
             local.ok("kill 3")
             require(lambda: "3 down" in local.ok("status"), "the server is down")
             local.ok("restart 3")
-            require(lambda: local.ok("status").count("serving") == len(SERVERS), "all serve again")
-            # The keeper holds records back for some 20 ms to order them, and all of the above can be over sooner.
+            require(lambda: local.ok("status").count("serving") == len(SERVERS), "all servers are serving again")
+            # The daemon buffers records for about 20 ms to order them, and the steps above may finish sooner.
             require(lambda: "/kept" in written(), "the trace has caught up")
-        self.assertEqual(len(set(before) & set(servers_of(self.folder))), len(SERVERS) - 1, "the others went on")
-        self.assertEqual(zk.get("/kept")[0], b"while nobody looks")
+        self.assertEqual(len(set(before) & set(servers_of(self.folder))), len(SERVERS) - 1,
+                         "the other servers keep running")
+        self.assertEqual(zk.get("/kept")[0], b"written while detached")
         stop(zk)
         checked = subprocess.run([simulator, "check", trace], stdout=subprocess.PIPE, text=True, check=False)
         self.assertEqual(checked.returncode, 0, checked.stdout)
-        self.assertIn("/kept", written(), "what happened before it was taken up is in the trace")
+        self.assertIn("/kept", written(), "the trace includes events from before reattaching")
         with open(os.path.join(self.folder, "1", "zoo.cfg"), encoding="utf-8") as config:
             self.assertIn("maxSessionTimeout=44000", config.read())
         self.end()
 
-    def test_a_recipe_goes_on_and_takes_commands(self):
-        self.begin()
-        with self.taken_up() as local:
+    def test_recipe_keeps_running_and_accepts_commands(self):
+        self.start_detached()
+        with self.reattach() as local:
             local.serving()
             local.ok("recipe lock /lock clients=3")
         zk = client("127.0.0.1:%d" % self.port)
-        require(lambda: zk.exists("/lock") and len(zk.get_children("/lock")) == 3, "its clients stand in the queue")
-        with self.taken_up() as local:
+        require(lambda: zk.exists("/lock") and len(zk.get_children("/lock")) == 3, "the recipe clients are queued")
+        with self.reattach() as local:
             local.serving()
             local.ok("recipe lock /lock clients=2")
-            require(lambda: len(zk.get_children("/lock")) == 2, "one has left")
+            require(lambda: len(zk.get_children("/lock")) == 2, "one client leaves the queue")
             local.ok("freeze client ada")
             local.ok("thaw client ada")
         stop(zk)
         self.end()
 
-    def test_a_refused_command_is_seen_in_the_exit_status(self):
-        self.begin()
-        commands = ["--headless", "--world", "local", "--data-dir", self.folder]
+    def test_rejected_command_sets_exit_status(self):
+        self.start_detached()
+        commands = ["--headless", "--backend", "local", "--data-dir", self.folder]
         for typed, status in ((b"status\n", 0), (b"kil leader\n", 1), (b"thaw 1\nstatus\n", 1)):
             self.assertEqual(run(commands, typed)[0], status, typed)
         self.end()
 
-    def test_servers_without_a_leader_can_be_commanded(self):
-        self.begin()
-        with self.taken_up() as local:
+    def test_cluster_without_leader_accepts_commands(self):
+        self.start_detached()
+        with self.reattach() as local:
             local.serving()
             local.ok("kill 1")
             local.ok("kill 2")
-            require(lambda: "serving" not in local.ok("status"), "the last one has given up")
-        commands = ["--headless", "--world", "local", "--data-dir", self.folder]
+            require(lambda: "serving" not in local.ok("status"), "the remaining server stops serving")
+        commands = ["--headless", "--backend", "local", "--data-dir", self.folder]
         status, answers, _ = run(commands, b"status\nrestart all\nquit\n", 20)
         self.assertEqual(status, 0)
         self.assertIn("1 down; 2 down", answers[0])
         self.assertEqual(answers[1:], ["ok restarted 1,2", "ok quit"])
         self.end()
 
-    def test_two_look_on(self):
-        self.begin()
-        with self.taken_up() as one, self.taken_up() as two:
+    def test_two_instances_can_attach(self):
+        self.start_detached()
+        with self.reattach() as one, self.reattach() as two:
             one.serving()
             two.serving()
             one.ok("freeze 2")
-            require(lambda: "frozen" in two.ok("status"), "the other sees it")
+            require(lambda: "frozen" in two.ok("status"), "the second instance sees the frozen server")
             two.ok("thaw 2")
         self.assertEqual(len(servers_of(self.folder)), len(SERVERS))
         self.end()
 
-    def test_the_keeper_is_killed(self):
-        """The servers end with their keeper, and the folder can be used again."""
-        self.begin()
-        for pid in self.keepers():
+    def test_servers_exit_when_daemon_is_killed(self):
+        """The servers exit with their daemon, and the directory can be reused."""
+        self.start_detached()
+        for pid in self.daemons():
             os.kill(pid, signal.SIGKILL)
-        require(lambda: not servers_of(self.folder), "the servers end with it")
-        self.begin()
+        require(lambda: not servers_of(self.folder), "the servers exit with the daemon")
+        self.start_detached()
         self.end()
 
-    def test_it_is_kept_once(self):
-        self.begin()
-        status, _, err = run(["--headless", "--world", "local", "--data-dir", self.folder, "--keep-running"])
+    def test_rejects_second_daemon(self):
+        self.start_detached()
+        status, _, err = run(["--headless", "--backend", "local", "--data-dir", self.folder, "--detach"])
         self.assertEqual(status, 2)
-        self.assertIn("kept running already", err[-1])
+        self.assertIn("is already running in the background", err[-1])
         self.end()
 
-    def test_it_cannot_begin(self):
-        with Headless(len(SERVERS), 0, ["--data-dir", self.folder], world="local") as local:
+    def test_rejects_directory_in_use(self):
+        with Headless(len(SERVERS), 0, ["--data-dir", self.folder], backend="local") as local:
             local.serving()
-            status, _, err = run(["--headless", "--world", "local", "--data-dir", self.folder, "--client-port",
-                                  str(free_block(9)), "--keep-running"])
+            status, _, err = run(["--headless", "--backend", "local", "--data-dir", self.folder, "--client-port",
+                                  str(free_block(9)), "--detach"])
             self.assertEqual(status, 2)
-            self.assertIn("uses this folder", err[-1])
+            self.assertIn("in use by another Quorumscope instance", err[-1])
 
-    def test_two_windows_begin_it_at_once(self):
-        """Exactly one process keeps the ensemble, whichever window started it."""
-        windows = [subprocess.Popen([PROGRAM, "--world", "local", "--data-dir", self.folder, "--client-port",
-                                     str(self.port), "--keep-running"], env={**os.environ, "HOME": self.home},
+    def test_concurrent_starts_leave_one_daemon(self):
+        """Exactly one daemon runs the cluster, regardless of which GUI started it."""
+        guis = [subprocess.Popen([PROGRAM, "--backend", "local", "--data-dir", self.folder, "--client-port",
+                                     str(self.port), "--detach"], env={**os.environ, "HOME": self.home},
                                     stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) for _ in range(2)]
         try:
-            require(self.serves, "the ensemble serves")
-            require(lambda: len(self.keepers()) == 1, "one process keeps it")
+            require(self.serves, "the cluster is serving")
+            require(lambda: len(self.daemons()) == 1, "exactly one daemon is running")
         finally:
-            for window in windows:
-                window.kill()
-                window.wait(10)
+            for gui in guis:
+                gui.kill()
+                gui.wait(10)
         self.end()
 
-    def test_begun_again_while_it_ends(self):
-        self.begin()
-        local = self.taken_up()
+    def test_can_start_while_previous_cluster_stops(self):
+        self.start_detached()
+        local = self.reattach()
         local.serving()
         local.send("end")
-        self.begin()
+        self.start_detached()
         local.process.wait(10)
         self.end()
 

@@ -1,10 +1,9 @@
-"""Kills processes with SIGKILL at random moments under load, in many rounds on one data folder: the headless program
-that manages the servers (the manager), the servers (sometimes with one of them frozen) and the window. Afterwards no
-process may be left, every file must be readable, every acknowledged write must exist, and all servers must hold the
-same data.
+"""Sends SIGKILL at random times under load, for many rounds on one data directory. The targets are the headless process
+that supervises the servers, the servers (sometimes while one is frozen) and the GUI. Afterward, no process may be left
+running, every file must be readable, every acknowledged write must exist, and all servers must have the same data.
 
-Environment: QS_KILL_ROUNDS is the number of rounds (12), QS_KILL_SEED the seed of the random choices (1). The window
-uses the display platform in QT_QPA_PLATFORM."""
+Environment variables: QS_KILL_ROUNDS is the number of rounds (default: 12), and QS_KILL_SEED is the random seed
+(default: 1). The GUI uses the platform plugin named in QT_QPA_PLATFORM."""
 
 import collections
 import os
@@ -22,8 +21,8 @@ from kazoo_clients import client, found, stop, synced
 ROUNDS = int(os.environ.get("QS_KILL_ROUNDS", "12"))
 SEED = int(os.environ.get("QS_KILL_SEED", "1"))
 FROZEN_EVERY = 5
-WINDOW_EVERY = 50  # rounds per kill of the window; the window is killed at least twice
-LOOK_BACK_EVERY = 50
+GUI_KILL_EVERY = 50  # rounds per GUI kill; the GUI is killed at least twice
+FULL_CHECK_EVERY = 50
 SERVERS = 1, 2, 3
 
 
@@ -33,14 +32,14 @@ class Kills(unittest.TestCase):
         self.addCleanup(shutil.rmtree, self.folder, True)
         self.home = tempfile.mkdtemp(prefix="home-")
         self.addCleanup(shutil.rmtree, self.home, True)
-        self.acknowledged = {}  # path of a round -> names of the znodes whose creation was acknowledged
+        self.acknowledged = {}  # maps each round's path to the names of its acknowledged znodes
         self.counts = collections.Counter()
 
-    def nothing_left(self):
-        require(lambda: not servers_of(self.folder), "no server is left")
+    def require_no_servers(self):
+        require(lambda: not servers_of(self.folder), "no server is left running")
 
     def verify(self, local, rounds):
-        """Checks that all servers hold the same znodes of these rounds, and all acknowledged ones."""
+        """Checks that all servers have the same znodes for these rounds, including every acknowledged one."""
         held = []
         for server in SERVERS:
             zk = client(local.server(server))
@@ -51,24 +50,24 @@ class Kills(unittest.TestCase):
         self.assertEqual(held[0], held[2])
         for path in rounds:
             lost = self.acknowledged[path] - set(held[0][path][0])
-            self.assertFalse(lost, "acknowledged and lost, of %s: %s" % (path, sorted(lost)[:5]))
+            self.assertFalse(lost, "acknowledged writes lost under %s: %s" % (path, sorted(lost)[:5]))
 
-    def play(self, number, rng):
+    def run_round(self, number, rng):
         path = "/round-%d" % number
-        local = Headless(len(SERVERS), 0, ["--data-dir", self.folder], world="local")
+        local = Headless(len(SERVERS), 0, ["--data-dir", self.folder], backend="local")
         try:
             local.serving()
-            self.verify(local, list(self.acknowledged)[0 if number % LOOK_BACK_EVERY == 0 else -1:])
+            self.verify(local, list(self.acknowledged)[0 if number % FULL_CHECK_EVERY == 0 else -1:])
             zk = client(local.servers)
             zk.create(path)
             self.acknowledged[path] = set()
             if number % FROZEN_EVERY == 0:
                 local.ok("freeze %d" % rng.choice(SERVERS))
                 self.counts["with a frozen server"] += 1
-            asked = [zk.create_async(path + "/n-", bytes(rng.randrange(400)), sequence=True) for _ in range(200)]
+            pending = [zk.create_async(path + "/n-", bytes(rng.randrange(400)), sequence=True) for _ in range(200)]
             time.sleep(rng.random() * 0.15)
             if rng.random() < 0.5:
-                self.counts["managers"] += 1
+                self.counts["supervisors"] += 1
                 local.process.kill()
                 local.process.wait(10)
             else:
@@ -77,65 +76,66 @@ class Kills(unittest.TestCase):
                     local.ok("thaw all")
                 local.ok("restart all")
                 local.serving()
-                require(lambda: found(zk, path), "the client is served again")
-            self.take_answers(path, zk, asked, local.process.poll() is None)
+                require(lambda: found(zk, path), "the client reconnects")
+            self.collect_acknowledged(path, zk, pending, local.process.poll() is None)
         except AssertionError as error:
             raise AssertionError("%s\n%s\n%s" % (error, local.ok("status"), self.logs())) from error
         finally:
             local.quit()
-        self.nothing_left()
+        self.require_no_servers()
 
     def logs(self):
-        """The last lines of the log of each server."""
+        """Returns the last lines of each server's log."""
         out = []
         for server in SERVERS:
             with open(os.path.join(self.folder, str(server), "log"), encoding="utf-8") as log:
-                out += ["log of server %d ends:" % server, *log.read().splitlines()[-25:]]
+                out += ["end of the log of server %d:" % server, *log.read().splitlines()[-25:]]
         return "\n".join(out)
 
     def kill_servers(self, local, rng):
-        """Kills one, two or all servers directly, without a command to their manager."""
+        """Kills one, two or all servers directly, bypassing the supervisor."""
         running = servers_of(self.folder)
         killed = rng.sample(running, rng.choice((1, 1, 2, 3)))
         for pid in killed:
             os.kill(pid, signal.SIGKILL)
         self.counts["servers"] += len(killed)
-        require(lambda: local.ok("status").count("down") == len(killed), "the manager has noticed")
+        require(lambda: local.ok("status").count("down") == len(killed), "the supervisor detects the killed servers")
 
-    def take_answers(self, path, zk, asked, served):
-        if served:  # every earlier request has been answered or lost after the sync
+    def collect_acknowledged(self, path, zk, pending, served):
+        if served:  # after the sync, every earlier request has either completed or failed
             require(lambda: synced(zk, path), "the client reaches the leader")
-        for each in asked:
+        for each in pending:
             if each.ready() and each.successful():
                 self.acknowledged[path].add(os.path.basename(each.get()))
         self.counts["acknowledged writes"] += len(self.acknowledged[path])
         stop(zk)
 
-    def test_nothing_is_left_and_nothing_lost(self):
+    def test_kills_leave_no_process_and_lose_no_write(self):
         for number in range(1, ROUNDS + 1):
             with self.subTest(seed=SEED, round=number):
-                self.play(number, random.Random(SEED * 1_000_003 + number))
-        with Headless(len(SERVERS), 0, ["--data-dir", self.folder], world="local") as local:
+                self.run_round(number, random.Random(SEED * 1_000_003 + number))
+        with Headless(len(SERVERS), 0, ["--data-dir", self.folder], backend="local") as local:
             local.serving()
             self.verify(local, list(self.acknowledged))
-        self.nothing_left()
+        self.require_no_servers()
         print("%d rounds: %s" % (ROUNDS, ", ".join("%d %s" % (n, what) for what, n in sorted(self.counts.items()))))
         self.assertGreater(self.counts["acknowledged writes"], 0)
 
-    def test_the_window_leaves_nothing(self):
+    def test_killed_gui_leaves_no_servers(self):
         port = free_block(len(SERVERS))
-        for number in range(max(2, ROUNDS // WINDOW_EVERY)):
+        for number in range(max(2, ROUNDS // GUI_KILL_EVERY)):
             rng = random.Random(SEED * 1_000_003 + number)
-            window = subprocess.Popen([PROGRAM, "--world", "local", "--data-dir", self.folder, "--client-port", str(port)],
+            gui = subprocess.Popen([PROGRAM, "--backend", "local", "--data-dir", self.folder, "--client-port",
+                                    str(port)],
                                       env={**os.environ, "HOME": self.home}, stdout=subprocess.DEVNULL,
                                       stderr=subprocess.DEVNULL)
             try:
-                require(lambda: self.serves(port), "the ensemble of the window serves")
+                require(lambda: self.serves(port), "the cluster started by the GUI is serving")
                 time.sleep(rng.random() * 0.5)
             finally:
-                window.kill()
-                window.wait(10)
-            self.nothing_left()
+                gui.kill()
+                gui.wait(10)
+            self.require_no_servers()
 
     @staticmethod
     def serves(port):

@@ -1,5 +1,5 @@
-"""Tests `quorumscope --headless --world local`: an ensemble of server processes under faults, repaired and
-restarted, which never leaves a process behind."""
+"""Tests `quorumscope --headless --backend local`: injects faults into a local cluster, clears them, restarts the
+cluster, and checks that no process is left behind."""
 
 import os
 import re
@@ -23,22 +23,22 @@ class Local(unittest.TestCase):
         self.addCleanup(shutil.rmtree, self.folder, True)
 
     def ensemble(self, replicas=3, observers=0, arguments=()):
-        return Headless(replicas, observers, ["--data-dir", self.folder, *arguments], world="local")
+        return Headless(replicas, observers, ["--data-dir", self.folder, *arguments], backend="local")
 
-    def test_times_as_in_production(self):
-        """The pause has a lower bound alone, which no load of the machine can break."""
+    def test_production_times_sets_production_timeouts(self):
+        """Checks only a lower bound on the failover time, so that machine load cannot make the test fail."""
         with self.ensemble(arguments=["--production-times"]) as local:
             local.serving()
             for line in "tickTime=2000", "minSessionTimeout=4000", "maxSessionTimeout=40000", "syncLimit=5":
                 self.assertIn(line, local.word(1, "conf").splitlines())
-            time.sleep(3)  # a server that has just started waits for the others in any case
+            time.sleep(3)  # a newly started server always waits for the others
             dead = local.leader()
             begin = time.monotonic()
             local.ok("kill %d" % dead)
-            require(lambda: local.leader() != dead, "another server leads")
+            require(lambda: local.leader() != dead, "another server becomes the leader")
             self.assertGreater(time.monotonic() - begin, 0.5)
 
-    def test_work_survives_what_is_done_to_the_servers(self):
+    def test_data_survives_server_faults(self):
         with self.ensemble(observers=1) as local:
             self.assertEqual(local.first_line, "serving " + local.servers)
             self.assertEqual(len(servers_of(self.folder)), 4)
@@ -46,33 +46,35 @@ class Local(unittest.TestCase):
             self.assertEqual(local.mode(4), "observer")
             zk = client(local.servers)
             zk.create("/a", b"1")
-            self.assertEqual(local.answer("thaw 1"), "error 1 is not frozen")
-            self.assertEqual(local.answer("restart 1"), "error 1 is alive")
-            self.assertRegex(local.answer("hold PROPOSAL 1->2"), "error the Local world cannot do this: .*")
-            self.assertRegex(local.answer("disk 1 rot"), "error the Local world can .* and cannot do this to one")
-            self.assertRegex(local.answer("delay 1->2 10ms exp"), "error the Local world delays exactly, .*")
-            self.assertEqual(local.answer("disk 1 wipe"), "error 1 is alive")
+            self.assertEqual(local.execute("thaw 1"), "error 1 is not frozen")
+            self.assertEqual(local.execute("restart 1"), "error 1 is running")
+            self.assertRegex(local.execute("hold PROPOSAL 1->2"),
+                             "error a local cluster does not support this command; .*")
+            self.assertRegex(local.execute("disk 1 rot"), "error a local cluster does not support this disk fault; .*")
+            self.assertRegex(local.execute("delay 1->2 10ms exp"),
+                             "error a local cluster supports only fixed delays, .*")
+            self.assertEqual(local.execute("disk 1 wipe"), "error 1 is running")
             leader = local.leader()
-            self.assertEqual(local.answer("kill leader"), "ok killed %d" % leader)
-            self.assertEqual(local.answer("kill %d" % leader), "error %d is already dead" % leader)
+            self.assertEqual(local.execute("kill leader"), "ok killed %d" % leader)
+            self.assertEqual(local.execute("kill %d" % leader), "error %d is already down" % leader)
             self.assertEqual(len(servers_of(self.folder)), 3)
-            require(lambda: found(zk, "/a"), "the client is served by the others")
+            require(lambda: found(zk, "/a"), "the client fails over to another server")
             zk.set("/a", b"2")
-            self.assertEqual(local.answer("disk %d wipe" % leader), "ok damaged: the disk of %d" % leader)
-            self.assertEqual(local.answer("restart %d" % leader), "ok restarted %d" % leader)
+            self.assertEqual(local.execute("disk %d wipe" % leader), "ok corrupted the disk on %d" % leader)
+            self.assertEqual(local.execute("restart %d" % leader), "ok restarted %d" % leader)
             local.serving(leader)
             own = client(local.server(leader))
             own.sync("/a")
             self.assertEqual(own.get("/a")[0], b"2")
             stop(own)
             follower = next(n for n in (1, 2, 3) if local.mode(n) == "follower")
-            self.assertEqual(local.answer("freeze %d" % follower), "ok froze %d" % follower)
+            self.assertEqual(local.execute("freeze %d" % follower), "ok froze %d" % follower)
             self.assertRegex(local.ok("status"), "%d following epoch [0-9]+ zxid [0-9:]+ serving frozen" % follower)
-            self.assertEqual(local.answer("thaw all"), "ok thawed %d" % follower)
+            self.assertEqual(local.execute("thaw all"), "ok thawed %d" % follower)
             stop(zk)
-        require(lambda: not servers_of(self.folder), "no server is left")
+        require(lambda: not servers_of(self.folder), "no server is left running")
 
-    def test_what_was_written_is_there_the_next_time(self):
+    def test_data_persists_across_runs(self):
         with self.ensemble() as local:
             zk = client(local.servers)
             zk.create("/kept", b"x" * 1000)
@@ -82,27 +84,27 @@ class Local(unittest.TestCase):
             self.assertEqual(zk.get("/kept")[0], b"x" * 1000)
             stop(zk)
 
-    def test_a_folder_keeps_its_client_ports(self):
+    def test_directory_keeps_its_client_ports(self):
         with self.ensemble() as local:
             port = local.port
-        with Headless(arguments=["--data-dir", self.folder], world="local", configured=port) as local:
+        with Headless(arguments=["--data-dir", self.folder], backend="local", configured=port) as local:
             self.assertEqual(local.first_line, "serving " + local.servers)
 
-    def judged(self, trace):
-        """Checks a trace with quorumscope-sim; fails if the servers violated an invariant. Returns {check: how often
-        its premise was true}."""
+    def check_trace(self, trace):
+        """Checks a trace with quorumscope-sim and fails if the servers violated an invariant. Returns, for each
+        checker, how often its premise was true."""
         sim = os.path.join(os.path.dirname(PROGRAM), "quorumscope-sim")
         done = subprocess.run([sim, "check", trace], capture_output=True, text=True, timeout=120)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         return {name: int(count) for name, count in
                 re.findall(r"^(\S+) .*premise true (\d+)\)$", done.stdout, re.MULTILINE)}
 
-    def test_what_the_servers_tell_of_themselves_is_judged(self):
+    def test_server_traces_pass_invariant_checks(self):
         trace = os.path.join(self.folder, "trace")
         with self.ensemble(observers=1, arguments=["--trace", trace]) as local:
             local.serving()
             leader = local.leader()
-            survivor = next(n for n in (1, 2, 3) if n != leader)  # no fault hits this server
+            survivor = next(n for n in (1, 2, 3) if n != leader)  # no fault targets this server
             zk = client(local.server(survivor))
             zk.create("/e", ephemeral=True)
 
@@ -112,7 +114,7 @@ class Local(unittest.TestCase):
 
             write(50)
             local.ok("kill leader")
-            require(lambda: found(zk, "/e"), "the client is served again")
+            require(lambda: found(zk, "/e"), "the client reconnects")
             write(50)
             local.ok("restart %d" % leader)
             local.serving(leader)
@@ -126,73 +128,73 @@ class Local(unittest.TestCase):
             local.serving(follower)
             write(50)
             stop(zk)
-        premises = self.judged(trace)
+        premises = self.check_trace(trace)
         for check in ("Z-01", "Z-02", "Z-03", "Z-10", "Z-11", "Z-12", "Z-13", "Z-18", "Z-19", "Z-20", "Z-21", "Z-22",
                       "S-01", "S-05", "S-07"):
             self.assertGreater(premises[check], 0, check)
         self.assertGreaterEqual(premises["Z-11"], 200)
-        # A later trace starts with the contents of the disks, so it can be checked, too.
+        # A later trace starts with the disk contents, so it can also be checked.
         with self.ensemble(observers=1, arguments=["--trace", trace]) as local:
             zk = client(local.servers)
             self.assertEqual(len([c for c in zk.get_children("/") if c.startswith("n")]), 200)
             zk.create("/once-more")
             stop(zk)
-        self.assertGreater(self.judged(trace)["Z-03"], 200)
+        self.assertGreater(self.check_trace(trace)["Z-03"], 200)
 
-    def test_writes_that_take_turns_are_judged(self):
+    def test_time_sliced_writes_pass_invariant_checks(self):
         trace = os.path.join(self.folder, "trace")
         with self.ensemble(observers=1, arguments=["--trace", trace]) as local:
             local.serving()
-            heard, due = long_writes([int(local.server(n).split(":")[1]) for n in (1, 2, 3, 4)])
-            self.assertEqual(heard, {due})
-        premises = self.judged(trace)
+            received, expected = long_writes([int(local.server(n).split(":")[1]) for n in (1, 2, 3, 4)])
+            self.assertEqual(received, {expected})
+        premises = self.check_trace(trace)
         for check in ("S-10", "S-11", "S-12", "S-13"):
             self.assertGreater(premises[check], 0, check)
 
-    def test_a_leader_that_is_cut_off_is_replaced(self):
+    def test_isolated_leader_is_replaced(self):
         trace = os.path.join(self.folder, "trace")
         with self.ensemble(arguments=["--trace", trace]) as local:
             local.serving()
             leader = local.leader()
             others = [n for n in (1, 2, 3) if n != leader]
-            self.assertEqual(local.answer("heal all"), "ok healed 0 directions")
-            self.assertEqual(local.answer("cut leader<->followers"), "ok cut")
-            self.assertEqual(local.answer("cut %d->%d" % (leader, others[0])), "error already cut")
-            require(lambda: local.mode(leader) is None, "the leader that is alone serves nobody")
-            require(lambda: any(local.mode(n) == "leader" for n in others), "the others have a leader")
+            self.assertEqual(local.execute("heal all"), "ok healed 0 one-way links")
+            self.assertEqual(local.execute("cut leader<->followers"), "ok cut")
+            self.assertEqual(local.execute("cut %d->%d" % (leader, others[0])), "error already cut")
+            require(lambda: local.mode(leader) is None, "the isolated leader stops serving")
+            require(lambda: any(local.mode(n) == "leader" for n in others), "the majority elects a leader")
             zk = client(",".join(local.server(n) for n in others))
             zk.create("/without", b"it")
-            # A server that is restarted behind the cut learns of the cut.
+            # The cut still applies after the isolated server restarts.
             local.ok("kill %d" % leader)
             local.ok("restart %d" % leader)
-            require(lambda: "%d looking" % leader in local.ok("status"), "it looks for a leader")
-            self.assertEqual(local.answer("heal all"), "ok healed 4 directions")
+            require(lambda: "%d looking" % leader in local.ok("status"), "the restarted server is LOOKING")
+            self.assertEqual(local.execute("heal all"), "ok healed 4 one-way links")
             local.serving(leader)
             own = client(local.server(leader))
             own.sync("/without")
             self.assertEqual(own.get("/without")[0], b"it")
             stop(own)
             stop(zk)
-        self.assertGreater(self.judged(trace)["Z-03"], 0)
+        self.assertGreater(self.check_trace(trace)["Z-03"], 0)
 
-    def test_slow_links_and_broken_ones(self):
+    def test_links_can_be_delayed_and_reset(self):
         with self.ensemble() as local:
             local.serving()
             zk = client(local.server(local.leader()))
             zk.create("/x")
-            self.assertEqual(local.answer("delay leader<->followers 150ms"), "ok delayed")
+            self.assertEqual(local.execute("delay leader<->followers 150ms"), "ok delayed")
             begin = time.monotonic()
             zk.set("/x", b"late")
             self.assertGreater(time.monotonic() - begin, 0.3)  # the proposal and its ack are delayed by 150 ms each
-            self.assertEqual(local.answer("delay all<->all ok"), "ok no longer delayed")
-            zk.set("/x", b"once more behind what is late")
+            self.assertEqual(local.execute("delay all<->all ok"), "ok delay removed")
+            zk.set("/x", b"queued behind delayed messages")
             follower = next(n for n in (1, 2, 3) if local.mode(n) == "follower")
-            self.assertEqual(local.answer("reset leader<->%d" % follower), "ok reset")
+            self.assertEqual(local.execute("reset leader<->%d" % follower), "ok reset")
             local.serving(follower)
             zk.set("/x", b"soon")
             stop(zk)
 
-    def test_what_is_answered_is_in_force(self):
+    def test_commands_take_effect_before_response(self):
         with self.ensemble() as local:
             local.serving()
             hung = servers_of(self.folder)[0]
@@ -200,35 +202,35 @@ class Local(unittest.TestCase):
             begin = time.monotonic()
             local.send("delay all<->all 1ms")
             local.send("status")
-            self.assertRegex(local.line(), "error [123] has not carried it out yet")
-            self.assertRegex(local.line(), "ok 1 ", "the answers come in the order of what was asked")
+            self.assertRegex(local.line(), "error [123] has not executed the command yet")
+            self.assertRegex(local.line(), "ok 1 ", "responses arrive in command order")
             self.assertGreater(time.monotonic() - begin, 2)
             os.kill(hung, signal.SIGCONT)
-            self.assertEqual(local.answer("delay all<->all 2ms"), "ok delayed")
+            self.assertEqual(local.execute("delay all<->all 2ms"), "ok delayed")
             local.ok("freeze 2")
             begin = time.monotonic()
-            self.assertEqual(local.answer("delay all<->all 3ms"), "ok delayed")
-            self.assertLess(time.monotonic() - begin, 2, "what is frozen here is not waited for")
+            self.assertEqual(local.execute("delay all<->all 3ms"), "ok delayed")
+            self.assertLess(time.monotonic() - begin, 2, "commands do not wait for a server that is known to be frozen")
             local.send("delay all<->all ok")
             local.send("kill all")
-            self.assertEqual([local.line(), local.line()], ["ok no longer delayed", "ok killed 1,2,3"])
+            self.assertEqual([local.line(), local.line()], ["ok delay removed", "ok killed 1,2,3"])
 
-    def test_a_full_disk_ends_its_server_alone(self):
+    def test_full_disk_stops_only_its_server(self):
         with self.ensemble() as local:
             local.serving()
             survivor = local.leader()
             full = next(n for n in (1, 2, 3) if n != survivor)
             zk = client(local.server(survivor))
             zk.create("/x")
-            self.assertEqual(local.answer("disk %d slow 20" % full), "ok slow: the disk of %d" % full)
+            self.assertEqual(local.execute("disk %d slow 20" % full), "ok slowed down the disk on %d" % full)
             zk.set("/x", b"slow")
-            self.assertEqual(local.answer("disk %d full" % full), "ok full: the disk of %d" % full)
+            self.assertEqual(local.execute("disk %d full" % full), "ok disk full on %d" % full)
             zk.set("/x", b"without it")
-            require(lambda: "%d down" % full in local.ok("status"), "the server ends")
+            require(lambda: "%d down" % full in local.ok("status"), "the server exits")
             with open(os.path.join(self.folder, str(full), "log")) as log:
                 self.assertIn("No space left on device", log.read())
             zk.set("/x", b"still")
-            self.assertEqual(local.answer("disk %d ok" % full), "ok ok: the disk of %d" % full)
+            self.assertEqual(local.execute("disk %d ok" % full), "ok cleared the disk faults on %d" % full)
             local.ok("restart %d" % full)
             local.serving(full)
             own = client(local.server(full))
@@ -236,87 +238,92 @@ class Local(unittest.TestCase):
             self.assertEqual(own.get("/x")[0], b"still")
             stop(own)
             stop(zk)
-            self.assertTrue(any(line.startswith("server %d has ended: exit status 1; " % full) for line in local.log))
+            self.assertTrue(any(line.startswith("server %d exited: exit status 1; " % full) for line in local.log))
 
     @staticmethod
     def epoch(local):
-        """Epoch of the leader that serves. It is higher by more than one if an election needed a second try."""
-        return int(require(lambda: re.search(r"leading epoch (\d+) zxid \S+ serving", local.ok("status")), "one leads")[1])
+        """Returns the epoch of the serving leader. The epoch may increase by more than one if an election is
+        retried."""
+        return int(require(lambda: re.search(r"leading epoch (\d+) zxid \S+ serving", local.ok("status")),
+                           "a leader is serving")[1])
 
-    def test_clients_of_its_own(self):
+    def test_built_in_clients_run_requests(self):
         trace = os.path.join(self.folder, "trace")
         with self.ensemble(arguments=["--trace", trace]) as local:
             local.serving()
             leader = local.leader()
             first = self.epoch(local)
             follower = next(n for n in (1, 2, 3) if n != leader)
-            self.assertEqual(local.answer("client ada: get /a"), "error there is no client ada")
-            self.assertEqual(local.answer("client ada at %d,%d" % (leader, follower)), "ok started client ada")
-            self.assertEqual(local.answer("client ada at %d,%d" % (leader, follower)), "ok client ada runs already")
-            self.assertEqual(local.answer("client ada at all"), "error there is another client ada already")
-            self.assertEqual(local.answer('client ada: create /a "1"'), "ok asked")
-            self.assertEqual(local.answer("client ada: get -w /a"), "ok asked")
-            local.says('ada #2: ok "1" zxid %d:2' % first)
+            self.assertEqual(local.execute("client ada: get /a"), "error client ada does not exist")
+            self.assertEqual(local.execute("client ada at %d,%d" % (leader, follower)), "ok started client ada")
+            self.assertEqual(local.execute("client ada at %d,%d" % (leader, follower)),
+                             "ok client ada is already running")
+            self.assertEqual(local.execute("client ada at all"), "error a different client named ada already exists")
+            self.assertEqual(local.execute('client ada: create /a "1"'), "ok submitted")
+            self.assertEqual(local.execute("client ada: get -w /a"), "ok submitted")
+            local.wait_for_log('ada #2: ok "1" zxid %d:2' % first)
             zk = client(local.server(follower))
             zk.set("/a", b"2")
-            self.assertEqual(local.answer("reset client ada"), "ok reset")
-            self.assertEqual(local.answer("client ada: get /a"), "ok asked")
-            local.says('ada #3: ok "2" zxid ')
+            self.assertEqual(local.execute("reset client ada"), "ok reset")
+            self.assertEqual(local.execute("client ada: get /a"), "ok submitted")
+            local.wait_for_log('ada #3: ok "2" zxid ')
             # The session survives the loss of the leader, so its ephemeral stays.
             local.ok("client ada: create -e /e")
-            local.says("ada #4: ok /e ")
+            local.wait_for_log("ada #4: ok /e ")
             local.ok("kill %d" % leader)
-            require(lambda: found(zk, "/e"), "the ensemble serves again")
+            require(lambda: found(zk, "/e"), "the ensemble is serving again")
             second = self.epoch(local)
             self.assertGreater(second, first)
             local.ok("client ada: exists /a")
-            local.says("ada #5: ok zxid %d:" % second)
+            local.wait_for_log("ada #5: ok zxid %d:" % second)
             self.assertIsNotNone(zk.exists("/e"))
             local.ok("client ada: close")
-            local.says("ada #6: ok zxid %d:" % second)
+            local.wait_for_log("ada #6: ok zxid %d:" % second)
             self.assertIsNone(zk.exists("/e"))
-            self.assertEqual(local.answer("client ada: get /a"), "error client ada has closed its session")
-            self.assertEqual(local.answer("reset client ada"), "error client ada is not connected")
+            self.assertEqual(local.execute("client ada: get /a"), "error client ada has closed its session")
+            self.assertEqual(local.execute("reset client ada"), "error client ada is not connected")
             stop(zk)
         sim = os.path.join(os.path.dirname(PROGRAM), "quorumscope-sim")
-        words = subprocess.run([sim, "trace", trace], capture_output=True, text=True, timeout=120, check=True).stdout
-        # The trace contains reads that leave a watch, but no plain reads.
-        self.assertEqual(re.findall(r"asks getData /a$", words, re.MULTILINE), ["asks getData /a"])
-        # Other clients appear in the trace as connections from outside.
-        self.assertGreaterEqual(len(re.findall(r"client connection \d+ arrives$", words, re.MULTILINE)), 3)
-        premises = self.judged(trace)
+        output = subprocess.run([sim, "trace", trace], capture_output=True, text=True, timeout=120, check=True).stdout
+        # The trace contains reads that set a watch, but no plain reads.
+        self.assertEqual(re.findall(r"requested getData /a$", output, re.MULTILINE), ["requested getData /a"])
+        # External clients appear in the trace by connection number.
+        self.assertGreaterEqual(len(re.findall(r"client connection \d+ connected$", output, re.MULTILINE)), 3)
+        premises = self.check_trace(trace)
         for check in "S-01", "S-02", "S-10", "S-13":
             self.assertGreater(premises[check], 0, check)
 
-    def test_a_server_alone(self):
+    def test_single_server_runs_standalone(self):
         with self.ensemble(replicas=1) as local:
             self.assertEqual(local.mode(1), "standalone")
-            self.assertEqual(local.answer("kill 1"), "ok killed 1")
+            self.assertEqual(local.execute("kill 1"), "ok killed 1")
             self.assertEqual(local.ok("status"), "ok 1 down")
 
-    def test_a_server_that_ends_by_itself_is_told(self):
+    def test_unexpected_server_exit_is_reported(self):
         with self.ensemble() as local:
             victim = servers_of(self.folder)[0]
             os.kill(victim, signal.SIGKILL)
-            require(lambda: any("has ended: it was killed; its log is " + self.folder in line for line in local.log),
-                    "the log says so")
-            require(lambda: "down" in local.ok("status"), "the status shows it")
+            require(lambda: any("exited: the process was killed; see its log at " + self.folder in line
+                                for line in local.log),
+                    "the exit is logged")
+            require(lambda: "down" in local.ok("status"), "the status shows the server as down")
 
-    def test_an_ensemble_that_cannot_start_ends(self):
+    def test_exits_if_ensemble_cannot_start(self):
         with self.ensemble() as local:
             local.serving()
         for server in "2", "3":
             with open(os.path.join(self.folder, server, "data", "version-2", "log.100000001"), "wb") as file:
                 file.write(b"no transaction log at all")
-        status, out, err = run(["--headless", "--world", "local", "--data-dir", self.folder, "--client-port",
+        status, out, err = run(["--headless", "--backend", "local", "--data-dir", self.folder, "--client-port",
                                 str(free_block(9))])
         self.assertEqual((status, out), (1, []))
-        self.assertRegex(err[-1], "server [23] has ended: exit status 2; its log is %s/[23]/log" % self.folder)
+        self.assertRegex(err[-1], "server [23] exited: exit status 2; see its log at %s/[23]/log" % self.folder)
         with open(os.path.join(self.folder, "2", "log"), encoding="utf-8") as file:
-            self.assertIn("2/data: log.100000001, byte 0: not the header", file.read().splitlines()[-1])
+            self.assertIn("2/data: log.100000001, byte 0: not a version 2 transaction log header",
+                          file.read().splitlines()[-1])
         self.assertEqual(servers_of(self.folder), [])
 
-    def test_no_orphans_of_one_that_is_asked_to_end(self):
+    def test_sigterm_leaves_no_orphans(self):
         for frozen in False, True:
             with self.subTest(frozen=frozen):
                 local = self.ensemble()
@@ -326,27 +333,30 @@ class Local(unittest.TestCase):
                 local.process.send_signal(signal.SIGTERM)
                 local.process.wait(10)
                 local.quit()
-                require(lambda: not servers_of(self.folder), "no server is left")
+                require(lambda: not servers_of(self.folder), "no server is left running")
 
-    def test_one_manager_of_a_folder(self):
+    def test_rejects_directory_in_use(self):
         with self.ensemble():
             for port in [], ["--client-port", str(free_block(9))]:
-                status, out, err = run(["--headless", "--world", "local", "--data-dir", self.folder, *port])
+                status, out, err = run(["--headless", "--backend", "local", "--data-dir", self.folder, *port])
                 self.assertEqual((status, out), (2, []))
-                self.assertEqual(err, ["quorumscope: %s/lock: another window uses this folder" % self.folder])
+                self.assertEqual(err, ["quorumscope: %s/lock: the directory is in use by another Quorumscope instance"
+                                       % self.folder])
 
-    def test_another_ensemble_in_the_folder(self):
+    def test_rejects_size_that_differs_from_existing_cluster(self):
         with self.ensemble(replicas=1):
             pass
-        arguments = ["--headless", "--world", "local", "--data-dir", self.folder, "--client-port", str(free_block(9))]
+        arguments = ["--headless", "--backend", "local", "--data-dir", self.folder, "--client-port", str(free_block(9))]
         status, _, err = run([*arguments, "--replicas", "3"])
         self.assertEqual(status, 2)
-        self.assertIn("it holds an ensemble of 1 voters and 0 observers, not of 3 voters and 0 observers", err[0])
+        self.assertIn("the existing cluster has 1 voters and 0 observers, but 3 voters and 0 observers were requested",
+                      err[0])
         status, out, _ = run(arguments)
-        self.assertEqual((status, len(out[0].split(","))), (0, 1), "nothing else was asked for: it is as the folder has it")
+        self.assertEqual((status, len(out[0].split(","))), (0, 1),
+                         "without --replicas, the size is taken from the directory")
 
     def configure(self, count=3):
-        """Writes zkN/conf/zoo.cfg and zkN/data/myid for each server, as a user might by hand. Returns the client
+        """Writes zkN/conf/zoo.cfg and zkN/data/myid for each server, as a user would do manually. Returns the client
         ports."""
         first = free_block(3 * count)
         servers = "".join("server.%d=localhost:%d:%d\n" % (n, first + count + 2 * n - 2, first + count + 2 * n - 1)
@@ -362,7 +372,7 @@ class Local(unittest.TestCase):
                            % (home, first + n - 1, servers))
         return [first + n for n in range(count)]
 
-    def texts(self):
+    def config_files(self):
         out = {}
         for folder, _, files in os.walk(self.folder):
             for name in files:
@@ -371,33 +381,34 @@ class Local(unittest.TestCase):
                         out[os.path.join(folder, name)] = file.read()
         return out
 
-    def test_servers_that_others_have_configured(self):
+    def test_runs_externally_configured_servers(self):
         ports = self.configure()
-        before = self.texts()
+        before = self.config_files()
         trace = os.path.join(self.folder, "trace")
-        with Headless(3, 0, ["--configs", self.folder, "--trace", trace], world="local", configured=ports[0]) as local:
+        with Headless(3, 0, ["--configs", self.folder, "--trace", trace], backend="local",
+                      configured=ports[0]) as local:
             self.assertEqual(local.first_line, "serving " + ",".join("127.0.0.1:%d" % port for port in ports))
             self.assertEqual(len(servers_of(self.folder)), 3)
             zk = client(local.servers)
             zk.create("/theirs", b"1")
-            self.assertEqual(local.answer("kill leader")[:9], "ok killed")
-            require(lambda: found(zk, "/theirs"), "the client is served by the others")
+            self.assertEqual(local.execute("kill leader")[:9], "ok killed")
+            require(lambda: found(zk, "/theirs"), "the client fails over to another server")
             dead = next(n for n in (1, 2, 3) if "%d down" % n in local.ok("status"))
-            self.assertEqual(local.answer("disk %d wipe" % dead),
-                             "error data of servers that others have configured are not wiped from here")
-            self.assertEqual(local.answer("restart %d" % dead), "ok restarted %d" % dead)
+            self.assertEqual(local.execute("disk %d wipe" % dead),
+                             "error cannot wipe the data of externally configured servers")
+            self.assertEqual(local.execute("restart %d" % dead), "ok restarted %d" % dead)
             local.serving(dead)
             stop(zk)
-        self.assertEqual(self.texts(), before)
+        self.assertEqual(self.config_files(), before)
         self.assertTrue(os.path.exists(os.path.join(self.folder, "zk1", "data", "quorumscope.log")))
-        require(lambda: not servers_of(self.folder), "no server is left")
-        self.assertGreater(self.judged(trace)["Z-11"], 0)
-        with Headless(3, 0, ["--configs", self.folder], world="local", configured=ports[0]) as local:
+        require(lambda: not servers_of(self.folder), "no server is left running")
+        self.assertGreater(self.check_trace(trace)["Z-11"], 0)
+        with Headless(3, 0, ["--configs", self.folder], backend="local", configured=ports[0]) as local:
             zk = client(local.servers)
             self.assertEqual(zk.get("/theirs")[0], b"1")
             stop(zk)
 
-    def test_zookeepers_own_servers_start_with_what_was_configured(self):
+    def test_apache_zookeeper_starts_from_generated_configs(self):
         with self.ensemble(observers=1) as local:
             ports = [local.port + n for n in range(4)]
             zk = client(local.servers)
@@ -405,11 +416,12 @@ class Local(unittest.TestCase):
             stop(zk)
         for n in 1, 2, 3, 4:
             with open(os.path.join(self.folder, "apache%d.log" % n), "wb") as log:
-                server = subprocess.Popen(APACHE + [os.path.join(self.folder, str(n), "zoo.cfg")], stdout=log, stderr=log)
+                server = subprocess.Popen(APACHE + [os.path.join(self.folder, str(n), "zoo.cfg")], stdout=log,
+                                          stderr=log)
             self.addCleanup(server.wait)
             self.addCleanup(server.kill)
         for port in ports:
-            require(lambda port=port: "Mode:" in word(port, "srvr"), "it serves", 60)
+            require(lambda port=port: "Mode:" in word(port, "srvr"), "the server is serving", 60)
         modes = [ask(port, "srvr").split("Mode: ")[1].split()[0] for port in ports]
         self.assertEqual(sorted(modes), ["follower", "follower", "leader", "observer"])
         self.assertEqual(modes[3], "observer")
@@ -417,30 +429,30 @@ class Local(unittest.TestCase):
         self.assertEqual(zk.get("/ours")[0], b"1")
         stop(zk)
 
-    def test_configurations_that_cannot_be_started(self):
+    def test_rejects_unusable_configs(self):
         ports = self.configure()
-        with Headless(3, 0, ["--configs", self.folder], world="local", configured=ports[0]):
-            status, out, err = run(["--headless", "--world", "local", "--configs", self.folder])
+        with Headless(3, 0, ["--configs", self.folder], backend="local", configured=ports[0]):
+            status, out, err = run(["--headless", "--backend", "local", "--configs", self.folder])
             self.assertEqual((status, out), (2, []))
             self.assertRegex(err[0], "/zoo.cfg: port %d of server 1 is in use" % ports[0])
         shutil.rmtree(os.path.join(self.folder, "zk2"))
-        status, out, err = run(["--headless", "--world", "local", "--configs", self.folder])
+        status, out, err = run(["--headless", "--backend", "local", "--configs", self.folder])
         self.assertEqual((status, out), (2, []))
-        self.assertEqual(err, ["quorumscope: %s: there is no configuration of server 2" % self.folder])
+        self.assertEqual(err, ["quorumscope: %s: no configuration file found for server 2" % self.folder])
         shutil.rmtree(self.folder)
-        status, _, err = run(["--headless", "--world", "local", "--configs", self.folder])
-        self.assertEqual((status, err), (2, ["quorumscope: %s: there are no zoo.cfg files" % self.folder]))
+        status, _, err = run(["--headless", "--backend", "local", "--configs", self.folder])
+        self.assertEqual((status, err), (2, ["quorumscope: %s: no zoo.cfg files found" % self.folder]))
 
-    def test_a_busy_port(self):
+    def test_busy_port_error_suggests_free_range(self):
         with self.ensemble() as local:
             other = tempfile.mkdtemp(prefix="local-")
-            status, _, err = run(["--headless", "--world", "local", "--data-dir", other, "--client-port",
+            status, _, err = run(["--headless", "--backend", "local", "--data-dir", other, "--client-port",
                                   str(local.port)])
             shutil.rmtree(other)
             self.assertEqual(status, 2)
-            self.assertRegex(err[0], "port %d is in use; the next free block is" % local.port)
+            self.assertRegex(err[0], "port %d is in use; the next free range is" % local.port)
 
-    def test_the_ports_of_a_dead_server_stay_its_own(self):
+    def test_ports_of_killed_server_stay_reserved(self):
         with self.ensemble() as local:
             local.serving()
             leader = local.leader()

@@ -1,5 +1,5 @@
-"""Tests that the lock of an unmodified kazoo program is seen as a lock: who holds it, who waits, who watches whom.
-Its sessions are named after its process, and the identifiers of its locks are data."""
+"""Tests that a lock used by an unmodified kazoo program is recognized, including its holder, its waiters and their
+watches. Sessions are named after their process, and lock identifiers are shown as znode data."""
 
 import os
 import shutil
@@ -30,48 +30,48 @@ class Lock(unittest.TestCase):
         self.addCleanup(shutil.rmtree, self.folder, True)
         self.trace = os.path.join(self.folder, "trace")
 
-    def queue(self, lab, kinds, holders=1):
-        """Lets one client after the other ask for the lock, ends the ensemble, and returns the picture in words.
-        `holders` is the number of clients that get the lock."""
+    def queue(self, sim, kinds, holders=1):
+        """Has each client request the lock in turn, stops the ensemble, and returns the lock state as text. `holders`
+        is the number of clients that acquire the lock."""
         clients = []
         for number, (name, kind) in enumerate(kinds):
-            zk = client(lab.servers)
+            zk = client(sim.servers)
             clients.append(zk)
             lock = getattr(zk, kind)("/jobs/lock", name)
-            asks = threading.Thread(target=self.ask, args=(lock,), daemon=True)
-            asks.start()
+            thread = threading.Thread(target=self.acquire, args=(lock,), daemon=True)
+            thread.start()
             require(lambda: len(zk.get_children("/jobs/lock")) == number + 1 if zk.exists("/jobs/lock") else False,
-                    "%s stands in the queue" % name)
-        require(lambda: lab.watched("/jobs/lock") == len(kinds) - holders, "all that wait watch somebody")
-        for number in range(1, len(kinds) + 1):  # with server processes, a program gets its name a moment later
+                    "%s is queued" % name)
+        require(lambda: sim.watched("/jobs/lock") == len(kinds) - holders, "every waiter has set a watch")
+        for number in range(1, len(kinds) + 1):  # in a local cluster, a client is named after a short delay
             name = "python3" + ("-%d" % number if number > 1 else "")
-            require(lambda: lab.answer("delay client %s 1ms" % name).startswith("ok"), "a client is called " + name)
-        status = lab.quit()
+            require(lambda: sim.execute("delay client %s 1ms" % name).startswith("ok"), "a client is named " + name)
+        status = sim.quit()
         stop(*clients)
         self.assertEqual(status, 0)
-        return self.picture()
+        return self.lock_state()
 
-    def picture(self):
+    def lock_state(self):
         done = subprocess.run([LOCK_WORDS, self.trace, "/jobs/lock"], capture_output=True, timeout=60)
         self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout.decode().splitlines()
 
     @staticmethod
-    def ask(lock):
+    def acquire(lock):
         try:
             lock.acquire()
-        except Exception:  # the ensemble ends while the client waits
+        except Exception:  # the ensemble stops while the client is waiting
             pass
 
-    def test_a_kazoo_lock_in_the_lab(self):
-        lab = Headless(arguments=["--trace", self.trace])
-        lab.serving()
-        self.assertEqual(self.queue(lab, [("ada", "Lock"), ("bob", "Lock"), ("cem", "Lock")]),
+    def test_recognizes_kazoo_lock_in_simulator(self):
+        sim = Headless(arguments=["--trace", self.trace])
+        sim.serving()
+        self.assertEqual(self.queue(sim, [("ada", "Lock"), ("bob", "Lock"), ("cem", "Lock")]),
                          ['python3 holds; data "ada"', 'python3-2 waits, watches python3; data "bob"',
                           'python3-3 waits, watches python3-2; data "cem"'])
 
-    def test_a_kazoo_lock_over_server_processes(self):
-        local = Headless(arguments=["--trace", self.trace, "--data-dir", self.folder + "/data"], world="local")
+    def test_recognizes_kazoo_lock_in_local_cluster(self):
+        local = Headless(arguments=["--trace", self.trace, "--data-dir", self.folder + "/data"], backend="local")
         local.serving()
         self.assertEqual(self.queue(local, [("ada", "Lock"), ("bob", "Lock")]),
                          ['python3 holds; data "ada"', 'python3-2 waits, watches python3; data "bob"'])
@@ -87,50 +87,54 @@ class Lock(unittest.TestCase):
         queue = zk.Lock("/jobs/lock").contenders
 
         def await_name(name):
-            require(lambda: ensemble.answer("delay client %s 1ms" % name).startswith("ok"), "a client is called " + name)
+            require(lambda: ensemble.execute("delay client %s 1ms" % name).startswith("ok"),
+                    "a client is named " + name)
             ensemble.ok("delay client %s ok" % name)
 
         def start(identifier, name):
-            worker = subprocess.Popen([sys.executable, script, ensemble.servers, identifier, PASSWORD], stdin=subprocess.PIPE)
+            worker = subprocess.Popen([sys.executable, script, ensemble.servers, identifier, PASSWORD],
+                                      stdin=subprocess.PIPE)
             self.addCleanup(worker.communicate)
             self.addCleanup(worker.kill)
-            require(lambda: identifier in queue(), identifier + " stands in the queue")
+            require(lambda: identifier in queue(), identifier + " is queued")
             await_name(name)
             return worker
 
-        def rename_the_newest(name):
-            """Returns the answer. No command lists the numbers of the connections."""
-            answers = (ensemble.answer("name conn %d %s" % (number, name)) for number in range(400, 0, -1))
+        def rename_newest_connection(name):
+            """Returns the response. Tries every connection number, because no command lists them."""
+            answers = (ensemble.execute("name conn %d %s" % (number, name)) for number in range(400, 0, -1))
             return next(answer for answer in answers if "connection" not in answer)
 
-        await_name("python3")  # of this test
+        await_name("python3")  # this test's own client
         first = start("a", "python3-2")
-        self.assertRegex(rename_the_newest("ann"), "^ok")
+        self.assertRegex(rename_newest_connection("ann"), "^ok")
         for worker in first, start("b", "python3-3"):
             worker.kill()
         require(lambda: not queue(), "both sessions expire")
         start("c", "python3-4")
-        self.assertEqual(rename_the_newest("ann"), "error there is another client ann already")
+        self.assertEqual(rename_newest_connection("ann"), "error a different client named ann already exists")
         start("b", "python3-3")
         start("a", "ann")
-        require(lambda: ensemble.watched("/jobs/lock") == 2, "all that wait watch somebody")
+        require(lambda: ensemble.watched("/jobs/lock") == 2, "every waiter has set a watch")
         stop(zk)
         self.assertEqual(ensemble.quit(), 0)
-        self.assertEqual(self.picture(), ['python3-4 holds; data "c"', 'python3-3 waits, watches python3-4; data "b"',
+        self.assertEqual(self.lock_state(), ['python3-4 holds; data "c"',
+                                             'python3-3 waits, watches python3-4; data "b"',
                                           'ann waits, watches python3-3; data "a"'])
         self.assertNotIn(PASSWORD, "".join(ensemble.log))
         self.assertEqual(subprocess.run(["grep", "-r", PASSWORD, self.folder], check=False).returncode, 1)
 
-    def test_workers_keep_their_names_over_a_restart_in_the_lab(self):
+    def test_restarted_workers_keep_their_names_in_simulator(self):
         self.restart_in_another_order(Headless(arguments=["--trace", self.trace]))
 
-    def test_workers_keep_their_names_over_a_restart_with_server_processes(self):
-        self.restart_in_another_order(Headless(arguments=["--trace", self.trace, "--data-dir", self.folder + "/data"], world="local"))
+    def test_restarted_workers_keep_their_names_in_local_cluster(self):
+        self.restart_in_another_order(Headless(arguments=["--trace", self.trace, "--data-dir", self.folder + "/data"],
+                                               backend="local"))
 
-    def test_readers_hold_together(self):
-        lab = Headless(arguments=["--trace", self.trace])
-        lab.serving()
-        self.assertEqual(self.queue(lab, [("ada", "ReadLock"), ("bob", "ReadLock"), ("cem", "WriteLock")], holders=2),
+    def test_readers_share_the_lock(self):
+        sim = Headless(arguments=["--trace", self.trace])
+        sim.serving()
+        self.assertEqual(self.queue(sim, [("ada", "ReadLock"), ("bob", "ReadLock"), ("cem", "WriteLock")], holders=2),
                          ['python3 holds; data "ada"', 'python3-2 holds; data "bob"',
                           'python3-3 waits, watches python3-2; data "cem"'])
 

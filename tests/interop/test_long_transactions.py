@@ -1,5 +1,6 @@
-"""Requests within jute.maxbuffer that become transactions far above it. A learner drops a leader that sends one, so
-the leader refuses such a request, and closes a session without the list of its ephemerals."""
+"""Tests requests that fit within jute.maxbuffer but expand into much larger transactions. A learner disconnects from a
+leader that sends such a transaction. The leader therefore rejects these requests, and omits the list of ephemerals when
+it closes such a session."""
 
 import unittest
 
@@ -11,26 +12,26 @@ from servers import Servers
 
 
 class LongTransactions(unittest.TestCase):
-    def two_of(self, kinds):
-        """One of three servers is down, so that both others are needed."""
+    def start_two(self, kinds):
+        """Starts two of three servers, so that both are needed for a quorum."""
         servers = Servers(kinds)
         self.addCleanup(servers.__exit__, None)
         servers.start(1, 2)
         servers.serving()
         return servers
 
-    def still_serves(self, servers):
+    def check_still_serving(self, servers):
         zk = client(servers.hosts())
         write(zk, "/after", b"")
         stop(zk)
         for each in (1, 2):
             servers.kill(each)
-        servers.start()  # server 3 gets everything that it has missed
+        servers.start()  # server 3 receives everything it missed
         servers.serving()
 
-    def test_identities_of_a_client(self):
-        """The ACL `auth` stands for all identities of the client, 40 in this case, in each of 2,000 znodes."""
-        servers = self.two_of("ooo")
+    def test_rejects_multi_that_expands_beyond_limit(self):
+        """The `auth` ACL expands to all 40 identities of the client in each of 2,000 znodes."""
+        servers = self.start_two("ooo")
         zk = client(servers.hosts())
         for each in range(40):
             zk.add_auth("digest", "somebody%d:secret" % each)
@@ -42,11 +43,11 @@ class LongTransactions(unittest.TestCase):
             many.commit_async().get(20)
         self.assertEqual(zk.get_children("/all"), [])
         stop(zk)
-        self.still_serves(servers)
+        self.check_still_serving(servers)
 
-    def ephemerals_go(self, kinds):
-        """A session ends that owns 9,000 ephemerals with names of 250 characters."""
-        servers = self.two_of(kinds)
+    def check_ephemerals_deleted(self, kinds):
+        """Closes a session that owns 9,000 ephemerals with 250-character names."""
+        servers = self.start_two(kinds)
         zk = client(servers.hosts())
         write(zk, "/all", b"")
         for first in range(0, 9000, 1000):
@@ -56,15 +57,15 @@ class LongTransactions(unittest.TestCase):
             self.assertEqual(len(many.commit_async().get(20)), 1000)
         stop(zk)
         zk = client(servers.hosts())
-        require(lambda: zk.get("/all")[1].numChildren == 0, "the ephemerals are gone")
+        require(lambda: zk.get("/all")[1].numChildren == 0, "the ephemerals are deleted")
         stop(zk)
-        self.still_serves(servers)
+        self.check_still_serving(servers)
 
-    def test_ephemerals_of_a_session(self):
-        self.ephemerals_go("ooo")
+    def test_closes_session_with_many_ephemerals(self):
+        self.check_ephemerals_deleted("ooo")
 
-    def test_ephemerals_of_a_session_with_apache(self):
-        self.ephemerals_go("aoa")  # server 2 has the highest id of those that run, and leads
+    def test_closes_session_with_many_ephemerals_with_apache_follower(self):
+        self.check_ephemerals_deleted("aoa")  # server 2 has the highest ID of the running servers, so it leads
 
 
 if __name__ == "__main__":

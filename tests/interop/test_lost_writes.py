@@ -1,4 +1,4 @@
-"""What operators do with data directories: no write that an ensemble has acknowledged may be lost by it."""
+"""Tests that common operator actions on data directories never lose a write that the ensemble acknowledged."""
 
 import datetime
 import os
@@ -15,7 +15,7 @@ def numbered(prefix, count):
 
 
 def add(servers, names, *ids):
-    """Creates a znode for each name, through the given servers or through all that run."""
+    """Creates a znode for each name through the given servers, or through any running server by default."""
     zk = client(servers.hosts(*ids))
     for name in names:
         zk.create("/" + name, b"x")
@@ -23,7 +23,7 @@ def add(servers, names, *ids):
 
 
 def held(servers, server):
-    """The names of the znodes that the server holds."""
+    """Returns the names of the top-level znodes on the server."""
     zk = client(servers.hosts(server))
     zk.sync("/")
     names = set(zk.get_children("/")) - {"zookeeper"}
@@ -32,49 +32,51 @@ def held(servers, server):
 
 
 def run_alone(servers, server, names):
-    """Starts the server as a standalone one with the directory that it has, creates znodes, and ends it."""
-    servers.alone.add(server)
+    """Starts the server in standalone mode on its existing directory, creates znodes, and stops it."""
+    servers.standalone.add(server)
     servers.start(server)
     servers.serving(server)
     add(servers, names, server)
-    servers.end(server)
-    servers.alone.remove(server)
+    servers.terminate(server)
+    servers.standalone.remove(server)
 
 
 def read_text(path):
-    """The text of a file; empty if there is none."""
+    """Returns the contents of a file, or an empty string if the file does not exist."""
     if not os.path.exists(path):
         return ""
     with open(path, encoding="ascii") as file:
         return file.read()
 
 
-def elect_often(servers):
-    """Starts and ends an ensemble four times, with a write, so that its epochs are later than those of a new one."""
+def advance_epochs(servers):
+    """Starts and stops an ensemble four times, with one write, so that its epoch is higher than a new ensemble's."""
     for _ in range(4):
         servers.start()
         servers.serving()
         add(servers, ["other%d" % servers.leader()] if not held(servers, 1) else [])
         for each in servers.ids:
-            servers.end(each)
+            servers.terminate(each)
 
 
 class LostWrites(unittest.TestCase):
-    def all_hold(self, servers, names):
-        """All servers hold these znodes, and no two of them hold different ones. Ours have agreed on one id."""
+    def check_all_have(self, servers, names):
+        """Checks that all servers have the same znodes, including `names`, and that the quorumscope-replica servers
+        agree on one ensemble ID."""
         servers.serving()
         ids = set()
         for each in servers.ids:
             file = os.path.join(servers.data(each), "version-2", "ensembleId")
             if servers.kinds[each] == "o":
-                require(lambda: read_text(file).endswith(" 1"), "server %d has an agreed id" % each)
+                require(lambda: read_text(file).endswith(" 1"), "server %d has an agreed ensemble ID" % each)
                 ids.add(read_text(file).split()[0])
         self.assertLessEqual(len(ids), 1)
         self.assertEqual(set(names) - held(servers, servers.ids[0]), set())
         for each in servers.ids[1:]:
-            require(lambda: held(servers, each) == held(servers, servers.ids[0]), "server %d holds the same" % each)
+            require(lambda: held(servers, each) == held(servers, servers.ids[0]),
+                    "server %d has the same znodes" % each)
 
-    def test_a_standalone_server_joins_an_ensemble(self):
+    def test_joining_standalone_server_keeps_ensemble_writes(self):
         for kinds in "ooo", "aaa":
             with self.subTest(kinds), Servers(kinds) as servers:
                 run_alone(servers, 1, numbered("old", 30))
@@ -83,10 +85,10 @@ class LostWrites(unittest.TestCase):
                 servers.serving(2, 3)
                 add(servers, numbered("new", 10))
                 servers.start(1)
-                self.all_hold(servers, numbered("new", 10))
+                self.check_all_have(servers, numbered("new", 10))
 
-    def test_an_ensemble_grows_from_a_standalone_server(self):
-        """Apache's ensemble has no znodes in the end if its new servers are up first."""
+    def test_growing_from_standalone_server_keeps_its_writes(self):
+        """An Apache ZooKeeper ensemble loses all znodes if the new servers start first."""
         for kinds, last in [("ooo", 3), ("ooo", 1), ("aaa", 3)]:
             with self.subTest(kinds, last=last), Servers(kinds) as servers:
                 run_alone(servers, 1, numbered("old", 30))
@@ -95,14 +97,14 @@ class LostWrites(unittest.TestCase):
                     servers.start(each)
                 servers.serving(*first)
                 servers.start(last)
-                self.all_hold(servers, numbered("old", 30))
+                self.check_all_have(servers, numbered("old", 30))
                 for each in servers.ids:
-                    servers.end(each)
+                    servers.terminate(each)
                 servers.start()
-                self.all_hold(servers, numbered("old", 30))
+                self.check_all_have(servers, numbered("old", 30))
 
-    def test_an_election_waits_for_servers_that_may_start(self):
-        """The third server could come a moment later, and have the only data."""
+    def test_election_waits_for_servers_that_may_start(self):
+        """The third server might start shortly afterward with the only copy of the data."""
         with Servers("ooo") as servers:
             servers.start(1, 2)
             log = servers.log(servers.leader()).splitlines()
@@ -113,52 +115,52 @@ class LostWrites(unittest.TestCase):
             waited = time_of(" LEADING, synchronization") - time_of(" LOOKING, election")
             self.assertGreaterEqual(waited, datetime.timedelta(milliseconds=199))
 
-    def test_a_look_at_the_data_of_a_follower(self):
-        """`together`: the others are stopped, too, and all start at once."""
+    def test_running_follower_standalone_keeps_ensemble_writes(self):
+        """If `together` is true, the other servers are also stopped, and all servers restart at the same time."""
         for together in (False, True):
             with self.subTest(together=together), Servers("ooo") as servers:
                 servers.start()
                 servers.serving()
                 add(servers, numbered("before", 5))
                 follower = next(each for each in servers.ids if each != servers.leader())
-                servers.end(follower)
+                servers.terminate(follower)
                 run_alone(servers, follower, numbered("alone", 40))
                 add(servers, numbered("meanwhile", 30))
                 if together:
                     for each in list(servers.processes):
-                        servers.end(each)
+                        servers.terminate(each)
                     servers.start()
                 else:
                     servers.start(follower)
-                self.all_hold(servers, numbered("before", 5) + numbered("meanwhile", 30))
+                self.check_all_have(servers, numbered("before", 5) + numbered("meanwhile", 30))
                 self.assertTrue(os.path.isdir(os.path.join(servers.data(follower), "version-2.alone")))
 
-    def test_what_was_written_alone_stays_if_nobody_else_wrote(self):
+    def test_standalone_writes_survive_if_ensemble_has_no_new_writes(self):
         with Servers("ooo") as servers:
             servers.start()
             servers.serving()
             add(servers, numbered("before", 5))
             for each in servers.ids:
-                servers.end(each)
+                servers.terminate(each)
             run_alone(servers, 1, numbered("alone", 5))
             servers.start(1, 2)  # the other two could elect a leader without server 1
             servers.serving()
             servers.start(3)
-            self.all_hold(servers, numbered("before", 5) + numbered("alone", 5))
+            self.check_all_have(servers, numbered("before", 5) + numbered("alone", 5))
             add(servers, numbered("after", 5))
-            for each in servers.ids:  # the same directories once more, and server 1 is an ordinary member
-                servers.end(each)
+            for each in servers.ids:  # restart on the same directories, with server 1 now an ordinary member
+                servers.terminate(each)
             servers.start()
-            self.all_hold(servers, numbered("before", 5) + numbered("alone", 5) + numbered("after", 5))
+            self.check_all_have(servers, numbered("before", 5) + numbered("alone", 5) + numbered("after", 5))
 
-    def test_a_disk_of_another_ensemble(self):
-        """`with_id`: false for a disk that was written before there were ids. Its later epochs give it away."""
+    def test_rejects_disk_from_another_ensemble(self):
+        """If `with_id` is false, the disk predates ensemble IDs and is detected by its higher epoch."""
         for with_id in (True, False):
             with self.subTest(with_id=with_id), Servers("ooo") as other, Servers("ooo") as servers:
-                elect_often(other)
+                advance_epochs(other)
                 servers.start()
                 servers.serving()
-                servers.end(3)
+                servers.terminate(3)
                 servers.wipe(3)
                 version = os.path.join(servers.data(3), "version-2")
                 shutil.copytree(os.path.join(other.data(3), "version-2"), version)
@@ -166,8 +168,8 @@ class LostWrites(unittest.TestCase):
                     os.remove(os.path.join(version, "ensembleId"))
                 add(servers, numbered("ours", 30))
                 servers.start(3)
-                said = version + " belongs to another ensemble"
-                require(lambda: said in servers.log(3), "server 3 says why it stays out")
+                message = version + " belongs to a different ensemble"
+                require(lambda: message in servers.log(3), "server 3 logs why it does not join")
                 add(servers, ["still"], 1, 2)
                 for each in (1, 2):
                     servers.kill(each)
@@ -175,16 +177,16 @@ class LostWrites(unittest.TestCase):
                 servers.serving(1, 2)
                 self.assertEqual(held(servers, 1), set(numbered("ours", 30) + ["still"]))
 
-    def test_the_server_with_the_data_starts_last(self):
-        """The other two have lost their disks. Without a client, nothing keeps them from taking its data. `late`: clients
-        have written to them, so an operator has to decide."""
+    def test_data_survives_if_its_server_starts_last(self):
+        """The other two servers have lost their disks. If no client has used them, they adopt the third server's data.
+        If `late` is true, clients have already written to them, so an operator must decide which data to keep."""
         for late in (False, True):
             with self.subTest(late=late), Servers("ooo") as servers:
                 servers.start()
                 servers.serving()
                 add(servers, numbered("old", 30))
                 for each in servers.ids:
-                    servers.end(each)
+                    servers.terminate(each)
                 servers.wipe(1)
                 servers.wipe(2)
                 servers.start(1, 2)
@@ -193,36 +195,37 @@ class LostWrites(unittest.TestCase):
                     add(servers, numbered("new", 5), 1, 2)
                 servers.start(3)
                 if late:
-                    require(lambda: "if this is the data to keep" in servers.log(3), "server 3 says what to do")
+                    require(lambda: "If this is the data to keep" in servers.log(3),
+                            "server 3 logs recovery instructions")
                     for each in servers.ids:
-                        servers.end(each)
+                        servers.terminate(each)
                     servers.wipe(1)
                     servers.wipe(2)
                     servers.start()
-                self.all_hold(servers, numbered("old", 30))
+                self.check_all_have(servers, numbered("old", 30))
 
-    def test_a_disk_of_another_ensemble_while_nobody_serves(self):
+    def test_rejects_disk_from_another_ensemble_during_full_restart(self):
         with Servers("ooo") as other, Servers("ooo") as servers:
-            elect_often(other)
+            advance_epochs(other)
             servers.start()
             servers.serving()
             add(servers, numbered("ours", 30))
             for each in servers.ids:
-                servers.end(each)
+                servers.terminate(each)
             version = os.path.join(servers.data(3), "version-2")
             os.rename(version, version + ".own")
             shutil.copytree(os.path.join(other.data(3), "version-2"), version)
             servers.start()
             servers.serving(1, 2)
             self.assertEqual(held(servers, 1), set(numbered("ours", 30)))
-            said = version + " belongs to another ensemble"
-            require(lambda: said in servers.log(3), "server 3 says why it stays out")
+            message = version + " belongs to a different ensemble"
+            require(lambda: message in servers.log(3), "server 3 logs why it does not join")
             self.assertIsNone(servers.mode(3))
-            servers.end(3)
+            servers.terminate(3)
             servers.wipe(3)
             os.rename(version + ".own", version)
             servers.start(3)
-            self.all_hold(servers, numbered("ours", 30))
+            self.check_all_have(servers, numbered("ours", 30))
 
 
 if __name__ == "__main__":

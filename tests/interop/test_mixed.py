@@ -1,5 +1,5 @@
-"""Apache ZooKeeper and quorumscope-replica in one ensemble, each as leader of the other, and each started on the
-data directory of the other."""
+"""Tests mixed ensembles of Apache ZooKeeper and quorumscope-replica. Each implementation leads the other, and each
+starts on the other's data directory."""
 
 import os
 import struct
@@ -29,27 +29,27 @@ def config_of(zk):
 
 
 class Mixed(unittest.TestCase):
-    def what_they_say_of_the_ensemble(self, kinds, observers=()):
+    def reported_configs(self, kinds, observers=()):
         with Servers(kinds, observers=observers) as servers:
             servers.start()
             servers.serving()
-            said = []
+            configs = []
             for each in servers.ids:
                 zk = client(servers.hosts(each))
-                said.append(config_of(zk))
+                configs.append(config_of(zk))
                 self.assertRaises(NoAuthError, zk.set, "/zookeeper/config", b"")
                 stop(zk)
-            return said
+            return configs
 
-    def test_what_servers_say_of_the_ensemble(self):
-        alone, ours = (self.what_they_say_of_the_ensemble(kind) for kind in "ao")
+    def test_servers_report_the_same_config(self):
+        alone, ours = (self.reported_configs(kind) for kind in "ao")
         self.assertEqual(alone, ours)
-        first, second, third = self.what_they_say_of_the_ensemble("aoo", (3,))
+        first, second, third = self.reported_configs("aoo", (3,))
         self.assertIn(b"server.1=", first[0])
         self.assertEqual(first, second)
         self.assertEqual(first, third)
 
-    def test_the_superuser_may_do_everything_through_every_server(self):
+    def test_superuser_bypasses_acls_on_every_server(self):
         digest = "DigestAuthenticationProvider.superDigest=super:D/InIHSb7yEEbrWz8b9l71RjZJU="  # password: test
         for kinds in "o", "a", "aoo":
             with self.subTest(kinds), Servers(kinds, digest) as servers:
@@ -76,7 +76,7 @@ class Mixed(unittest.TestCase):
                     self.assertEqual(owner.get(path)[0], b"his")
                 stop(owner)
 
-    def test_without_access_control(self):
+    def test_skip_acl_disables_access_control(self):
         for kind in "oa":
             with self.subTest(kind), Servers(kind, "skipACL=yes") as servers:
                 servers.start()
@@ -90,7 +90,7 @@ class Mixed(unittest.TestCase):
                 self.assertEqual(zk.get_acls("/closed")[0], [make_digest_acl("alice", "secret", all=True)])
                 stop(zk)
 
-    def each_leads_and_each_comes_back(self, kinds):
+    def restart_each_server(self, kinds):
         with Servers(kinds) as servers:
             servers.start()
             servers.serving()
@@ -123,7 +123,7 @@ class Mixed(unittest.TestCase):
                 servers.kill(victim)
                 servers.leader()
                 servers.wipe(victim)
-                servers.start(victim)  # synchronised with a SNAP
+                servers.start(victim)  # synchronized with a SNAP
                 servers.serving()
                 led.add(servers.kinds[servers.leader()])
             trees = trees_of(servers)
@@ -135,17 +135,17 @@ class Mixed(unittest.TestCase):
                     self.assertIn("zk_digest_mismatches_count\t0\n", ask(servers.port(each), "mntr"))
             return led
 
-    def test_a_server_may_have_the_number_0(self):
+    def test_server_id_may_be_zero(self):
         for kinds in "oaa", "aoo":
             with self.subTest(kinds), Servers(kinds, first=0) as servers:
                 servers.start(0, 1)
                 servers.serving(0, 1)
                 zk = client(servers.hosts(0))
-                # The first byte of a session id is the id of the server that created it.
+                # The first byte of a session ID is the ID of the server that created the session.
                 self.assertEqual(zk.client_id[0] >> 56, 0)
                 zk.create("/first", b"")
                 servers.kill(1)
-                # Server 2 lacks a committed transaction, so it must follow server 0 despite its higher id.
+                # Server 2 lacks a committed transaction, so it must follow server 0 despite its higher ID.
                 servers.start(2)
                 require(lambda: servers.mode(0) == "leader", "server 0 leads")
                 servers.serving(2)
@@ -158,11 +158,11 @@ class Mixed(unittest.TestCase):
                 self.assertEqual(trees[0], trees[2])
                 self.assertEqual(sorted(trees[0]), ["/", "/first", "/second"])
 
-    def an_observer_of_the_other_kind(self, kinds):
+    def check_mixed_observer(self, kinds):
         with Servers(kinds, observers={4}) as servers:
             servers.start()
             servers.serving()
-            self.assertEqual(servers.fact(4, "Mode"), "observer")
+            self.assertEqual(servers.srvr_field(4, "Mode"), "observer")
             self.assertNotEqual(servers.kinds[servers.leader()], servers.kinds[4])
             zk = client(servers.hosts(4))
             seen = []
@@ -184,14 +184,14 @@ class Mixed(unittest.TestCase):
             for each in trees[1:]:
                 self.assertEqual(each, trees[0])
 
-    def test_our_observer_of_an_apache_leader(self):
-        self.an_observer_of_the_other_kind("oaao")
+    def test_our_observer_follows_apache_leader(self):
+        self.check_mixed_observer("oaao")
 
-    def test_an_apache_observer_of_our_leader(self):
-        self.an_observer_of_the_other_kind("aooa")
+    def test_apache_observer_follows_our_leader(self):
+        self.check_mixed_observer("aooa")
 
-    def what_only_a_deposed_leader_has_is_cut_off(self, kinds, was_cut):
-        # Long ticks: the leader trusts its frozen followers for four of them, and writes to its disk before that.
+    def check_uncommitted_write_truncated(self, kinds, check_truncated):
+        # Use long ticks, so that the leader logs the write before its frozen followers time out after four ticks.
         with Servers(kinds, "tickTime=2000") as servers:
             servers.start(2, 3)
             servers.serving()
@@ -202,32 +202,32 @@ class Mixed(unittest.TestCase):
             zk.create("/base")
             servers.freeze(1, 2)
             zk.create_async("/ghost")
-            require(lambda: servers.logged(3, b"/ghost"), "the leader has it on its disk")
-            for each in (3, 1, 2):  # nobody else has read it
+            require(lambda: servers.logged(3, b"/ghost"), "the leader logs the write")
+            for each in (3, 1, 2):  # no follower has read the proposal
                 servers.kill(each)
             servers.start(1, 2)
             stop(zk)
             servers.leader()
             servers.start(3)
             servers.serving()
-            was_cut(servers)
+            check_truncated(servers)
             trees = trees_of(servers)
             self.assertNotIn("/ghost", trees[0])
             self.assertEqual(trees[0], trees[1])
             self.assertEqual(trees[0], trees[2])
 
-    def test_an_apache_leader_cuts_our_log(self):
-        def was_cut(servers):  # the log was truncated, not replaced by a snapshot
+    def test_apache_leader_truncates_our_log(self):
+        def check_truncated(servers):  # the log was truncated, not replaced by a snapshot
             self.assertEqual([name for name in os.listdir(os.path.join(servers.data(3), "version-2"))
                               if name.startswith("snapshot.")], ["snapshot.0"])
-        self.what_only_a_deposed_leader_has_is_cut_off("aao", was_cut)
+        self.check_uncommitted_write_truncated("aao", check_truncated)
 
-    def test_our_leader_cuts_the_log_of_apache(self):
-        def was_cut(servers):
+    def test_our_leader_truncates_apache_log(self):
+        def check_truncated(servers):
             self.assertIn("Truncating log to get in sync with the leader 0x100000", servers.log(3))
-        self.what_only_a_deposed_leader_has_is_cut_off("ooa", was_cut)
+        self.check_uncommitted_write_truncated("ooa", check_truncated)
 
-    def test_our_follower_starts_again_where_an_apache_leader_used_up_a_zxid(self):
+    def test_our_follower_restarts_after_apache_leader_skips_zxid(self):
         with Servers("oaa") as servers:
             servers.start()
             servers.serving()
@@ -236,10 +236,10 @@ class Mixed(unittest.TestCase):
             link = wire.Session(servers.port(leader))
             null_path = struct.pack(">i", -1)
             part = null_path + wire.create("", b"x")[len(wire.text("")):]
-            link.frame(struct.pack(">ii", 1, 14) + wire.multi((1, part)))  # the leader does not answer this
+            link.frame(struct.pack(">ii", 1, 14) + wire.multi((1, part)))  # the leader does not respond to this
             link.frame(struct.pack(">ii", 2, 1) + wire.create("/behind", b""))
             zk = client(servers.hosts(1))
-            require(lambda: found(zk, "/behind"), "the write behind it reaches our server")
+            require(lambda: found(zk, "/behind"), "the next write reaches our server")
             servers.kill(1)
             servers.start(1)
             servers.serving(1)
@@ -247,19 +247,19 @@ class Mixed(unittest.TestCase):
             stop(zk)
             link.link.close()
 
-    def test_two_of_apache_and_one_of_ours(self):
-        self.assertEqual(self.each_leads_and_each_comes_back("aao"), {"a", "o"})
+    def test_both_implementations_lead_with_apache_majority(self):
+        self.assertEqual(self.restart_each_server("aao"), {"a", "o"})
 
-    def test_one_of_apache_and_two_of_ours(self):
-        self.assertEqual(self.each_leads_and_each_comes_back("ooa"), {"a", "o"})
+    def test_both_implementations_lead_with_apache_minority(self):
+        self.assertEqual(self.restart_each_server("ooa"), {"a", "o"})
 
-    def test_apache_among_servers_with_an_id(self):
-        """An Apache server goes on with the files of ours, whose ensemble has agreed on an id. It ignores the file with
-        the id, and the ids in the votes and packets of the others."""
+    def test_apache_ignores_ensemble_id(self):
+        """An Apache ZooKeeper server takes over the files of a quorumscope-replica whose ensemble has agreed on an ID.
+        It ignores both the ID file and the IDs in the other servers' votes and packets."""
         with Servers("ooo") as servers:
             servers.start()
             servers.serving()
-            servers.end(3)
+            servers.terminate(3)
             file = os.path.join(servers.data(3), "version-2", "ensembleId")
             with open(file, encoding="ascii") as text:
                 before = text.read()
@@ -267,7 +267,7 @@ class Mixed(unittest.TestCase):
             servers.kinds[3] = "a"
             servers.start(3)
             servers.serving()
-            servers.end(1)
+            servers.terminate(1)
             servers.serving(2, 3)
             zk = client(servers.hosts(3))
             zk.create("/through-apache")
@@ -282,9 +282,9 @@ class Mixed(unittest.TestCase):
 
 
 class Disk(unittest.TestCase):
-    """One server writes and is killed; a server of the other kind starts on its files."""
+    """One server writes data and is killed. The other implementation then starts on its files."""
 
-    def furnish(self, zk):
+    def populate(self, zk):
         zk.create("/a", b"1")
         zk.create("/a/b", b"2" * 1000)
         zk.set("/a", b"3")
@@ -295,32 +295,32 @@ class Disk(unittest.TestCase):
         zk.delete("/n/seq-0000000003")
         zk.create("/mine", b"", ephemeral=True)
 
-    def exchanged(self, first, second):
+    def check_files_interchangeable(self, first, second):
         with Servers(first, "snapCount=20") as servers:
             servers.start()
             servers.serving()
             zk = client(servers.hosts(), timeout=10)
             zk.add_auth("digest", "ann:pw")
-            self.furnish(zk)
+            self.populate(zk)
             before = tree_of(zk)
             session = zk.client_id[0]
             servers.kill(1)
             servers.kinds = {1: second}
             servers.start(1)
-            require(lambda: found(zk, "/mine"), "the session is known to the other server")
+            require(lambda: found(zk, "/mine"), "the other implementation resumes the session")
             self.assertEqual(zk.client_id[0], session)
             self.assertEqual(tree_of(zk), before)
             zk.create("/after", b"")
             stop(zk)
             servers.kill(1)
-            servers.kinds = {1: first}  # the first kind of server starts on the files again
+            servers.kinds = {1: first}  # the first implementation starts on the files again
             servers.start(1)
             zk = client(servers.hosts())
             self.assertTrue(zk.exists("/after"))
             self.assertIsNone(zk.exists("/mine"))
             stop(zk)
 
-    def test_ours_on_a_log_that_apache_left_torn(self):
+    def test_our_server_recovers_torn_apache_log(self):
         with Servers("a") as servers:
             for path in "/torn", "/whole":
                 servers.start()
@@ -340,7 +340,7 @@ class Disk(unittest.TestCase):
             stop(zk)
 
     def tear_last_record(self, servers):
-        """Puts zeros in place of the second half of the last record, as if its write had been interrupted."""
+        """Overwrites the second half of the last record with zeros to simulate a torn write."""
         folder = os.path.join(servers.data(1), "version-2")
         [log] = [name for name in os.listdir(folder) if name.startswith("log.")]
         with open(os.path.join(folder, log), "r+b") as file:
@@ -348,12 +348,12 @@ class Disk(unittest.TestCase):
             file.seek(end - 60)
             file.write(b"\0" * 60)
 
-    def test_apache_on_writes_that_ours_logged_together(self):
+    def test_apache_reads_our_group_commits(self):
         with Servers("o") as servers:
             servers.start()
             servers.serving()
             zk = client(servers.hosts())
-            answers = [zk.create_async("/n%d" % (i // 2)) for i in range(400)]  # every other one is refused
+            answers = [zk.create_async("/n%d" % (i // 2)) for i in range(400)]  # every second create fails
             for answer in answers:
                 answer.wait(30)
             before = tree_of(zk)
@@ -366,11 +366,11 @@ class Disk(unittest.TestCase):
             self.assertIn("zk_digest_mismatches_count\t0", ask(servers.port(1), "mntr"))
             stop(zk)
 
-    def test_apache_on_our_files(self):
-        self.exchanged("o", "a")
+    def test_apache_starts_on_our_files(self):
+        self.check_files_interchangeable("o", "a")
 
-    def test_ours_on_the_files_of_apache(self):
-        self.exchanged("a", "o")
+    def test_our_server_starts_on_apache_files(self):
+        self.check_files_interchangeable("a", "o")
 
 
 if __name__ == "__main__":

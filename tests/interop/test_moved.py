@@ -1,5 +1,5 @@
-"""Data directories and settings as Apache ZooKeeper leaves them in rare cases. Each case is asked of both kinds of
-server, and both answer the same."""
+"""Tests migration from unusual Apache ZooKeeper data directories and settings. Each case runs against both
+implementations, which must behave the same."""
 
 import os
 import struct
@@ -21,13 +21,13 @@ READ_ONLY = [(1, "world", "anyone")]
 
 
 def created(path, parent_cversion, acl=None):
-    """The record of a create; without the last field, as in ZooKeeper 3.3, if the parent's cversion is None."""
+    """Returns a create record. If `parent_cversion` is None, the last field is omitted, as in ZooKeeper 3.3."""
     body = text(path) + text(b"x") + acls(acl or OPEN) + b"\0"
     return CREATE, body if parent_cversion is None else body + struct.pack(">i", parent_cversion)
 
 
 def log(first, *records):
-    """A transaction log whose zxids count up from `first`."""
+    """Returns a transaction log with consecutive zxids starting at `first`."""
     out = struct.pack(">4siq", b"ZKLG", 2, 0)
     for zxid, (kind, body) in enumerate(((CREATE_SESSION, struct.pack(">i", 4000)), *records), first):
         entry = struct.pack(">qiqqi", SESSION, 0, zxid, 1318888888000 + zxid, kind) + body
@@ -36,7 +36,7 @@ def log(first, *records):
 
 
 def snapshot(znodes, sessions=()):
-    """A snapshot of the paths with their cversion and the number of their ACL. Its table holds number 1 alone."""
+    """Returns a snapshot of `znodes`, given as (path, ACL index, zxid). Its ACL table contains only index 1."""
     out = struct.pack(">4siqi", b"ZKSN", 2, -1, len(sessions))
     out += b"".join(struct.pack(">qi", each, 4000) for each in sessions)
     out += struct.pack(">iq", 1, 1) + acls(READ_ONLY)
@@ -49,11 +49,11 @@ def snapshot(znodes, sessions=()):
     return out + struct.pack(">q", zlib.adler32(out)) + text("/")
 
 
-class Moved(unittest.TestCase):
+class Migration(unittest.TestCase):
     maxDiff = None
 
     def both(self, files, settings=""):
-        """The znodes that each kind of server has with these files."""
+        """Starts both implementations on these files, checks that their znodes match, and returns the znodes."""
         trees = []
         for kind in "ao":
             with self.subTest(kind), Servers(kind, settings) as servers:
@@ -65,7 +65,7 @@ class Moved(unittest.TestCase):
                 trees.append(tree_of(zk))
                 stop(zk)
         self.assertEqual(len(trees), 2)
-        del trees[0]["/"], trees[1]["/"]  # its stat counts what the clients themselves created
+        del trees[0]["/"], trees[1]["/"]  # the root's stat depends on the clients' own activity
         self.assertEqual(trees[0], trees[1])
         return trees[1]
 
@@ -78,29 +78,30 @@ class Moved(unittest.TestCase):
                 file.write(content)
 
     def refused(self, files, settings=""):
-        """What our server says when it refuses to start with these files."""
+        """Checks that quorumscope-replica refuses to start on these files, and returns its log."""
         with Servers("o", settings) as servers:
             self.write(servers, files)
             servers.start()
             self.assertEqual(servers.processes[1].wait(30), 2)
             return servers.log(1)
 
-    def test_a_snapshot_may_lack_an_acl_that_the_log_has(self):
+    def test_acl_missing_from_snapshot_is_restored_from_log(self):
         tree = self.both({"snapshot.2": snapshot([("/a", -1, 2), ("/closed", 2, 3)], [SESSION]),
                           "log.1": log(1, created("/a", 1), created("/closed", 2, CLOSED))})
         self.assertIn(ANN.id.id, tree["/closed"][1][0])
 
-    def test_an_older_snapshot_and_the_logs_replace_one_that_is_cut_short(self):
+    def test_truncated_snapshot_falls_back_to_older_snapshot_and_logs(self):
         files = {"snapshot.0": snapshot([]), "log.1": log(1, created("/a", 1), created("/b", 2)),
                  "snapshot.3": snapshot([("/a", -1, 2), ("/b", -1, 3)], [SESSION])[:-30]}
         self.assertEqual(sorted(self.both(files)), ["/a", "/b"])
         files["snapshot.4"] = files.pop("snapshot.3")
         self.assertIn("snapshot.4, byte ", self.refused(files))
 
-    def test_another_hash_of_passwords(self):
-        """Each kind of server keeps a znode for ann, and then runs on the data of the other."""
+    def test_custom_digest_algorithm_is_compatible(self):
+        """Each implementation stores a znode that only ann can access. The implementations then swap data
+        directories."""
         with Servers("ao", "DigestAuthenticationProvider.digestAlg=SHA-256") as servers:
-            servers.alone = {1, 2}
+            servers.standalone = {1, 2}
             servers.start()
             servers.serving()
             for server in servers.ids:
@@ -108,7 +109,7 @@ class Moved(unittest.TestCase):
                 zk.add_auth("digest", "ann:pw")
                 zk.create("/closed", b"x", acl=[ACL(31, Id("auth", ""))])
                 stop(zk)
-                servers.end(server)
+                servers.terminate(server)
             servers.kinds = {1: "o", 2: "a"}
             servers.start()
             servers.serving()
@@ -119,7 +120,7 @@ class Moved(unittest.TestCase):
                 self.assertEqual(zk.get("/closed")[0], b"x")
                 stop(zk)
 
-    def test_compressed_snapshots(self):
+    def test_reads_compressed_snapshots(self):
         with Servers("a", "snapshot.compression.method=gz") as servers:
             for path in "/a", "/b":
                 servers.start()
@@ -128,14 +129,14 @@ class Moved(unittest.TestCase):
                 zk.create(path, b"x" * 1000)
                 tree = tree_of(zk)
                 stop(zk)
-                servers.end(1)
+                servers.terminate(1)
             servers.start()  # writes a snapshot with both znodes
             servers.serving()
-            servers.end(1)
+            servers.terminate(1)
             folder = os.path.join(servers.data(1), "version-2")
-            packed = sorted(name for name in os.listdir(folder) if name.endswith(".gz"))
+            compressed = sorted(name for name in os.listdir(folder) if name.endswith(".gz"))
             for name in os.listdir(folder):
-                if name.startswith(("snapshot.", "log.")) and name != packed[-1]:
+                if name.startswith(("snapshot.", "log.")) and name != compressed[-1]:
                     os.remove(os.path.join(folder, name))
             servers.kinds = {1: "o"}
             servers.start()
@@ -144,33 +145,34 @@ class Moved(unittest.TestCase):
             self.assertEqual(tree_of(zk), tree)
             stop(zk)
 
-    def test_logs_alone(self):
+    def test_logs_without_snapshot_require_trust_empty(self):
         files = {"log.1": log(1, created("/a", 1))}
-        self.assertIn("there is a log but no snapshot", self.refused(files))
+        self.assertIn("found a transaction log but no snapshot", self.refused(files))
         self.assertEqual(sorted(self.both(files, "snapshot.trust.empty=true")), ["/a"])
         later = {"log.200000001": log(0x200000001, created("/a", 1))}
-        self.assertIn("a log is missing: 2:1 follows 0:0", self.refused(later, "snapshot.trust.empty=true"))
+        self.assertIn("a transaction log is missing: 2:1 follows 0:0",
+                      self.refused(later, "snapshot.trust.empty=true"))
 
-    def test_a_log_of_release_3_3(self):
+    def test_reads_log_from_release_3_3(self):
         tree = self.both({"snapshot.0": snapshot([]),
                           "log.1": log(1, created("/a", None), created("/a/b", None), created("/a/c", None))})
         self.assertEqual(sorted(tree), ["/a", "/a/b", "/a/c"])
 
-    def test_the_address_for_clients(self):
+    def test_client_port_address_may_be_a_name_or_empty(self):
         for kind in "ao":
             for host in "localhost", "":
                 with self.subTest(kind + host), Servers(kind, "clientPortAddress=" + host, anywhere=True) as servers:
                     servers.start()
-                    servers.serving()  # asks at 127.0.0.1
+                    servers.serving()  # connects to 127.0.0.1
 
-    def test_a_server_alone_with_its_port_in_its_line(self):
+    def test_standalone_server_takes_client_port_from_server_entry(self):
         for kind in "ao":
             with self.subTest(kind), Servers(kind, members={1: [1]}) as servers:
                 servers.start()
                 servers.serving()
-                self.assertEqual(servers.fact(1, "Mode"), "standalone")
+                self.assertEqual(servers.srvr_field(1, "Mode"), "standalone")
 
-    def test_a_leader_that_takes_no_clients(self):
+    def test_leader_rejects_clients_if_leader_serves_is_off(self):
         refusal = "This ZooKeeper instance is not currently serving requests\n"
         for kinds in "aaa", "ooo":
             with self.subTest(kinds), Servers(kinds, "leaderServes=no") as servers:
@@ -179,7 +181,7 @@ class Moved(unittest.TestCase):
                 def others():
                     found = [each for each in servers.ids if servers.mode(each) == "follower"]
                     return found if len(found) == 2 else None
-                followers = require(others, "two follow")
+                followers = require(others, "two servers are following")
                 [leader] = set(servers.ids) - set(followers)
                 at = servers.port(leader)
                 self.assertEqual([ask(at, each) for each in ("srvr", "mntr", "stat", "conf", "ruok", "isro")],

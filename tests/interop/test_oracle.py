@@ -1,6 +1,6 @@
-"""Sends the same requests, byte for byte, to Quorumscope and to a real ZooKeeper, and expects the same answers.
-Those of ZooKeeper are recorded in oracle_answers.txt; `test_oracle.py --record PORT` records them anew from a
-running server. DIFFERENCES lists the answers that have to differ, and why."""
+"""Sends byte-identical requests to Quorumscope and Apache ZooKeeper, and expects the same responses. ZooKeeper's
+responses are recorded in oracle_answers.txt. Run `test_oracle.py --record PORT` to record them again from a running
+server. DIFFERENCES lists the responses that are expected to differ, with the reasons."""
 
 import os
 import sys
@@ -13,12 +13,12 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 ANSWERS = os.path.join(HERE, "oracle_answers.txt")
 
 
-# The recorded ZooKeeper is 3.8.0, while Quorumscope follows 3.8.6. Maps the name of a step to (expected answer,
+# The recording is from ZooKeeper 3.8.0, but Quorumscope follows 3.8.6. Maps a step name to (expected response,
 # reason).
 DIFFERENCES = {
-    "create2 in it": ("create2 in it: 0 at +10 {15 /m/two stat(c +10 m +10 p +10, modified as created, versions 0 0 0, "
-                      "owner nobody, 0 bytes, 0 children)}",
-                      "a create2 within a multi answers with its stat since 3.8.2"),
+    "create2 in multi": ("create2 in multi: 0 at +10 {15 /m/two stat(c +10 m +10 p +10, modified as created, "
+                         "versions 0 0 0, owner nobody, 0 bytes, 0 children)}",
+                         "since 3.8.2, a create2 in a multi returns its stat"),
 }
 
 
@@ -48,37 +48,37 @@ def creates(s):
     s.ask("children", 8, watch("/c"))
     s.ask("children2", 12, watch("/c"))
     s.ask("ephemerals", 103, text("/"))
-    s.ask("ephemerals below", 103, text("/c/es"))
+    s.ask("ephemerals by prefix", 103, text("/c/es"))
     s.ask("ephemerals elsewhere", 103, text("/z"))
     s.ask("descendants", 104, text("/c"))
-    s.ask("descendants of none", 104, text("/none"))
+    s.ask("descendants of missing znode", 104, text("/none"))
 
 
 def changes(s):
     s.ask("create", 1, create("/d", b"a"))
     s.ask("set", 5, set_data("/d", b"abc"))
     s.ask("set with a version", 5, set_data("/d", b"abcd", 1))
-    s.ask("set with another version", 5, set_data("/d", b"x", 7))
+    s.ask("set with wrong version", 5, set_data("/d", b"x", 7))
     s.ask("set null", 5, set_data("/d", None))
     s.ask("get null", 4, watch("/d"))
-    s.ask("set none", 5, set_data("/none", b"x"))
+    s.ask("set missing znode", 5, set_data("/none", b"x"))
     s.ask("set a bad path", 5, set_data("/d/", b"x"))
-    s.ask("get none", 4, watch("/none"))
+    s.ask("get missing znode", 4, watch("/none"))
     s.ask("get a bad path", 4, watch("/d/"))
-    s.ask("exists none", 3, watch("/none"))
+    s.ask("exists missing znode", 3, watch("/none"))
     s.ask("child", 1, create("/d/x"))
     s.ask("delete a parent", 2, delete("/d"))
-    s.ask("delete with another version", 2, delete("/d/x", 4))
+    s.ask("delete with wrong version", 2, delete("/d/x", 4))
     s.ask("delete", 2, delete("/d/x", 0))
     s.ask("delete again", 2, delete("/d/x"))
     s.ask("delete an orphan", 2, delete("/none/x"))
     s.ask("delete the root", 2, delete("/"))
     s.ask("delete /zookeeper", 2, delete("/zookeeper"))
-    s.ask("parent after it", 3, watch("/d"))
+    s.ask("parent stat afterward", 3, watch("/d"))
     s.ask("sync", 9, text("/d"))
     s.ask("malformed set", 5, text("/d"))
-    s.ask("after it", 3, watch("/d"))
-    s.ask("check alone", 17, number("/d", 3))
+    s.ask("stat afterward", 3, watch("/d"))
+    s.ask("checkWatches without a watch", 17, number("/d", 3))
     s.ask("who am I", 107)
 
 
@@ -87,9 +87,9 @@ def acl_rules(s):
     s.ask("auth", 100, auth("digest", b"alice:secret"), xid=-4)
     s.ask("who am I", 107)
     s.ask("create with auth", 1, create("/a", b"x", acl=[(31, "auth", "")]))
-    s.ask("its ACL", 6, text("/a"))
+    s.ask("get ACL", 6, text("/a"))
     s.ask("ACL twice", 1, create("/twice", acl=[(1, "world", "anyone"), (1, "world", "anyone"), (31, "auth", "")]))
-    s.ask("its ACL", 6, text("/twice"))
+    s.ask("get ACL", 6, text("/twice"))
     s.ask("read only", 1, create("/ro", b"x", acl=[(1, "world", "anyone")]))
     s.ask("get read only", 4, watch("/ro"))
     s.ask("set read only", 5, set_data("/ro", b"y"))
@@ -110,15 +110,15 @@ def acl_rules(s):
     s.ask("bad bits", 1, create("/ip3", acl=[(31, "ip", "10.0.0.0/33")]))
     s.ask("digest without a colon", 1, create("/ip3", acl=[(31, "digest", "bob")]))
     s.ask("world:bob", 1, create("/ip3", acl=[(31, "world", "bob")]))
-    s.ask("another's", 1, create("/bob", acl=[(31, "digest", "bob:hash"), (1, "world", "anyone")]))
-    s.ask("ACL of another's, masked", 6, text("/bob"))
+    s.ask("create for another user", 1, create("/bob", acl=[(31, "digest", "bob:hash"), (1, "world", "anyone")]))
+    s.ask("masked ACL of another user", 6, text("/bob"))
     s.ask("set ACL", 7, set_acl("/a", [(31, "world", "anyone")], 0))
-    s.ask("set ACL with another version", 7, set_acl("/a", [(31, "world", "anyone")], 0))
+    s.ask("set ACL with wrong version", 7, set_acl("/a", [(31, "world", "anyone")], 0))
     s.ask("set an empty ACL", 7, set_acl("/a", []))
-    s.ask("set ACL of none", 7, set_acl("/none", [(31, "world", "anyone")]))
-    s.ask("its ACL", 6, text("/a"))
+    s.ask("set ACL of missing znode", 7, set_acl("/none", [(31, "world", "anyone")]))
+    s.ask("get ACL", 6, text("/a"))
     s.ask("no delete on the parent", 1, create("/nd", acl=[(31 - 8, "world", "anyone")]))
-    s.ask("its child", 1, create("/nd/x"))
+    s.ask("create child", 1, create("/nd/x"))
     s.ask("delete the child", 2, delete("/nd/x"))
     s.ask("multi without delete", 14, multi((2, delete("/nd/x"))))
 
@@ -128,36 +128,36 @@ def multis(s):
     s.ask("empty multi", 14, multi())
     s.ask("multi", 14, multi((1, create("/m/1", b"x")), (5, set_data("/m", b"b", 0)), (13, number("/m", 1)),
                              (2, delete("/m/1"))))
-    s.ask("after it", 3, watch("/m"))
+    s.ask("stat afterward", 3, watch("/m"))
     s.ask("check fails", 14, multi((1, create("/m/2")), (13, number("/m", 9)), (5, set_data("/m", b"c"))))
-    s.ask("nothing of it", 8, watch("/m"))
+    s.ask("multi rolled back", 8, watch("/m"))
     s.ask("first fails", 14, multi((2, delete("/none")), (1, create("/m/3"))))
     s.ask("sequentials", 14, multi((1, create("/m/q-", flags=SEQUENTIAL)), (1, create("/m/q-", flags=SEQUENTIAL))))
     s.ask("create and its child", 14, multi((1, create("/m/p")), (1, create("/m/p/c")), (2, delete("/m/p/c")),
                                             (2, delete("/m/p"))))
-    s.ask("ephemeral in it", 14, multi((1, create("/m/e", flags=EPHEMERAL)), (1, create("/m/e/x"))))
-    s.ask("container in it", 14, multi((19, create("/m/k", flags=CONTAINER))))
-    s.ask("create2 in it", 14, multi((15, create("/m/two"))))
-    s.ask("a part that may not be", 14, multi((3, watch("/m"))))
+    s.ask("ephemeral in multi", 14, multi((1, create("/m/e", flags=EPHEMERAL)), (1, create("/m/e/x"))))
+    s.ask("container in multi", 14, multi((19, create("/m/k", flags=CONTAINER))))
+    s.ask("create2 in multi", 14, multi((15, create("/m/two"))))
+    s.ask("illegal operation in multi", 14, multi((3, watch("/m"))))
     s.ask("not a multi", 14, b"\0\0")
     s.ask("reads", 22, multi((4, watch("/m")), (8, watch("/m")), (4, watch("/none"))))
     s.ask("no reads", 22, multi())
-    s.ask("after all", 12, watch("/m"))
+    s.ask("final children", 12, watch("/m"))
 
 
 def kinds(s):
     s.ask("container", 19, create("/k", b"x", flags=CONTAINER))
-    s.ask("its stat", 3, watch("/k"))
-    s.ask("its child", 1, create("/k/x"))
+    s.ask("get stat", 3, watch("/k"))
+    s.ask("create child", 1, create("/k/x"))
     s.ask("TTL", 21, create("/t", b"x", flags=TTL, ttl=60000))
-    s.ask("its stat", 3, watch("/t"))
+    s.ask("get stat", 3, watch("/t"))
     s.ask("sequential TTL", 21, create("/t", b"x", flags=TTL_SEQUENTIAL, ttl=60000))
-    s.ask("TTL of nothing", 21, create("/t2", b"x", flags=TTL, ttl=0))
+    s.ask("zero TTL", 21, create("/t2", b"x", flags=TTL, ttl=0))
     s.ask("TTL too large", 21, create("/t2", b"x", flags=TTL, ttl=1 << 40))
     s.ask("child of a TTL", 1, create("/t/x"))
-    s.ask("delete container by hand", 20, b"/k")
-    s.ask("delete a plain one so", 1, create("/plain"))
-    s.ask("as a container", 20, b"/plain")
+    s.ask("deleteContainer", 20, b"/k")
+    s.ask("create persistent znode", 1, create("/plain"))
+    s.ask("deleteContainer on persistent znode", 20, b"/plain")
     s.ask("reconfig", 16, buffer(None) * 3 + b"\xff" * 8)
 
 
@@ -169,13 +169,13 @@ def watches(s):
     s.ask("check data", 17, number("/w", 2))
     s.ask("check children", 17, number("/w", 1))
     s.ask("check any", 17, number("/w", 3))
-    s.ask("check another", 17, number("/other", 3))
+    s.ask("check other path", 17, number("/other", 3))
     s.ask("set", 5, set_data("/w", b"b"))
     s.ask("set again", 5, set_data("/w", b"c"))
     s.ask("child", 1, create("/w/x"))
-    s.ask("check children used up", 17, number("/w", 1))
-    s.ask("watch a missing one", 3, watch("/w/y", True))
-    s.ask("watch data of a missing one", 4, watch("/w/z", True))
+    s.ask("check children after trigger", 17, number("/w", 1))
+    s.ask("watch missing znode", 3, watch("/w/y", True))
+    s.ask("watch data of missing znode", 4, watch("/w/z", True))
     s.ask("create both", 14, multi((1, create("/w/y")), (1, create("/w/z"))))
     s.ask("both kinds", 4, watch("/w/y", True))
     s.ask("both kinds", 8, watch("/w/y", True))
@@ -183,7 +183,7 @@ def watches(s):
     s.ask("watch", 4, watch("/w/z", True))
     s.ask("remove data", 18, number("/w/z", 2))
     s.ask("remove again", 18, number("/w/z", 2))
-    s.ask("remove of a kind that is none", 18, number("/w/z", 9))
+    s.ask("remove invalid watch type", 18, number("/w/z", 9))
     s.ask("not watched", 5, set_data("/w/z", b"n"))
     s.ask("add persistent", 106, number("/p", 0))
     s.ask("create p", 1, create("/p"))
@@ -199,23 +199,23 @@ def watches(s):
     s.ask("set grandchild", 5, set_data("/p/c/d", b"x"))
     s.ask("check below", 17, number("/p/c", 3))
     s.ask("delete grandchild", 2, delete("/p/c/d"))
-    s.ask("and a child watch beside it", 8, watch("/p/c", True))
+    s.ask("add child watch", 8, watch("/p/c", True))
     s.ask("grandchild", 1, create("/p/c/e"))
     s.ask("mode 7", 106, number("/p", 7))
     s.ask("setWatches", 101, set_watches(s.base, ["/w", "/gone"], ["/w", "/not-yet"], ["/w", "/gone2"]), xid=-8)
-    s.ask("create what was missing", 1, create("/not-yet"))
+    s.ask("create missing znode", 1, create("/not-yet"))
     s.ask("setWatches2", 105, set_watches(s.base, [], [], [], ["/sw"], ["/swr"]), xid=-8)
     s.ask("create sw", 1, create("/sw"))
     s.ask("create swr", 1, create("/swr"))
     s.ask("below swr", 1, create("/swr/x"))
 
 
-def rare_ones(s):
+def edge_cases(s):
     null = buffer(None)
-    s.ask("a step of SASL", 102, buffer(b"x"))
-    s.ask("ephemerals of no prefix", 103, null)
-    s.ask("ephemerals of an empty one", 103, text(""))
-    s.ask("sync none", 9, text("/none"))
+    s.ask("SASL token", 102, buffer(b"x"))
+    s.ask("ephemerals with null prefix", 103, null)
+    s.ask("ephemerals with empty prefix", 103, text(""))
+    s.ask("sync missing znode", 9, text("/none"))
     s.ask("exists null", 3, null + b"\0")
     s.ask("ACL of the root", 6, text("/"))
     s.ask("children of /zookeeper", 12, watch("/zookeeper"))
@@ -224,7 +224,7 @@ def rare_ones(s):
     s.ask("null ACL", 1, text("/rare") + buffer(b"") + null + b"\0" * 4)
     s.ask("ping", 11, b"", xid=-2)
     s.ask("xid 0", 3, watch("/"), xid=0)
-    s.ask("bytes behind it", 3, watch("/") + b"rest")
+    s.ask("trailing bytes", 3, watch("/") + b"rest")
     s.ask("no permissions", 1, create("/rare", b"1", acl=[(0, "world", "anyone")]))
     s.ask("user without a password", 100, auth("digest", b"bob"), xid=-4)
     s.ask("password with a colon", 100, auth("digest", b"a:b:c"), xid=-4)
@@ -235,36 +235,36 @@ def longer_multis(s):
     s.ask("create", 1, create("/y", b"1"))
     s.ask("only a check", 14, multi((13, number("/y", 0))))
     s.ask("check any version", 14, multi((13, number("/y", -1))))
-    s.ask("check none", 14, multi((13, number("/nope", -1))))
+    s.ask("check missing znode", 14, multi((13, number("/nope", -1))))
     s.ask("delete and create again", 14, multi(
         (1, create("/y/a", b"a")), (5, set_data("/y/a", b"b")), (5, set_data("/y/a", b"c", 1)), (13, number("/y/a", 2)),
         (2, delete("/y/a", 2)), (1, create("/y/a", None))))
-    s.ask("its data", 4, watch("/y/a"))
+    s.ask("get data", 4, watch("/y/a"))
     s.ask("set after a delete", 14, multi((2, delete("/y/a")), (5, set_data("/y/a", b"b"))))
     s.ask("delete a parent first", 14, multi((2, delete("/y")), (2, delete("/y/a"))))
     s.ask("set an ACL", 14, multi((7, set_acl("/y", [(31, "world", "anyone")]))))
-    s.ask("a read in it", 14, multi((1, create("/y/r")), (4, watch("/y"))))
+    s.ask("read in multi", 14, multi((1, create("/y/r")), (4, watch("/y"))))
     s.ask("a write among reads", 22, multi((4, watch("/y")), (1, create("/y/r"))))
-    s.ask("reads that want watches", 22, multi((4, watch("/y", True)), (8, watch("/y", True))))
-    s.ask("they get none", 17, number("/y", 3))
-    s.ask("TTL in it", 14, multi((21, create("/y/t", flags=TTL, ttl=60000))))
-    s.ask("TTL of nothing in it", 14, multi((21, create("/y/t2", flags=TTL, ttl=0))))
-    s.ask("empty ACL in it", 14, multi((1, create("/y/n", acl=[]))))
-    s.ask("the same twice", 14, multi((1, create("/y/n")), (1, create("/y/n"))))
-    s.ask("ephemerals in it", 14, multi((1, create("/y/e", flags=EPHEMERAL)), (1, create("/y/f", flags=EPHEMERAL)),
+    s.ask("multiRead with watch flags", 22, multi((4, watch("/y", True)), (8, watch("/y", True))))
+    s.ask("multiRead sets no watches", 17, number("/y", 3))
+    s.ask("TTL in multi", 14, multi((21, create("/y/t", flags=TTL, ttl=60000))))
+    s.ask("zero TTL in multi", 14, multi((21, create("/y/t2", flags=TTL, ttl=0))))
+    s.ask("empty ACL in multi", 14, multi((1, create("/y/n", acl=[]))))
+    s.ask("duplicate create", 14, multi((1, create("/y/n")), (1, create("/y/n"))))
+    s.ask("ephemerals in multi", 14, multi((1, create("/y/e", flags=EPHEMERAL)), (1, create("/y/f", flags=EPHEMERAL)),
                                         (2, delete("/y/e"))))
-    s.ask("after all", 12, watch("/y"))
+    s.ask("final children", 12, watch("/y"))
 
 
 def mixed_watches(s):
     s.ask("create", 1, create("/u"))
     s.ask("persistent", 106, number("/u", 0))
-    s.ask("another beside it", 3, watch("/u", True))
+    s.ask("add one-time watch", 3, watch("/u", True))
     s.ask("set", 5, set_data("/u", b"1"))
     s.ask("set again", 5, set_data("/u", b"2"))
     s.ask("remove children", 18, number("/u", 1))
     s.ask("recursive", 106, number("/u", 1))
-    s.ask("persistent in its place", 106, number("/u", 0))
+    s.ask("replace with persistent", 106, number("/u", 0))
     s.ask("child", 1, create("/u/2"))
     s.ask("recursive again", 106, number("/u", 1))
     s.ask("set a child", 5, set_data("/u/2", b"2"))
@@ -278,7 +278,7 @@ def mixed_watches(s):
     s.ask("remove children of missing", 18, number("/u/m", 1))
     s.ask("recursive on the root", 106, number("/", 1))
     s.ask("multi", 14, multi((5, set_data("/u", b"1")), (1, create("/u/m")), (2, delete("/u/m"))))
-    s.ask("remove it", 18, number("/", 3))
+    s.ask("remove root watch", 18, number("/", 3))
 
 
 def quotas(s):
@@ -303,14 +303,14 @@ def characters(s):
     s.ask("two bytes", 1, create("/\u00e9"))
     s.ask("three bytes", 1, create("/\u3042"))
     s.ask("four bytes", 1, create("/\U0001f600"))
-    s.ask("cut off", 1, create(b"/x\xe3\x81"))
-    s.ask("without its continuation", 1, create(b"/x\xe3\x01\x02"))
-    s.ask("continuation alone", 1, create(b"/x\x81"))
-    s.ask("longer than needed", 1, create(b"/x\xc1\x81"))
+    s.ask("truncated sequence", 1, create(b"/x\xe3\x81"))
+    s.ask("missing continuation byte", 1, create(b"/x\xe3\x01\x02"))
+    s.ask("stray continuation byte", 1, create(b"/x\x81"))
+    s.ask("overlong encoding", 1, create(b"/x\xc1\x81"))
     s.ask("surrogate", 1, create(b"/x\xed\xa0\x80"))
 
 
-SCRIPTS = [creates, changes, acl_rules, multis, kinds, watches, characters, rare_ones, longer_multis, mixed_watches,
+SCRIPTS = [creates, changes, acl_rules, multis, kinds, watches, characters, edge_cases, longer_multis, mixed_watches,
            quotas]
 
 
@@ -324,16 +324,16 @@ def play(port):
     return lines
 
 
-class SameAsTheOracle(unittest.TestCase):
+class Oracle(unittest.TestCase):
     maxDiff = None
 
-    def test_every_answer(self):
+    def test_responses_match_recording(self):
         from harness import Headless
         with open(ANSWERS) as file:
             expected = file.read().splitlines()
-        with Headless(replicas=3) as lab:
-            lab.serving()
-            got = play(lab.port)
+        with Headless(replicas=3) as sim:
+            sim.serving()
+            got = play(sim.port)
         problems = []
         self.assertEqual(len(got), len(expected), "\n".join(got))
         for want, have in zip(expected, got):

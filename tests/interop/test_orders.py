@@ -1,5 +1,5 @@
-"""Tests the orders about clients that a server process takes from its supervisor: kazoo, unmodified, meets a broken
-connection, late answers and silence."""
+"""Tests the client-related control commands that a server process accepts from its supervisor. An unmodified kazoo
+client experiences a dropped connection, delayed responses and a partition."""
 
 import os
 import shutil
@@ -15,9 +15,9 @@ from kazoo_clients import client, found, stop
 from kazoo.client import KazooState
 
 
-class Orders(unittest.TestCase):
+class ControlCommands(unittest.TestCase):
     def setUp(self):
-        folder = tempfile.mkdtemp(prefix="orders-")
+        folder = tempfile.mkdtemp(prefix="control-")
         self.addCleanup(shutil.rmtree, folder, True)
         port = free_block(1)
         config = os.path.join(folder, "zoo.cfg")
@@ -38,36 +38,36 @@ class Orders(unittest.TestCase):
         self.zk.create("/mine", b"", ephemeral=True)
         self.session = self.zk.client_id[0]
 
-    def order(self, words):
-        self.channel.sendall((words % ("0x%x" % self.session) + "\n").encode())
+    def send_command(self, template):
+        self.channel.sendall((template % ("0x%x" % self.session) + "\n").encode())
 
-    def test_drop(self):
-        self.order("drop %s")
-        require(lambda: KazooState.SUSPENDED in self.states, "kazoo notices", 10)
-        require(lambda: found(self.zk, "/mine"), "it is back, and its ephemeral is there", 10)
+    def test_session_survives_dropped_connection(self):
+        self.send_command("drop %s")
+        require(lambda: KazooState.SUSPENDED in self.states, "kazoo detects the connection loss", 10)
+        require(lambda: found(self.zk, "/mine"), "the client reconnects and its ephemeral still exists", 10)
         self.assertEqual(self.zk.client_id[0], self.session)
 
-    def test_delay(self):
-        self.order("client %s open 300000")
-        require(lambda: self.took() > 0.55, "each direction takes 300 ms longer", 10)
-        self.order("client %s open 0")
-        require(lambda: self.took() < 0.25, "answers are fast again", 10)
+    def test_delay_applies_in_both_directions(self):
+        self.send_command("client %s open 300000")
+        require(lambda: self.round_trip_time() > 0.55, "each direction takes 300 ms longer", 10)
+        self.send_command("client %s open 0")
+        require(lambda: self.round_trip_time() < 0.25, "responses are fast again", 10)
         self.assertEqual(self.states, [KazooState.CONNECTED])
 
-    def took(self):
+    def round_trip_time(self):
         begin = time.monotonic()
         self.zk.exists("/mine")
         return time.monotonic() - begin
 
-    def test_cut(self):
-        """The client is cut off on its next connections, too, and learns nothing before it is healed."""
-        self.order("client %s cut 0")
-        require(lambda: KazooState.SUSPENDED in self.states, "kazoo hears nothing", 20)
-        time.sleep(6)  # longer than its timeout
+    def test_cut_client_learns_of_expiry_after_heal(self):
+        """The cut also applies to new connections, so the client learns of the expiry only after the cut is healed."""
+        self.send_command("client %s cut 0")
+        require(lambda: KazooState.SUSPENDED in self.states, "kazoo's connection times out", 20)
+        time.sleep(6)  # longer than the session timeout
         self.assertNotIn(KazooState.LOST, self.states)
-        self.order("client %s open 0")
-        require(lambda: KazooState.LOST in self.states, "kazoo learns that its session is gone", 20)
-        require(lambda: self.states[-1] == KazooState.CONNECTED, "it has a new session", 20)
+        self.send_command("client %s open 0")
+        require(lambda: KazooState.LOST in self.states, "kazoo learns that its session expired", 20)
+        require(lambda: self.states[-1] == KazooState.CONNECTED, "the client has a new session", 20)
         self.assertIs(found(self.zk, "/mine"), False)
 
 

@@ -1,5 +1,5 @@
-"""Tests the recipes over server processes: the same commands as in the Lab, on clients with real connections. A kazoo
-client stands in the same queue."""
+"""Tests the recipes in a local cluster, using the same commands as in the simulator but with real client connections. A
+kazoo client joins the same lock queue."""
 
 import os
 import re
@@ -24,14 +24,15 @@ class Recipes(unittest.TestCase):
         self.trace = os.path.join(self.folder, "trace")
 
     def ensemble(self):
-        """Servers at which a session of these clients lasts four seconds."""
-        local = Headless(arguments=["--trace", self.trace, "--data-dir", self.folder + "/data", "--set", "tickTime=500"],
-                         world="local")
+        """Starts a cluster in which the recipe clients have a 4 s session timeout."""
+        local = Headless(arguments=["--trace", self.trace, "--data-dir", self.folder + "/data", "--set",
+                                    "tickTime=500"],
+                         backend="local")
         local.serving()
         return local
 
     def end(self, local, *clients):
-        """Ends the ensemble, and returns its trace, a line a record."""
+        """Stops the cluster and returns its trace as text, one record per line."""
         stop(*clients)
         self.assertEqual(local.quit(), 0)
         done = subprocess.run([SIMULATOR, "trace", self.trace], capture_output=True, text=True, timeout=60, check=True)
@@ -39,78 +40,78 @@ class Recipes(unittest.TestCase):
 
     @staticmethod
     def queue(zk, path):
-        """The clients in the queue, the holder first, by what they wrote into their znodes."""
+        """Returns the queued clients, holder first, as identified by their znode data."""
         if zk.exists(path) is None:
             return []
         out = []
         for name in sorted(zk.get_children(path), key=lambda name: name[-10:]):
             try:
                 out.append(re.sub("-.*", "", zk.get(path + "/" + name)[0].decode()))
-            except NoNodeError:  # its client has left meanwhile
+            except NoNodeError:  # the client has left in the meantime
                 pass
         return out
 
     @staticmethod
-    def ask(lock):
+    def acquire(lock):
         try:
             lock.acquire()
-        except ConnectionClosedError:  # the test ends while kazoo waits
+        except ConnectionClosedError:  # the test ends while kazoo is waiting
             pass
 
-    def test_a_frozen_holder_is_refused_by_the_fence(self):
+    def test_frozen_lock_holder_is_fenced_off(self):
         local = self.ensemble()
         zk = client(local.servers)
-        self.assertEqual(local.answer("release lock"), "error no client of this program holds a lock now")
-        self.assertEqual(local.answer("recipe lock /lock clients=3"), "ok lock at /lock: clients 3")
-        self.assertEqual(local.answer("recipe lock /lock clients=3"), "error that is so already")
-        require(lambda: len(self.queue(zk, "/lock")) == 3, "three clients stand in the queue")
+        self.assertEqual(local.execute("release lock"), "error no built-in client currently holds a lock")
+        self.assertEqual(local.execute("recipe lock /lock clients=3"), "ok lock recipe at /lock, clients: 3")
+        self.assertEqual(local.execute("recipe lock /lock clients=3"), "error these settings are already in effect")
+        require(lambda: len(self.queue(zk, "/lock")) == 3, "three clients are queued")
         first = self.queue(zk, "/lock")[0]
-        threading.Thread(target=self.ask, args=(zk.Lock("/lock", "me"),), daemon=True).start()
-        require(lambda: self.queue(zk, "/lock")[3:] == ["me"], "kazoo waits behind them")
-        self.assertEqual(local.answer("freeze holder"), "ok froze client " + first)
-        self.assertEqual(local.answer("client %s: get /lock" % first),
-                         "error client %s runs a recipe, and takes no requests" % first)
-        require(lambda: self.queue(zk, "/lock")[0] != first, "the session of the frozen client is over")
+        threading.Thread(target=self.acquire, args=(zk.Lock("/lock", "me"),), daemon=True).start()
+        require(lambda: self.queue(zk, "/lock")[3:] == ["me"], "kazoo is queued behind the recipe clients")
+        self.assertEqual(local.execute("freeze holder"), "ok froze client " + first)
+        self.assertEqual(local.execute("client %s: get /lock" % first),
+                         "error client %s is running a recipe and does not accept requests" % first)
+        require(lambda: self.queue(zk, "/lock")[0] != first, "the frozen client's session expires")
         second = self.queue(zk, "/lock")[0]
-        require(lambda: local.answer("release lock") == "ok client %s gives the lock back" % second,
+        require(lambda: local.execute("release lock") == "ok client %s released the lock" % second,
                 "the next client knows that it holds the lock")
-        self.assertEqual(local.answer("thaw client " + first), "ok thawed client " + first)
-        require(lambda: self.queue(zk, "/lock")[-1:] == [first], "it has heard of its end, and waits anew")
-        said = self.end(local, zk)
-        self.assertRegex(said, "the fence refuses client %s with token " % first)
-        self.assertRegex(said, "client %s holds the lock, with token " % second)
+        self.assertEqual(local.execute("thaw client " + first), "ok thawed client " + first)
+        require(lambda: self.queue(zk, "/lock")[-1:] == [first], "the thawed client rejoins the queue")
+        trace = self.end(local, zk)
+        self.assertRegex(trace, "client %s was fenced off: token " % first)
+        self.assertRegex(trace, "client %s acquired the lock with token " % second)
 
-    def test_the_end_of_the_program_ends_its_sessions(self):
+    def test_quitting_closes_recipe_sessions(self):
         local = self.ensemble()
         zk = client(local.servers)
         local.ok("recipe lock /lock clients=3")
-        require(lambda: len(self.queue(zk, "/lock")) == 3, "three clients stand in the queue")
+        require(lambda: len(self.queue(zk, "/lock")) == 3, "three clients are queued")
         self.end(local, zk)
-        again = self.ensemble()  # over the same data
+        again = self.ensemble()  # reuses the data directory
         zk = client(again.servers)
         self.assertEqual(self.queue(zk, "/lock"), [])
         self.end(again, zk)
 
-    def test_the_other_recipes(self):
+    def test_registry_config_names_and_election_work(self):
         local = self.ensemble()
         zk = client(local.servers)
         local.ok("recipe registry /services")
-        require(lambda: len(self.queue(zk, "/services")) == 3, "three services are listed")
-        local.ok("kill client eve")
-        self.assertIn("eve", zk.get_children("/services"))
-        require(lambda: "eve" not in zk.get_children("/services"), "the ensemble forgets it after a while")
+        require(lambda: len(self.queue(zk, "/services")) == 3, "three providers are registered")
+        local.ok("kill client orders-3")
+        self.assertIn("orders-3", zk.get_children("/services"))
+        require(lambda: "orders-3" not in zk.get_children("/services"), "the killed provider is deregistered")
         local.ok("recipe config /config value=blue")
         require(lambda: zk.exists("/config") and zk.get("/config")[0] == b"blue", "the value is published")
         local.ok("recipe names /names clients=2 each=3")
         require(lambda: zk.exists("/names") and len(zk.get_children("/names")) == 6, "each client has three names")
         local.ok("recipe election /election clients=2")
-        require(lambda: len(self.queue(zk, "/election")) == 2, "both candidates stand in the queue")
+        require(lambda: len(self.queue(zk, "/election")) == 2, "both candidates are queued")
         local.ok("recipe election /election clients=1")
         require(lambda: len(self.queue(zk, "/election")) == 1, "one candidate has left")
-        said = self.end(local, zk)
-        self.assertRegex(said, r"knows of the services \S+ \S+\n")
-        self.assertRegex(said, "has the value blue")
-        self.assertRegex(said, " leads, with token ")
+        trace = self.end(local, zk)
+        self.assertRegex(trace, r"discovered these services: \S+ \S+\n")
+        self.assertRegex(trace, "has the configuration value blue")
+        self.assertRegex(trace, " became the leader with token ")
 
 
 if __name__ == "__main__":

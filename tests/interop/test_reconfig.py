@@ -1,6 +1,6 @@
-"""Dynamic reconfiguration: servers join and leave a working ensemble, the leader included, with quorumscope-replica
-and Apache ZooKeeper in several mixes. Restarted servers keep the agreed configuration, and invalid requests get the
-same errors as from Apache ZooKeeper."""
+"""Tests dynamic reconfiguration with several mixes of quorumscope-replica and Apache ZooKeeper. Servers, including the
+leader, join and leave a running ensemble. Restarted servers keep the committed configuration, and invalid requests fail
+with the same errors as in Apache ZooKeeper."""
 
 import glob
 import os
@@ -38,7 +38,7 @@ def agree(servers, on, *at):
     wanted = sorted(servers.line(each) for each in on)
     versions = set()
     for each in at:
-        require(lambda: config_at(servers, each)[0] == wanted, "server %d tells of %s" % (each, on))
+        require(lambda: config_at(servers, each)[0] == wanted, "server %d reports the members %s" % (each, on))
         versions.add(config_at(servers, each)[1])
     assert len(versions) == 1, versions
     return versions.pop()
@@ -53,7 +53,7 @@ def holds(servers, server, path):
         stop(zk)
 
 
-def tried(zk, **what):
+def try_reconfig(zk, **what):
     """Tries a reconfiguration. Returns the name of the error, or "ok"."""
     try:
         zk.reconfig(**{"joining": None, "leaving": None, "new_members": None, **what})
@@ -65,7 +65,7 @@ def tried(zk, **what):
 class Reconfig(unittest.TestCase):
     maxDiff = None
 
-    def voters_come_and_go(self, kinds, inputs=False):
+    def add_and_remove_members(self, kinds, inputs=False):
         lists = {1: (1, 2, 3), 2: (1, 2, 3), 3: (1, 2, 3), 4: (1, 2, 3, 4), 5: (1, 2, 3, 4, 5)}
         with Servers(kinds, SUPER, members=lists, inputs=inputs) as servers:
             servers.start(1, 2, 3)
@@ -92,8 +92,8 @@ class Reconfig(unittest.TestCase):
             try:
                 zk.reconfig(joining=None, leaving=str(old), new_members=None)
             except ConnectionLoss:
-                pass  # the connection ends when the leader leaves, or when a server looks for its successor
-            require(lambda: any(servers.mode(each) == "leader" for each in rest), "one of the others leads")
+                pass  # the connection closes when the leader leaves or an election starts
+            require(lambda: any(servers.mode(each) == "leader" for each in rest), "another server becomes the leader")
             third = agree(servers, rest, *rest)
             self.assertGreater(third, second)
             servers.kill(old)
@@ -104,7 +104,7 @@ class Reconfig(unittest.TestCase):
             servers.serving(5)
             zk.reconfig(joining=servers.line(5), leaving=None, new_members=None)
             agree(servers, rest + [5], *rest, 5)
-            require(lambda: servers.mode(5) == "observer", "server 5 observes")
+            require(lambda: servers.mode(5) == "observer", "server 5 is an observer")
             write(zk, "/observed", b"")
             self.assertTrue(holds(servers, 5, "/observed"))
             servers.kill(5)
@@ -112,8 +112,8 @@ class Reconfig(unittest.TestCase):
                                from_config=config_at(servers, rest[0])[1])[1].mzxid
             agree(servers, rest, *rest)
 
-            for each in rest:  # a restarted server must know the configuration from its own disk
-                servers.end(each)
+            for each in rest:  # a restarted server must read the configuration from its own disk
+                servers.terminate(each)
                 servers.start(each)
                 servers.serving(each)
             self.assertEqual(agree(servers, rest, *rest), last)
@@ -127,19 +127,19 @@ class Reconfig(unittest.TestCase):
             self.assertTrue(holds(servers, rest[1], "/two"))
             stop(zk)
             for each in sorted(servers.processes):
-                servers.end(each)
+                servers.terminate(each)
             for log in sorted(glob.glob(os.path.join(servers.folder, "*.inputs"))):
                 self.assertEqual(replay(log)[0], 0, replay(log)[1])
 
-    def test_ours(self):
-        self.voters_come_and_go("ooooo", inputs=True)
+    def test_members_join_and_leave(self):
+        self.add_and_remove_members("ooooo", inputs=True)
 
-    def test_zoo_cfg_cannot_be_written(self):
-        """In a container zoo.cfg is often read-only. A configuration must outlast the servers all the same, also when
-        those of the first one are gone."""
+    def test_config_persists_if_zoo_cfg_is_read_only(self):
+        """In a container, zoo.cfg is often read-only. A new configuration must still survive a restart, even if the
+        original members are gone."""
         with Servers("ooooo", SUPER, members={each: {1, 2, 3, each} for each in range(1, 6)}) as servers:
             for each in servers.ids:
-                os.mkdir(servers.config(each) + ".tmp")  # zoo.cfg is replaced by way of a file of this name
+                os.mkdir(servers.config(each) + ".tmp")  # blocks the temporary file that is used to replace zoo.cfg
             servers.start()
             servers.serving()
             zk = superuser(servers.hosts(1, 2, 3))
@@ -147,7 +147,7 @@ class Reconfig(unittest.TestCase):
             try:
                 zk.reconfig(joining=servers.line(4) + "," + servers.line(5), leaving="1,2", new_members=None)
             except ConnectionLoss:
-                pass  # the leader was one of those that leave
+                pass  # the leader was one of the removed servers
             stop(zk)
             version = agree(servers, (3, 4, 5), 3, 4, 5)
             for each in servers.ids:
@@ -160,14 +160,15 @@ class Reconfig(unittest.TestCase):
             write(zk, "/after", b"")
             stop(zk)
 
-    def test_with_apache(self):
+    def test_members_join_and_leave_mixed_ensemble(self):
         for kinds in "aoooo", "oaaoo", "aaoao":
             with self.subTest(kinds):
-                self.voters_come_and_go(kinds)
+                self.add_and_remove_members(kinds)
 
-    def the_leader_goes(self, kinds):
-        """Removes the leader from the ensemble. It goes on answering its clients for a moment, while the others
-        elect a new leader: ours for half a tick at least, Apache's until it next looks for its quorum."""
+    def remove_leader(self, kinds):
+        """Removes the leader from the ensemble. It keeps serving its clients briefly while the others elect a new
+        leader. quorumscope-replica does so for at least half a tick, and Apache ZooKeeper until its next quorum
+        check."""
         everyone = (0, 1, 2)
         with Servers(kinds, SUPER + "\ntickTime=4000", members=dict.fromkeys(everyone, everyone), first=0) as servers:
             servers.start()
@@ -178,19 +179,19 @@ class Reconfig(unittest.TestCase):
             follower = 0 if old != 0 else 1
             zk.reconfig(joining=None, leaving=str(follower), new_members=None)
             agree(servers, [each for each in everyone if each != follower], old)
-            require(lambda: tried(zk, joining=servers.line(follower)) == "ok", "it comes back")
+            require(lambda: try_reconfig(zk, joining=servers.line(follower)) == "ok", "the follower rejoins")
             agree(servers, everyone, *everyone)
             lost = []
             zk.add_listener(lost.append)
-            # Apache's leader may look at any time, so it is asked both at once and answers one right behind the other.
-            asked = zk.reconfig_async(None, str(old), None, -1), zk.exists_async("/before")
-            asked[0].get(20)
-            self.assertIsNotNone(asked[1].get(20))
+            # Apache's leader may check its quorum at any time, so pipeline the two requests.
+            pending = zk.reconfig_async(None, str(old), None, -1), zk.exists_async("/before")
+            pending[0].get(20)
+            self.assertIsNotNone(pending[1].get(20))
             if servers.kinds[old] == "o":
                 self.assertIsNotNone(zk.exists("/before"))
                 self.assertEqual(lost, [])
             rest = [each for each in everyone if each != old]
-            require(lambda: any(servers.mode(each) == "leader" for each in rest), "one of the others leads")
+            require(lambda: any(servers.mode(each) == "leader" for each in rest), "another server becomes the leader")
             agree(servers, rest, *rest)
             stop(zk)
             servers.kill(old)
@@ -198,53 +199,54 @@ class Reconfig(unittest.TestCase):
             write(zk, "/without", b"")
             stop(zk)
 
-    def test_a_leader_that_goes(self):
-        self.the_leader_goes("ooo")
+    def test_removed_leader_keeps_serving_briefly(self):
+        self.remove_leader("ooo")
 
-    def test_a_leader_of_apache_that_goes(self):
-        self.the_leader_goes("aaa")
+    def test_removed_apache_leader_keeps_serving_briefly(self):
+        self.remove_leader("aaa")
 
-    def answers(self, kinds):
+    def reconfig_results(self, kinds):
         with Servers(kinds, SUPER, members={each: (1, 2, 3) for each in (1, 2, 3)}) as servers:
             servers.start()
             servers.serving()
             zk = client(servers.hosts())
             line = "server.9=127.0.0.1:1:2:participant;127.0.0.1:3"
-            crowd = ",".join("server.%d=127.0.0.1:%d:%d;%d" % (n, 3 * n, 3 * n + 1, 3 * n + 2) for n in range(4, 8))
+            many = ",".join("server.%d=127.0.0.1:%d:%d;%d" % (n, 3 * n, 3 * n + 1, 3 * n + 2) for n in range(4, 8))
             three = ",".join(servers.line(each) for each in (1, 2, 3))
-            # Addresses, not names: a server would look names up in the DNS while it handles the request.
+            # Use IP addresses, because a server would resolve host names while handling the request.
             refused = [
                 dict(joining="some thing"), dict(joining="server.x=127.0.0.8:1:2;3"),
                 dict(joining="server.9=127.0.0.8:1:2"), dict(joining="server.9=127.0.0.8:1:2:boss;3"),
-                dict(joining="server.9=127.0.0.8:1:1;3"), dict(joining=crowd),
-                dict(joining="server.8=192.0.2.1:1:2;3,server.9=192.0.2.1:4:1;5"), dict(joining=line + "=4"), dict(leaving="first"),
+                dict(joining="server.9=127.0.0.8:1:1;3"), dict(joining=many),
+                dict(joining="server.8=192.0.2.1:1:2;3,server.9=192.0.2.1:4:1;5"), dict(joining=line + "=4"),
+                       dict(leaving="first"),
                 dict(leaving="2,3"), dict(leaving="1,2,3"), dict(joining=line, from_config=7),
-                dict(new_members="server.1"), dict(new_members=servers.line(1)), dict(new_members=crowd),
+                dict(new_members="server.1"), dict(new_members=servers.line(1)), dict(new_members=many),
                 dict(new_members="version=5"), dict(new_members=three + ",foo=1"),
                 dict(new_members=three + ",group.1=1:2"),
             ]
-            owned = [dict(joining=line), dict(joining=" server.9 = 127.0.0.1:1:2;3 "), dict(leaving="77"),
+            well_formed = [dict(joining=line), dict(joining=" server.9 = 127.0.0.1:1:2;3 "), dict(leaving="77"),
                      dict(joining="server.999=127.0.0.8:1:2;3"), dict(joining="9=127.0.0.8:1:2:OBSERVER;3"),
                      dict(leaving="1,,")]
-            said = [tried(zk, **what) for what in refused + owned]
+            results = [try_reconfig(zk, **what) for what in refused + well_formed]
             zk.add_auth("digest", "super:test")
-            said += [tried(zk, **what) for what in refused]
-            said.append(tried(zk, new_members=",".join(servers.line(each) for each in (3, 1, 2))))
+            results += [try_reconfig(zk, **what) for what in refused]
+            results.append(try_reconfig(zk, new_members=",".join(servers.line(each) for each in (3, 1, 2))))
             agree(servers, (1, 2, 3), 1, 2, 3)
-            said.append(tried(zk, joining="server.4=127.0.0.8:1:2:observer;3,server.5=127.0.0.9:1:2:Observer;3"))
-            said.append(tried(zk, leaving="4,5"))
+            results.append(try_reconfig(zk, joining="server.4=127.0.0.8:1:2:observer;3,server.5=127.0.0.9:1:2:Observer;3"))
+            results.append(try_reconfig(zk, leaving="4,5"))
             agree(servers, (1, 2, 3), 1, 2, 3)
-            weighed = three + ",group.1=1:2:3,weight.1=2,weight.2=1,weight.3=1"
-            said.append(tried(zk, new_members=weighed))
-            said.append(tried(zk, joining=line))  # refused: in a configuration with weights, single servers cannot join
-            said.append(tried(zk, new_members=three))
+            weighted = three + ",group.1=1:2:3,weight.1=2,weight.2=1,weight.3=1"
+            results.append(try_reconfig(zk, new_members=weighted))
+            results.append(try_reconfig(zk, joining=line))  # rejected: a weighted configuration cannot be changed incrementally
+            results.append(try_reconfig(zk, new_members=three))
             agree(servers, (1, 2, 3), 1, 2, 3)
             stop(zk)
-            return said
+            return results
 
-    def test_what_is_answered_is_what_apache_answers(self):
-        ours = self.answers("ooo")
-        self.assertEqual(ours, self.answers("aaa"))
+    def test_reconfig_results_match_apache(self):
+        ours = self.reconfig_results("ooo")
+        self.assertEqual(ours, self.reconfig_results("aaa"))
         self.assertEqual(ours.count("ok"), 5, ours)
 
 

@@ -1,6 +1,6 @@
-"""Replays the logged inputs of server processes in the simulator, which must produce the same effects, byte for
-byte. The runs are recorded anew each time and contain load, elections, kills, a wiped disk and
-synchronisations by DIFF and SNAP. Replaying one in a deliberately broken engine must show a difference."""
+"""Replays the recorded inputs of server processes in the simulator, which must produce byte-identical effects. Each
+test records a new run. The runs cover load, elections, kills, a wiped disk, and DIFF and SNAP synchronization. A replay
+against a mutant must diverge."""
 
 import glob
 import os
@@ -25,22 +25,21 @@ def replay(log, *arguments, program="quorumscope-sim"):
 
 
 class Replay(unittest.TestCase):
-    def plays_again(self, servers):
-        """Replays all logs, one for each start of a server. Returns the number of inputs; fails at the first different
-        effect."""
+    def replay_all(self, servers):
+        """Replays all logs, one per server start, and returns the number of inputs. Fails if any effect differs."""
         logs = sorted(glob.glob(os.path.join(servers.folder, "*.inputs")))
         self.assertEqual(len(logs), servers.starts)
         total = 0
         for log in logs:
-            code, said = replay(log)
-            self.assertEqual(code, 0, said)
-            total += int(re.search(r"ok: server \d+, (\d+) inputs with the same effects", said).group(1))
+            code, output = replay(log)
+            self.assertEqual(code, 0, output)
+            total += int(re.search(r"ok: server \d+, (\d+) inputs replayed with identical effects", output).group(1))
         return total
 
     def load(self, zk, path):
         zk.create(path, b"1")
-        asked = [zk.create_async(path + "/n-", bytes(50), ephemeral=i % 3 == 0, sequence=True) for i in range(300)]
-        for each in asked:
+        pending = [zk.create_async(path + "/n-", bytes(50), ephemeral=i % 3 == 0, sequence=True) for i in range(300)]
+        for each in pending:
             each.get(30)
         zk.exists(path, watch=lambda event: None)
         zk.set(path, b"2")
@@ -51,7 +50,7 @@ class Replay(unittest.TestCase):
         zk.get_children(path)
         zk.sync(path)
 
-    def test_an_ensemble_with_all_that_happens_to_it(self):
+    def test_ensemble_with_faults_replays_identically(self):
         with Servers("ooo", settings="snapCount=200", inputs=True) as servers:
             servers.start()
             servers.serving()
@@ -59,35 +58,35 @@ class Replay(unittest.TestCase):
             self.load(zk, "/a")
             leader = servers.leader()
             servers.kill(leader)
-            require(lambda: servers.leader() != leader, "another leads")
+            require(lambda: servers.leader() != leader, "another server becomes the leader")
             self.load(zk, "/b")
             servers.start(leader)
-            servers.serving(leader)  # synchronised with a DIFF
-            follower = next(each for each in servers.processes if servers.fact(each, "Mode") == "follower")
+            servers.serving(leader)  # synchronized with a DIFF
+            follower = next(each for each in servers.processes if servers.srvr_field(each, "Mode") == "follower")
             servers.kill(follower)
             servers.wipe(follower)
             self.load(zk, "/c")
             self.load(zk, "/d")
             servers.start(follower)
-            servers.serving(follower)  # synchronised with a SNAP
+            servers.serving(follower)  # synchronized with a SNAP
             self.load(zk, "/e")
             stop(zk)
             for server in list(servers.processes):
-                self.assertEqual(servers.end(server), 0)
+                self.assertEqual(servers.terminate(server), 0)
             # Each write causes at least a proposal, an ack and a commit at some server.
-            self.assertGreater(self.plays_again(servers), 4500)
+            self.assertGreater(self.replay_all(servers), 4500)
 
-    def test_writes_that_take_turns(self):
+    def test_time_sliced_writes_replay_identically(self):
         with Servers("oooo", observers=[4], inputs=True) as servers:
             servers.start()
             servers.serving()
-            heard, due = long_writes([servers.port(each) for each in servers.ids])
-            self.assertEqual(heard, {due})
+            received, expected = long_writes([servers.port(each) for each in servers.ids])
+            self.assertEqual(received, {expected})
             for server in servers.ids:
-                self.assertEqual(servers.end(server), 0)
-            self.plays_again(servers)
+                self.assertEqual(servers.terminate(server), 0)
+            self.replay_all(servers)
 
-    def test_a_server_alone_and_a_broken_engine(self):
+    def test_standalone_server_replays_and_mutant_diverges(self):
         with Servers("o", inputs=True) as servers:
             servers.start()
             servers.serving()
@@ -95,11 +94,12 @@ class Replay(unittest.TestCase):
             self.load(zk, "/a")
             stop(zk)
             servers.kill(1)  # the log holds all inputs up to the kill
-            self.assertGreater(self.plays_again(servers), 20)
+            self.assertGreater(self.replay_all(servers), 20)
             log = glob.glob(os.path.join(servers.folder, "*.inputs"))[0]
-            code, said = replay(log, "--mutant", "AnswersEarlierZxid", program=MUTANTS)
-            self.assertEqual(code, 3, said)
-            self.assertRegex(said, r"step \d+, at .*: upon persist \d+ being durable it now .*answers \d+ bytes")
+            code, output = replay(log, "--mutant", "AnswersEarlierZxid", program=MUTANTS)
+            self.assertEqual(code, 3, output)
+            self.assertRegex(output, r"step \d+ at .*: after persist \d+ becoming durable, "
+                                   r"the replica now .*sends \d+ bytes to a client")
 
 
 if __name__ == "__main__":

@@ -1,4 +1,5 @@
-"""Tests quorumscope-replica, standalone and as an ensemble of three: work through kazoo, kill -9, and refusals."""
+"""Tests quorumscope-replica, standalone and in a three-server ensemble, with kazoo workloads, kill -9 and invalid
+input."""
 
 import os
 import re
@@ -21,14 +22,14 @@ def has_ipv6():
         return False
 
 
-IPV6_IS_HERE = has_ipv6()
+HAS_IPV6 = has_ipv6()
 
 
 class Standalone(unittest.TestCase):
-    def test_more_connections_than_open_files(self):
-        """The server raises its soft limit, as Java does, and keeps some files for its logs and snapshots."""
+    def test_survives_more_connections_than_file_limit(self):
+        """The server raises its soft limit, as Java does, and reserves file descriptors for its logs and snapshots."""
         limited = ["prlimit", "--nofile=100:200"]
-        with Servers("o", "maxClientCnxns=0\nsnapCount=10", within=limited) as servers:
+        with Servers("o", "maxClientCnxns=0\nsnapCount=10", wrapper=limited) as servers:
             servers.start()
             servers.serving()
             self.assertIn("zk_max_file_descriptor_count\t200\n", ask(servers.port(1), "mntr"))
@@ -41,11 +42,11 @@ class Standalone(unittest.TestCase):
             stop(zk)
             self.assertGreater(len(os.listdir(os.path.join(servers.data(1), "version-2"))), 6)
 
-    def test_serves_and_keeps_what_it_acknowledged(self):
+    def test_acknowledged_writes_survive_kill(self):
         with Servers("o") as servers:
             servers.start()
             servers.serving(1)
-            self.assertEqual(servers.fact(1, "Mode"), "standalone")
+            self.assertEqual(servers.srvr_field(1, "Mode"), "standalone")
             zk = client(servers.hosts())
             seen = []
             zk.create("/a", b"1")
@@ -59,23 +60,24 @@ class Standalone(unittest.TestCase):
             session = zk.client_id[0]
             servers.kill(1)
             servers.start(1)
-            require(lambda: found(zk, "/a/mine"), "the client finds its session again")
+            require(lambda: found(zk, "/a/mine"), "the client resumes its session")
             self.assertEqual(zk.client_id[0], session)
             self.assertEqual(zk.get("/a")[0], b"2")
             self.assertEqual(len(zk.get_children("/a")), 51)
             stop(zk)
-            require(lambda: servers.fact(1, "Node count") == "56", "the ephemeral goes with its session")
-            self.assertEqual(servers.end(1), 0)
+            require(lambda: servers.srvr_field(1, "Node count") == "56",
+                    "the ephemeral is deleted when its session closes")
+            self.assertEqual(servers.terminate(1), 0)
 
-    def test_a_second_server_on_the_same_directory_is_refused(self):
+    def test_rejects_second_server_on_same_directory(self):
         with Servers("o") as servers:
             servers.start()
             servers.serving(1)
             second = subprocess.run([PROGRAM, servers.config(1)], capture_output=True, timeout=20, check=False)
             self.assertEqual(second.returncode, 2)
-            self.assertRegex(second.stderr.decode(), r"version-2: another server uses this directory\n\Z")
+            self.assertRegex(second.stderr.decode(), r"version-2: directory is in use by another server\n\Z")
 
-    def test_four_letter_words_outside_the_whitelist(self):
+    def test_rejects_four_letter_words_not_in_whitelist(self):
         with Servers("o", "4lw.commands.whitelist=ruok, srvr") as servers:
             servers.start()
             servers.serving(1)
@@ -83,8 +85,8 @@ class Standalone(unittest.TestCase):
             self.assertEqual(ask(servers.port(1), "stat"),
                              "stat is not executed because it is not in the whitelist.\n")
 
-    @unittest.skipUnless(IPV6_IS_HERE, "there is no ::1")
-    def test_any_address_is_of_both_families(self):
+    @unittest.skipUnless(HAS_IPV6, "::1 is not available")
+    def test_wildcard_address_accepts_ipv4_and_ipv6(self):
         for kind in "oa":
             with self.subTest(kind), Servers(kind, anywhere=True) as servers:
                 servers.start()
@@ -95,12 +97,12 @@ class Standalone(unittest.TestCase):
                     self.assertEqual(old.get(name)[0], b"")
                     self.assertRaises(NoAuthError, new.get, name)
                 for address in r"127\.0\.0\.1", r"\[0:0:0:0:0:0:0:1\]":
-                    # Apache's server lists a connection as [0] until it has done with the last request.
+                    # Apache ZooKeeper lists a connection as [0] until it finishes the last request.
                     require(lambda: re.search(r"(?m)^ /%s:\d+\[1\]" % address, ask(servers.port(1), "cons")),
                             "a connection from " + address)
                 stop(old, new)
 
-    def test_no_more_connections_of_one_address_than_allowed(self):
+    def test_enforces_max_client_cnxns(self):
         with Servers("o", "maxClientCnxns=2") as servers:
             servers.start()
             servers.serving(1)
@@ -125,7 +127,7 @@ class BadInput(unittest.TestCase):
             self.assertRegex(lines[-1], expected)
             self.assertEqual(len([line for line in lines if line.startswith("quorumscope-replica: ")]), 1)
 
-    def test_configuration(self):
+    def test_rejects_invalid_configuration(self):
         three = "dataDir=DATA\nclientPort=1\n" + "".join("server.%d=h:%d:%d\n" % (i, i, i + 9) for i in (1, 2, 3))
         for text, expected in [
                 ("", "zoo.cfg: dataDir is not set"),
@@ -133,24 +135,24 @@ class BadInput(unittest.TestCase):
                 ("dataDir=DATA\nclientPort=70000\n", "zoo.cfg:2: expected a port from 1 to 65535, found \"70000\""),
                 ("dataDir=DATA\n# x\ntickTime=soon\n", "zoo.cfg:3: tickTime: expected a number .*, found \"soon\""),
                 (three, "zoo.cfg: initLimit is not set"),
-                (three + "server.01=a:1:2\n", "zoo.cfg:6: server 1 stands here twice"),
+                (three + "server.01=a:1:2\n", "zoo.cfg:6: server 1 is listed twice"),
                 (three + "server.4=a:1\n", "zoo.cfg:6: expected server.N=HOST:PORT:PORT"),
                 ("dataDir=DATA\ndynamicConfigFile=/nowhere/x\n",
                  "zoo.cfg:2: dynamicConfigFile: /nowhere/x: cannot be read"),
                 ("dataDir=DATA\ndynamicConfigFile=/nowhere/\x1b\x7f\n", r"/nowhere/\\x1b\\x7f: cannot be read"),
                 ("dataDir=DATA\ndynamicConfigFile=/dev/zero\n", "/dev/zero: not a regular file"),
-                ("dataDir=/proc/nowhere\nclientPort=1\n", "/proc/nowhere/version-2: cannot be made: ")]:
+                ("dataDir=/proc/nowhere\nclientPort=1\n", "/proc/nowhere/version-2: cannot create directory: ")]:
             with self.subTest(text):
                 self.refused(text, expected)
 
-    def test_myid(self):
+    def test_rejects_invalid_myid(self):
         three = "tickTime=500\ninitLimit=5\nsyncLimit=5\ndataDir=DATA\nclientPort=1\n" + "".join(
             "server.%d=127.0.0.1:%d:%d\n" % (i, i, i + 9) for i in (1, 2, 3))
         self.refused(three, "myid: cannot be read", None)
-        self.refused(three, "myid: expected the id of this server, .*, found \"me\"", "me")
-        self.refused(three, "myid: there is no server.7 in zoo.cfg", "7\n")
+        self.refused(three, "myid: expected a server ID from 0 to [0-9]+, found \"me\"", "me")
+        self.refused(three, "myid: no entry for server.7 in zoo.cfg", "7\n")
 
-    def test_damaged_log(self):
+    def test_rejects_corrupt_log(self):
         with Servers("o") as servers:
             servers.start()
             servers.serving(1)
@@ -158,7 +160,7 @@ class BadInput(unittest.TestCase):
             for number in range(5):
                 zk.create("/n%d" % number, b"data")
             stop(zk)
-            servers.end(1)
+            servers.terminate(1)
             folder = os.path.join(servers.data(1), "version-2")
             log = [name for name in os.listdir(folder) if name.startswith("log.")][0]
             with open(os.path.join(folder, log), "r+b") as file:
@@ -170,7 +172,7 @@ class BadInput(unittest.TestCase):
 
 
 class Ensemble(unittest.TestCase):
-    def test_nothing_acknowledged_is_lost_when_each_is_killed(self):
+    def test_acknowledged_writes_survive_killing_each_server(self):
         with Servers("ooo", "snapCount=60") as servers:
             servers.start()
             servers.serving()
@@ -197,10 +199,10 @@ class Ensemble(unittest.TestCase):
             for path in written:
                 self.assertIn(path, trees[0])
 
-    def test_a_leader_cuts_more_than_a_restarted_server_keeps_in_memory(self):
-        """The old leader has logged 3,000 proposals; most of them did not fit into the sockets to its frozen
-        followers. After a restart it keeps only the last of them in memory, so it has to read its whole log to
-        truncate that many."""
+    def test_truncates_beyond_in_memory_history(self):
+        """The old leader has logged 3,000 proposals, most of which did not fit in the socket buffers of its frozen
+        followers. After a restart it keeps only the most recent ones in memory, so it must read its whole log to
+        truncate them all."""
         with Servers("ooo", "syncLimit=20\nglobalOutstandingLimit=5000") as servers:
             servers.start()
             servers.serving()
@@ -210,15 +212,15 @@ class Ensemble(unittest.TestCase):
             zk.create("/kept", b"1")
             servers.freeze(*others)
             for number in range(3000):
-                zk.create_async("/lost-%d" % number, b"x" * 5000)  # a server takes 16 MB without an answer
-            require(lambda: servers.logged(old, b"/lost-2999"), "the leader logs what nobody acknowledges")
+                zk.create_async("/lost-%d" % number, b"x" * 5000)  # a server accepts 16 MB of outstanding requests
+            require(lambda: servers.logged(old, b"/lost-2999"), "the leader logs the unacknowledged proposals")
             servers.kill(old)
             servers.thaw(*others)
             stop(zk)
             servers.serving(*others)
             servers.start(old)
             servers.serving(old)
-            self.assertIn("reads all of its log", servers.log(old))
+            self.assertIn("restarting with the full transaction log", servers.log(old))
             zk = client(servers.hosts(old))
             zk.create("/more", b"2")
             self.assertLess({"zookeeper", "kept", "more"}, set(zk.get_children("/")))
@@ -230,7 +232,7 @@ class Ensemble(unittest.TestCase):
             self.assertEqual(tree_of(zk), mine)
             stop(zk)
 
-    def test_who_asks_for_too_much_at_once_is_not_read_from(self):
+    def test_throttles_client_with_too_many_outstanding_requests(self):
         with Servers("ooo", "syncLimit=20") as servers:
             servers.start()
             servers.serving()
@@ -239,19 +241,19 @@ class Ensemble(unittest.TestCase):
             zk.create("/flood")
             frozen = [each for each in servers.ids if each != leader]
             servers.freeze(*frozen)
-            asked = [zk.create_async("/flood/%d" % number, b"x" * 500) for number in range(3000)]
+            pending = [zk.create_async("/flood/%d" % number, b"x" * 500) for number in range(3000)]
 
             def outstanding():
                 return int(re.search(r"zk_outstanding_requests\t(\d+)", ask(servers.port(leader), "mntr")).group(1))
-            require(lambda: outstanding() > 1000, "nobody acknowledges: requests wait")
+            require(lambda: outstanding() > 1000, "requests queue up while the followers are frozen")
             self.assertLess(outstanding(), 1000 + 2 * 65536 // 500)
             servers.thaw(*frozen)
-            for each in asked:
+            for each in pending:
                 each.get(30)
             self.assertEqual(outstanding(), 0)
             stop(zk)
 
-    def test_service_goes_on_while_a_snapshot_is_written(self):
+    def test_keeps_serving_while_writing_snapshot(self):
         with Servers("o", "snapCount=500") as servers:
             servers.start()
             servers.serving(1)
@@ -260,20 +262,21 @@ class Ensemble(unittest.TestCase):
                 last = zk.create_async("/n-%d" % number, b"x" * 1000)
             last.get(30)
             folder = os.path.join(servers.data(1), "version-2")
-            require(lambda: len([name for name in os.listdir(folder) if re.fullmatch("snapshot[.][0-9a-f]+", name)]) > 1,
-                    "a snapshot gets its name")
+            require(lambda: len([name for name in os.listdir(folder) if re.fullmatch("snapshot[.][0-9a-f]+",
+                                                                                     name)]) > 1,
+                    "a snapshot is renamed to its final name")
             stop(zk)
-            before = servers.fact(1, "Node count")
+            before = servers.srvr_field(1, "Node count")
             servers.kill(1)
             servers.start(1)
             servers.serving(1)
-            self.assertEqual(servers.fact(1, "Node count"), before)
-            # The kill may leave a partial snapshot. The restarted server removes it; a snapshot that it starts itself
-            # gets its final name.
+            self.assertEqual(servers.srvr_field(1, "Node count"), before)
+            # The kill may leave a partial snapshot, which the restarted server removes. Any new snapshot is
+            # eventually renamed to its final name.
             require(lambda: not [name for name in os.listdir(folder) if name.endswith(".tmp")],
-                    "no snapshot is left half written")
+                    "no partial snapshot remains")
 
-    def test_a_session_moves_and_survives_the_loss_of_its_server(self):
+    def test_session_survives_loss_of_its_server(self):
         with Servers("ooo") as servers:
             servers.start()
             servers.serving()
@@ -282,11 +285,11 @@ class Ensemble(unittest.TestCase):
             zk.create("/mine", b"", ephemeral=True)
             session = zk.client_id[0]
             servers.kill(follower)
-            require(lambda: found(zk, "/mine"), "the client goes on elsewhere")
+            require(lambda: found(zk, "/mine"), "the client fails over to another server")
             self.assertEqual(zk.client_id[0], session)
             stop(zk)
 
-    def test_garbage_on_the_ports_of_peers(self):
+    def test_ignores_garbage_on_quorum_and_election_ports(self):
         import socket
         with Servers("ooo") as servers:
             servers.start()

@@ -1,4 +1,5 @@
-"""What Apache ZooKeeper makes of the lines in tests/engine/zookeeper/config/settings.txt. Our parser is tested with the same."""
+"""Checks how Apache ZooKeeper interprets the lines in tests/engine/zookeeper/config/settings.txt. Our parser is tested
+against the same table."""
 
 import os
 import shutil
@@ -17,7 +18,7 @@ if shutil.which("javac") is None:
 
 
 class Settings(unittest.TestCase):
-    def test_apache_reads_every_line_as_the_table_says(self):
+    def test_apache_matches_settings_table(self):
         with open(TABLE, encoding="utf-8") as file:
             rows = [row.rstrip("\n").split(" -> ") for row in file if row.strip() and not row.startswith("#")]
         folder = tempfile.mkdtemp(prefix="settings-")

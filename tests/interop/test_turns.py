@@ -1,5 +1,5 @@
-"""One client asks for as much as a few packets can ask for. The others are served meanwhile, and the memory of the
-server stays within bounds."""
+"""Tests fairness and memory limits. One client requests as much work as a few packets allow. Other clients must still
+be served, and the server's memory use must stay bounded."""
 
 import hmac
 import os
@@ -17,26 +17,26 @@ from wire import EPHEMERAL, SEQUENTIAL, Frames, Session, auth, create, delete, m
 MB = 1 << 20
 CREATE, DELETE, EXISTS, GET_DATA, SET_DATA, SET_ACL, CHILDREN, MULTI, MULTI_READ = 1, 2, 3, 4, 5, 7, 8, 14, 22
 AUTH, COUNT, ADD_WATCH, CLOSE = 100, 104, 106, -11
-FOLLOWER_INFO = 11  # a packet of the quorum port
+FOLLOWER_INFO = 11  # a quorum packet type
 
 
 def memory(process, line):
-    """Bytes of memory of the process: VmRSS is what it has, VmHWM the most since forget_peak()."""
+    """Returns a memory statistic in bytes. VmRSS is the current usage, and VmHWM is the peak since reset_peak()."""
     with open("/proc/%d/status" % process.pid, encoding="ascii") as file:
         return next(int(each.split()[1]) * 1024 for each in file if each.startswith(line + ":"))
 
 
-def forget_peak(process):
+def reset_peak(process):
     with open("/proc/%d/clear_refs" % process.pid, "w", encoding="ascii") as file:
         file.write("5")
 
 
 def packet(count, op, body):
-    """The same request `count` times, with xids from 1000."""
+    """Returns `count` copies of a request, with xids starting at 1000."""
     return b"".join(struct.pack(">iii", 8 + len(body), 1000 + each, op) + body for each in range(count))
 
 
-class Turns(unittest.TestCase):
+class TimeSlicing(unittest.TestCase):
     def servers(self, kinds, start=(), **more):
         servers = Servers(kinds, **more)
         self.addCleanup(servers.__exit__, None)
@@ -45,17 +45,17 @@ class Turns(unittest.TestCase):
         return servers
 
     def growth(self, server, during):
-        """Most bytes of memory that the server takes besides those that it has already, while `during` runs."""
+        """Returns the server's peak memory growth, in bytes, while `during` runs."""
         before = memory(server, "VmRSS")
-        forget_peak(server)
+        reset_peak(server)
         during()
         return memory(server, "VmHWM") - before
 
-    def answers(self, session, count):
+    def read_responses(self, session, count):
         for xid in range(1000, 1000 + count):
             self.assertEqual(struct.unpack(">i", session.read()[:4])[0], xid)
 
-    def served_for_a_second(self, port):
+    def check_served_for_one_second(self, port):
         other = Session(port)
         for _ in range(50):
             other.ask("exists", EXISTS, watch("/"))
@@ -63,10 +63,10 @@ class Turns(unittest.TestCase):
         self.assertEqual([line for line in other.log if not line.startswith("exists: 0 at ")], [])
         other.close()
 
-    def test_counting(self):
-        """600 times the number of znodes below one with 5,000 children that have one each. A write of another client
-        comes after these requests, and is done before their last answer."""
-        servers = self.servers("o", settings="maxSessionTimeout=60000\nforceSync=no")  # the write waits for no disk
+    def test_counting_descendants_does_not_starve_writes(self):
+        """Sends 600 getAllChildrenNumber requests for a znode with 5,000 children, each of which has one child. Another
+        client's write arrives after these requests and must complete before the last response."""
+        servers = self.servers("o", settings="maxSessionTimeout=60000\nforceSync=no")  # the write does not wait for fsync
         zk = client(servers.hosts())
         write(zk, "/many", b"")
         for first in range(0, 5000, 1000):
@@ -77,16 +77,17 @@ class Turns(unittest.TestCase):
             many.commit()
         stop(zk)
         greedy, other = Session(servers.port(1), 60000), Session(servers.port(1), 60000)
-        servers.freeze(1)  # both clients have asked before the server goes on
+        servers.freeze(1)  # both clients send their requests before the server resumes
         greedy.link.sendall(packet(600, COUNT, text("/many")))
         other.frame(struct.pack(">ii", 1, CREATE) + create("/other"))
         servers.thaw(1)
         states = [struct.unpack(">iq", greedy.read()[:12]) for _ in range(600)]
         self.assertEqual([xid for xid, _ in states], list(range(1000, 1600)))
-        self.assertLess(states[0][1], states[-1][1], "the zxids of the first and of the last answer")
+        self.assertLess(states[0][1], states[-1][1], "the zxid advances between the first and last response")
 
-    def test_a_long_list(self):
-        """A write of another client comes right after the request. The list is without it, and before its event."""
+    def test_large_child_list_precedes_its_watch_event(self):
+        """Another client's write arrives right after the getChildren request. The response must not include the new
+        child, and must arrive before the watch event."""
         servers = self.servers("o", settings="maxSessionTimeout=60000\nforceSync=no")
         reader, other = Session(servers.port(1), 60000), Session(servers.port(1), 60000)
         other.ask("create", CREATE, create("/many"))
@@ -102,19 +103,20 @@ class Turns(unittest.TestCase):
         other.read()
         self.assertEqual(sorted(struct.unpack(">i", reader.read()[:4])[0] for _ in range(2)), [-1, 1000])
 
-    def test_answers_that_nobody_reads(self):
+    def test_unread_responses_use_bounded_memory(self):
         servers = self.servers("o")
         greedy = Session(servers.port(1))
         greedy.ask("create", CREATE, create("/large", bytes(1000000)))
 
         def read():
             greedy.link.sendall(packet(200, GET_DATA, watch("/large")))
-            self.served_for_a_second(servers.port(1))
+            self.check_served_for_one_second(servers.port(1))
         self.assertLess(self.growth(servers.processes[1], read), 50 * MB)
-        self.answers(greedy, 200)
+        self.read_responses(greedy, 200)
 
-    def deaf_clients(self, port, count):
-        """Each asks for an answer of 16 MB. The function returns when the first bytes of all answers have come."""
+    def stalled_clients(self, port, count):
+        """Opens clients that each request a 16 MB response and never read it. Returns once every response has started
+        to arrive."""
         Session(port).ask("create", CREATE, create("/large", bytes(1000000)))
         sessions = [Session(port, 60000) for _ in range(count)]
         for each in sessions:
@@ -122,35 +124,37 @@ class Turns(unittest.TestCase):
             each.link.sendall(packet(1, MULTI_READ, multi(*[(GET_DATA, watch("/large"))] * 16)))
             each.exactly(4)
 
-    def test_answers_that_many_do_not_read(self):
+    def test_many_stalled_clients_use_bounded_memory(self):
         servers = self.servers("o", settings="maxSessionTimeout=60000")
-        self.assertLess(self.growth(servers.processes[1], lambda: self.deaf_clients(servers.port(1), 40)), 300 * MB)
+        self.assertLess(self.growth(servers.processes[1], lambda: self.stalled_clients(servers.port(1), 40)), 300 * MB)
 
-    def test_a_reader_beside_deaf_clients(self):
-        """Its second answer is made before the first one has left. There are enough deaf clients to close some."""
+    def test_reader_is_served_alongside_stalled_clients(self):
+        """The reader's second response is built before the first has been sent. There are enough stalled clients that
+        the server disconnects some of them."""
         servers = self.servers("o", settings="maxSessionTimeout=60000")
         reader = Session(servers.port(1), 60000)
         reader.ask("create", CREATE, create("/small", bytes(70000)))
         for each in range(400):
             reader.ask("create", CREATE, create("/small/%010000d" % each))
-        self.deaf_clients(servers.port(1), 15)
+        self.stalled_clients(servers.port(1), 15)
         reader.link.sendall(packet(1, GET_DATA, watch("/small")) + packet(1, CHILDREN, watch("/small")))
-        self.answers(reader, 1)
-        self.answers(reader, 1)
+        self.read_responses(reader, 1)
+        self.read_responses(reader, 1)
 
-    def test_a_crowd_reads_the_largest_znode(self):
-        """All have asked before the first one reads. Each asks more often than the system can hold answers."""
+    def test_many_clients_can_read_largest_znode(self):
+        """All clients send their requests before any of them reads. Each requests more data than the socket buffers can
+        hold."""
         servers = self.servers("o", settings="maxClientCnxns=0\nmaxSessionTimeout=60000")
-        self.deaf_clients(servers.port(1), 15)
-        crowd = [Session(servers.port(1), 60000) for _ in range(50)]
-        for each in crowd:
+        self.stalled_clients(servers.port(1), 15)
+        clients = [Session(servers.port(1), 60000) for _ in range(50)]
+        for each in clients:
             each.link.sendall(packet(6, GET_DATA, watch("/large")))
-        self.served_for_a_second(servers.port(1))
-        for each in crowd:
-            self.answers(each, 6)
+        self.check_served_for_one_second(servers.port(1))
+        for each in clients:
+            self.read_responses(each, 6)
 
-    def test_connections_that_linger(self):
-        """The server ends each connection for an unknown opcode, while an answer waits that the client does not take."""
+    def test_lingering_connections_are_limited(self):
+        """The server closes each connection because of an unknown opcode while an unread response is still pending."""
         servers = self.servers("o", settings="forceSync=no")
         Session(servers.port(1)).ask("create", CREATE, create("/a", bytes(10000)))
         ask = struct.pack(">iiqiqi16s?", 45, 0, 0, 6000, 0, 16, bytes(16), False)
@@ -163,7 +167,7 @@ class Turns(unittest.TestCase):
             link.recv(41)
         self.assertLess(len(os.listdir("/proc/%d/fd" % servers.processes[1].pid)), 350)
 
-    def test_refusals_do_not_fill_the_log(self):
+    def test_rejected_connections_do_not_flood_log(self):
         servers = self.servers("o", settings="maxClientCnxns=1")
         with socket.create_connection(("127.0.0.1", servers.port(1)), source_address=("127.0.0.9", 0)):
             for _ in range(200):
@@ -171,24 +175,24 @@ class Turns(unittest.TestCase):
                     self.assertEqual(link.recv(1), b"")
         self.assertIn(servers.log(1).count("too many connections from 127.0.0.9"), range(1, 20))
 
-    def test_events_that_nobody_reads(self):
+    def test_client_that_never_reads_events_is_disconnected(self):
         servers = self.servers("o")
-        deaf, other = Session(servers.port(1)), Session(servers.port(1))
+        stalled, other = Session(servers.port(1)), Session(servers.port(1))
         path = "/" + "x" * 4000
         other.ask("create", CREATE, create(path))
-        deaf.ask("watch", ADD_WATCH, number(path, 0))
+        stalled.ask("watch", ADD_WATCH, number(path, 0))
 
         def change():
             for _ in range(100):
                 other.link.sendall(packet(200, SET_DATA, set_data(path, b"")))
-                self.answers(other, 200)
+                self.read_responses(other, 200)
         self.assertLess(self.growth(servers.processes[1], change), 50 * MB)
         with self.assertRaises(OSError):
             while True:
-                deaf.read()
+                stalled.read()
 
-    def test_answers_that_outlive_their_session(self):
-        """The clients close their sessions, and keep the connections open without reading."""
+    def test_responses_of_closed_sessions_use_bounded_memory(self):
+        """The clients close their sessions but keep the connections open without reading."""
         servers = self.servers("o", settings="maxClientCnxns=0")
         other = Session(servers.port(1))
         other.ask("create", CREATE, create("/large", bytes(1000000)))
@@ -201,8 +205,8 @@ class Turns(unittest.TestCase):
                     other.ask("exists", EXISTS, watch("/"))
         self.assertLess(self.growth(servers.processes[1], leave), 120 * MB)
 
-    def test_answers_that_were_read(self):
-        """Connections give back the memory of large answers."""
+    def test_memory_is_released_after_responses_are_read(self):
+        """Connections release the memory used for large responses."""
         servers = self.servers("o", settings="maxClientCnxns=0")
         Session(servers.port(1)).ask("create", CREATE, create("/large", bytes(1000000)))
         sessions = [Session(servers.port(1)) for _ in range(100)]
@@ -212,8 +216,8 @@ class Turns(unittest.TestCase):
                 each.ask("get", GET_DATA, watch("/large"))
         self.assertLess(self.growth(servers.processes[1], read), 20 * MB)
 
-    def test_an_answer_larger_than_the_memory(self):
-        servers = self.servers("o", within=["sh", "-c", "ulimit -v 1000000; exec \"$@\"", "sh"])
+    def test_rejects_response_larger_than_memory(self):
+        servers = self.servers("o", wrapper=["sh", "-c", "ulimit -v 1000000; exec \"$@\"", "sh"])
         greedy = Session(servers.port(1))
         greedy.ask("create", CREATE, create("/large", bytes(1000000)))
         part = struct.pack(">i?i", GET_DATA, False, -1) + watch("/large")
@@ -221,7 +225,7 @@ class Turns(unittest.TestCase):
         self.assertEqual(greedy.log[-1], "multiRead: -5 at +1")
         greedy.close()
 
-    def test_a_flood_before_the_session(self):
+    def test_flood_before_session_uses_bounded_memory(self):
         servers = self.servers("ooo")
         leader = servers.leader()
         follower = next(each for each in servers.ids if each != leader)
@@ -234,13 +238,13 @@ class Turns(unittest.TestCase):
             try:
                 link.sendall(ask)
             except OSError:
-                pass  # the server reads no more
+                pass  # the server has stopped reading
             servers.thaw(leader)
         self.assertLess(self.growth(servers.processes[follower], flood), 16 * MB)
         link.close()
 
-    def test_long_names(self):
-        """A follower sends the identities of a client with each of its writes."""
+    def test_huge_identities_do_not_disrupt_other_clients(self):
+        """A follower forwards the client's identities with each write."""
         servers = self.servers("ooo")
         follower = next(each for each in servers.ids if each != servers.leader())
         greedy, other = Session(servers.port(follower)), Session(servers.port(follower))
@@ -256,8 +260,8 @@ class Turns(unittest.TestCase):
             other.ask("create", CREATE, create("/%d" % each))
         self.assertEqual([line for line in other.log if not line.startswith("create: 0 at ")], [])
 
-    def test_short_writes_of_a_long_name(self):
-        """Few of the writes are under way to the leader at a time, because each takes the client's name along."""
+    def test_small_writes_with_large_identity_use_bounded_memory(self):
+        """Only a few writes are in flight to the leader at a time, because each one carries the client's identity."""
         servers = self.servers("ooo", settings="maxSessionTimeout=60000")  # the clients do not ping
         follower = next(each for each in servers.ids if each != servers.leader())
         sessions = [Session(servers.port(follower), 60000) for _ in range(5)]
@@ -268,11 +272,12 @@ class Turns(unittest.TestCase):
             for each in sessions:
                 each.link.sendall(packet(2900, DELETE, delete("/x")))
             for each in sessions:
-                self.answers(each, 2900)
+                self.read_responses(each, 2900)
         self.assertLess(self.growth(servers.processes[follower], write_all), 250 * MB)
 
-    def test_short_writes_that_become_long(self):
-        """Each `auth` entry becomes 60 KB at the leader. The follower forwards few of them while none is answered."""
+    def test_follower_throttles_writes_that_expand(self):
+        """Each `auth` entry expands to 60 KB on the leader. The follower forwards only a few writes until it gets a
+        response."""
         servers = self.servers("ooo", settings="tickTime=2000\nforceSync=no")
         leader = servers.leader()
         follower = next(each for each in servers.ids if each != leader)
@@ -285,36 +290,37 @@ class Turns(unittest.TestCase):
         outstanding = int(word(servers.port(follower), "srvr").split("Outstanding: ")[1].split()[0])
         servers.thaw(leader)
         self.assertLess(outstanding, 150)
-        self.answers(session, 800)
+        self.read_responses(session, 800)
 
-    def test_long_writes_of_a_crowd(self):
-        """Each of them takes more than 10 MB once it is decoded. All are answered."""
+    def test_large_writes_from_many_clients_use_bounded_memory(self):
+        """Each write takes more than 10 MB once decoded. All of them must get a response."""
         servers = self.servers("o", settings="maxSessionTimeout=60000\nforceSync=no")
-        crowd = [Session(servers.port(1), 60000) for _ in range(55)]
+        clients = [Session(servers.port(1), 60000) for _ in range(55)]
         refused = packet(1, MULTI, multi(*[(DELETE, delete("/n"))] * 50000))
 
         def ask(session):
             session.link.sendall(refused)
-            self.answers(session, 1)
+            self.read_responses(session, 1)
 
-        def all_ask():
-            with ThreadPoolExecutor(len(crowd)) as threads:
-                list(threads.map(ask, crowd))
-        self.assertLess(self.growth(servers.processes[1], all_ask), 350 * MB)
+        def send_all():
+            with ThreadPoolExecutor(len(clients)) as threads:
+                list(threads.map(ask, clients))
+        self.assertLess(self.growth(servers.processes[1], send_all), 350 * MB)
 
-    def test_reads_behind_a_write(self):
-        """More requests than globalOutstandingLimit allows. The reads need several turns, and do not wait for the end
-        of the crowd that they are themselves."""
+    def test_reads_queued_behind_write_complete(self):
+        """Sends more requests than globalOutstandingLimit allows. The reads span several time slices, and must not be
+        throttled by the backlog that they themselves create."""
         servers = self.servers("ooo", settings="globalOutstandingLimit=100")
         follower = next(each for each in servers.ids if each != servers.leader())
         session = Session(servers.port(follower))
         session.ask("create", CREATE, create("/large", bytes(100000)))
-        session.link.sendall(struct.pack(">iii", 18, 999, DELETE) + delete("/x") + packet(240, GET_DATA, watch("/large")))
+        session.link.sendall(struct.pack(">iii", 18, 999, DELETE) + delete("/x") + packet(240, GET_DATA,
+                                                                                          watch("/large")))
         session.read()
-        self.answers(session, 240)
+        self.read_responses(session, 240)
 
-    def test_events_of_one_transaction(self):
-        """A session ends. 50 clients watch each of its 2,000 znodes, whose names are long."""
+    def test_events_of_one_transaction_use_bounded_memory(self):
+        """Closes a session that owns 2,000 znodes with long names, each watched by 50 clients."""
         servers = self.servers("o")
         owner = Session(servers.port(1))
         for first in range(0, 2000, 100):
@@ -325,8 +331,8 @@ class Turns(unittest.TestCase):
             each.ask("watch", ADD_WATCH, number("/", 1))
         self.assertLess(self.growth(servers.processes[1], owner.close), 200 * MB)
 
-    def test_a_follower_that_falls_behind(self):
-        """syncLimit would let the leader keep all that the follower does not read."""
+    def test_leader_disconnects_lagging_follower(self):
+        """With this syncLimit, the leader could otherwise buffer everything that the follower does not read."""
         servers = self.servers("ooo", settings="syncLimit=1000\nforceSync=no\nmaxSessionTimeout=60000")
         leader = servers.leader()
         follower = next(each for each in servers.ids if each != leader)
@@ -335,27 +341,31 @@ class Turns(unittest.TestCase):
         servers.freeze(follower)
         for _ in range(300):
             session.ask("set", SET_DATA, set_data("/a", bytes(1000000)))
-        self.assertIn("server %d has fallen too far behind" % follower, servers.log(leader))
+        self.assertIn("closing the connection to server %d: it has fallen too far behind" % follower,
+                      servers.log(leader))
         servers.thaw(follower)
-        require(lambda: servers.fact(follower, "Zxid") == servers.fact(leader, "Zxid"), "the follower catches up")
+        require(lambda: servers.srvr_field(follower, "Zxid") == servers.srvr_field(leader, "Zxid"),
+                "the follower catches up")
 
-    def test_writes_between_long_ones(self):
-        """Long and short writes come from all servers at once. Each gets its own answer, and all have the same tree."""
+    def test_interleaved_large_and_small_writes_converge(self):
+        """Large and small writes arrive through all servers at once. Each gets its own response, and all servers end up
+        with the same tree."""
         servers = self.servers("ooo", settings="syncLimit=20\nmaxSessionTimeout=60000")
         long = multi(*[(CREATE, create("/n", flags=SEQUENTIAL))] * 1500)
         sessions = [(Session(servers.port(each), 60000), count, op, body) for each in servers.ids
                     for count, op, body in ((5, MULTI, long), (300, CREATE, create("/n", flags=SEQUENTIAL)))]
-        before = int(servers.fact(1, "Node count"))
+        before = int(servers.srvr_field(1, "Node count"))
         for session, count, op, body in sessions:
             session.link.sendall(packet(count, op, body))
         for session, count, _, _ in sessions:
-            self.answers(session, count)
+            self.read_responses(session, count)
         for each in servers.ids:
-            require(lambda: int(servers.fact(each, "Node count")) == before + 3 * (5 * 1500 + 300), "all are there")
-            self.assertNotIn("other data", servers.log(each))
+            require(lambda: int(servers.srvr_field(each, "Node count")) == before + 3 * (5 * 1500 + 300),
+                    "the server has all znodes")
+            self.assertNotRegex(servers.log(each), "diverged|data differs")
 
-    def test_the_session_of_another_client(self):
-        """Its password needs the secret, and is good at every server."""
+    def test_resuming_session_requires_its_password(self):
+        """A session password is derived from the secret and is valid on every server."""
         servers = self.servers("ooo", settings="sessionSecret=a long random text")
 
         def connect(server, session=0, password=bytes(16)):
@@ -369,19 +379,19 @@ class Turns(unittest.TestCase):
         self.assertEqual(connect(2, session, password)[0], session)
         self.assertEqual(connect(3, session, bytes(16))[0], 0)
 
-    def test_silent_connections(self):
+    def test_idle_quorum_connections_do_not_block_follower(self):
         servers = self.servers("ooo", settings="initLimit=1000")
         leader = servers.leader()
         follower = next(each for each in servers.ids if each != leader)
         servers.kill(follower)
         links = [socket.create_connection(("127.0.0.1", servers.port(leader) + 1)) for _ in range(300)]
         servers.start(follower)
-        require(lambda: servers.mode(follower) == "follower", "the follower is let in", 20)
+        require(lambda: servers.mode(follower) == "follower", "the follower joins", 20)
         for link in links:
             link.close()
 
-    def test_strangers_that_say_much(self):
-        """They begin packets as long as a follower may send, and do not say who they are."""
+    def test_unidentified_peers_use_bounded_memory(self):
+        """Unidentified peers each start a packet of the maximum size that a follower may send."""
         servers = self.servers("ooo")
         leader = servers.leader()
 
@@ -396,8 +406,8 @@ class Turns(unittest.TestCase):
                 link.close()
         self.assertLess(self.growth(servers.processes[leader], talk), 30 * MB)
 
-    def test_the_id_of_another_server(self):
-        """A stranger says that it is the follower. The follower and its client stay connected."""
+    def test_duplicate_server_id_does_not_evict_follower(self):
+        """Another peer claims the follower's ID. The follower and its client must stay connected."""
         servers = self.servers("ooo")
         leader = servers.leader()
         follower = next(each for each in servers.ids if each != leader)
@@ -410,7 +420,7 @@ class Turns(unittest.TestCase):
                 session.ask("create", CREATE, create("/%d" % each))
         self.assertEqual([line for line in session.log if not line.startswith("create: 0 at ")], [])
 
-    def test_an_empty_server_joins(self):
+    def test_syncing_empty_server_uses_bounded_memory(self):
         servers = self.servers("ooo", start=(1, 2))
         zk = client(servers.hosts())
         for each in range(600):

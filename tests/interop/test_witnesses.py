@@ -1,6 +1,6 @@
-"""Breaks what is between a program and its servers: its connection, the speed of its answers, its session, and the way
-to its server. The programs are on kazoo and on Curator; the faults come from a scenario and from the buttons of the tab
-Debug; the servers are those of a Lab, and processes."""
+"""Injects faults between an external client and its servers: a dropped connection, delayed responses, an expired
+session and a cut link. The clients use kazoo and Curator. The faults come from a scenario or from the buttons on the
+Debug tab, and run in both the simulator and a local cluster."""
 
 import contextlib
 import os
@@ -16,9 +16,9 @@ from harness import DEADLINE, PROGRAM, free_block, main, require
 from servers import word
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-WINDOW = os.path.join(os.path.dirname(PROGRAM), "press_in_debug")
+GUI = os.path.join(os.path.dirname(PROGRAM), "press_in_debug")
 
-# The program may be at any server, so each of them is cut off once.
+# The client may be connected to any server, so each server is isolated once.
 SCENARIO = """wait client {0} within 100s
 expect present path=/session-1 on leader within 60s
 drop client {0}
@@ -28,7 +28,7 @@ expect present path=/late on leader within 60s
 delay client {0} ok
 expire client {0}
 expect present path=/session-2 on leader within 60s
-expect discarded path=/back-2 on leader
+expect absent path=/back-2 on leader
 """ + "".join("cut %d<->all\nexpect role %d looking within 60s\nheal all\nexpect converged within 60s\n" % (node, node)
               for node in (1, 2, 3)) + """expect present path=/back-2 on leader within 60s
 verify
@@ -36,7 +36,8 @@ verify
 
 
 class Witnesses:
-    """The tests for both libraries. A subclass has NAME, under which its program is known, and command()."""
+    """Tests shared by both client libraries. A subclass provides command() and NAME, the name assigned to its
+    client."""
 
     def setUp(self):
         self.folder = tempfile.mkdtemp(prefix="witness-")
@@ -55,52 +56,54 @@ class Witnesses:
         return self.running(self.command() + [",".join("127.0.0.1:%d" % (self.port + each) for each in range(3))])
 
     def node(self):
-        """The one server that has a session; None if there are more, or none."""
+        """Returns the only server that has a session, or None if there is not exactly one."""
         found = [each + 1 for each in range(3) if "sid=0x" in word(self.port + each, "cons")]
         return found[0] if len(found) == 1 else None
 
-    def play(self, *world):
+    def play(self, *arguments):
         file = os.path.join(self.folder, "faults.scenario")
         with open(file, "w", encoding="ascii") as out:
             out.write(SCENARIO.format(self.NAME))
-        with self.running([PROGRAM, "--headless", file, "--client-port", str(self.port), *world]) as servers:
+        with self.running([PROGRAM, "--headless", file, "--client-port", str(self.port), *arguments]) as servers:
             self.assertRegex(servers.stdout.readline(), "^serving ")
             with self.witness():
-                said = servers.stdout.read()
-            self.assertEqual(servers.wait(DEADLINE), 0, said)
+                output = servers.stdout.read()
+            self.assertEqual(servers.wait(DEADLINE), 0, output)
 
-    def press(self, *world):
-        with self.running([WINDOW, "--language", "en", "--replicas", "3", "--client-port", str(self.port), *world]) as window:
-            require(lambda: all("Mode: " in word(self.port + each, "srvr") for each in range(3)), "all serve")
+    def press(self, *arguments):
+        with self.running([GUI, "--language", "en", "--replicas", "3", "--client-port", str(self.port),
+                           *arguments]) as gui:
+            require(lambda: all("Mode: " in word(self.port + each, "srvr") for each in range(3)),
+                    "all servers are serving")
             with self.witness() as program:
-                told = []
-                threading.Thread(target=lambda: told.extend(map(str.strip, program.stdout)), daemon=True).start()
+                reported = []
+                threading.Thread(target=lambda: reported.extend(map(str.strip, program.stdout)), daemon=True).start()
                 expected = []
-                for buttons, news in (("", "session-1"), ("Break its connection\n", "back-1"),
-                                      ("Cut it off from node {0}\n", "back-2"),
-                                      ("Heal all\nDelay its messages\n", "late"),
-                                      ("Let its session expire\n", "session-2")):
+                for buttons, event in (("", "session-1"), ("Break connection\n", "back-1"),
+                                      ("Cut off from node {0}\n", "back-2"),
+                                      ("Heal all\nDelay messages\n", "late"),
+                                      ("Expire session\n", "session-2")):
                     if "{0}" in buttons:
-                        buttons = buttons.format(require(self.node, "the program is at one server"))
-                    window.stdin.write(buttons)
-                    window.stdin.flush()
-                    expected.append(news)
-                    require(lambda: len(told) >= len(expected), "the program tells " + news)
-                    self.assertEqual(told[:len(expected)], expected)
-            window.stdin.close()
-            self.assertEqual(window.wait(DEADLINE), 0)
+                        buttons = buttons.format(require(self.node, "the client is connected to exactly one server"))
+                    gui.stdin.write(buttons)
+                    gui.stdin.flush()
+                    expected.append(event)
+                    require(lambda: len(reported) >= len(expected), "the client reports " + event)
+                    self.assertEqual(reported[:len(expected)], expected)
+            gui.stdin.close()
+            self.assertEqual(gui.wait(DEADLINE), 0)
 
-    def test_a_scenario_in_the_lab(self):
+    def test_scenario_injects_faults_in_simulator(self):
         self.play()
 
-    def test_a_scenario_with_server_processes(self):
-        self.play("--world", "local", "--data-dir", self.folder + "/data")
+    def test_scenario_injects_faults_in_local_cluster(self):
+        self.play("--backend", "local", "--data-dir", self.folder + "/data")
 
-    def test_the_window_of_a_lab(self):
+    def test_debug_tab_injects_faults_in_simulator(self):
         self.press("--speed", "1")
 
-    def test_the_window_of_server_processes(self):
-        self.press("--world", "local", "--data-dir", self.folder + "/data")
+    def test_debug_tab_injects_faults_in_local_cluster(self):
+        self.press("--backend", "local", "--data-dir", self.folder + "/data")
 
 
 class Kazoo(Witnesses, unittest.TestCase):

@@ -1,5 +1,6 @@
-"""The ZooKeeper client protocol over a raw socket. The answers become lines of text, so that those of two servers
-can be compared: zxids are counted from the start of the session; times and session ids are replaced by words."""
+"""Implements the ZooKeeper client protocol over a raw socket. Responses are logged as text so that two servers can be
+compared. Zxids are relative to the start of the session, and timestamps and session IDs are replaced by
+placeholders."""
 
 import socket
 import struct
@@ -48,8 +49,8 @@ def set_acl(path, acl, version=-1):
     return text(path) + acls(acl) + struct.pack(">i", version)
 
 
-def watch(path, wanted=False):
-    return text(path) + struct.pack(">?", wanted)
+def watch(path, enabled=False):
+    return text(path) + struct.pack(">?", enabled)
 
 
 def multi(*parts):
@@ -68,9 +69,9 @@ class Reader:
     def __init__(self, data, session):
         self.data, self.at, self.session = data, 0, session
 
-    def take(self, shape):
-        values = struct.unpack_from(shape, self.data, self.at)
-        self.at += struct.calcsize(shape)
+    def take(self, layout):
+        values = struct.unpack_from(layout, self.data, self.at)
+        self.at += struct.calcsize(layout)
         return values if len(values) > 1 else values[0]
 
     def buffer(self):
@@ -144,32 +145,32 @@ class Frames:
     def exactly(self, count):
         data = b""
         while len(data) < count:
-            piece = self.link.recv(count - len(data))
-            if not piece:
+            chunk = self.link.recv(count - len(data))
+            if not chunk:
                 raise ConnectionError("closed")
-            data += piece
+            data += chunk
         return data
 
 
 class Session(Frames):
-    """One session. `log` collects replies and events, one line each."""
+    """A client session. `log` collects one line per reply or watch event."""
 
     def __init__(self, port, timeout_ms=10000):
         self.link = socket.create_connection(("127.0.0.1", port), timeout=20)
         self.link.settimeout(20)
         self.frame(struct.pack(">iqiq", 0, 0, timeout_ms, 0) + text(b"\0" * 16) + b"\0")
-        answer = Reader(self.read(), self)
-        _, _, self.id = answer.take(">iiq")
+        response = Reader(self.read(), self)
+        _, _, self.id = response.take(">iiq")
         self.log = []
         self.xid = 0
         self.base = 0
-        self.frame(struct.pack(">ii", 0, 3) + watch("/"))  # reads the present zxid from a reply header
+        self.frame(struct.pack(">ii", 0, 3) + watch("/"))  # read the current zxid from the reply header
         self.base = Reader(self.read(), self).take(">iqi")[1]
 
     def count(self, zxid):
         return "before" if zxid <= self.base else "+%d" % (zxid - self.base)
 
-    def heard(self, name, op, xid):
+    def read_reply(self, name, op, xid):
         """Reads frames up to the reply to request `xid`, and logs that reply and all events before it."""
         while True:
             try:
@@ -182,7 +183,7 @@ class Session(Frames):
                 kind, _ = reader.take(">ii")
                 self.log.append("  event %d %s" % (kind, reader.text()))
                 continue
-            assert got == xid, "reply to %d while %d was asked" % (got, xid)
+            assert got == xid, "got a reply to xid %d, expected xid %d" % (got, xid)
             at = str(zxid) if zxid in (0, -1) else self.count(zxid)
             body = reader.body(op) if error == 0 else ""
             rest = len(reader.data) - reader.at
@@ -195,7 +196,7 @@ class Session(Frames):
             self.xid += 1
             xid = self.xid
         self.frame(struct.pack(">ii", xid, op) + body)
-        self.heard(name, op, xid)
+        self.read_reply(name, op, xid)
 
     def close(self):
         self.xid += 1

@@ -1,4 +1,4 @@
-# Tests of quorumscope-sim: random campaigns, mutants, determinism and the command line.
+# Tests for quorumscope-sim: fuzzing campaigns, mutants, determinism and the command line.
 set(sim $<TARGET_FILE:quorumscope-sim>)
 set(python ${Python3_EXECUTABLE} -B)
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
@@ -7,14 +7,14 @@ set(root ${CMAKE_SOURCE_DIR})
 qs_test_program(tst_scrubbing tst_scrubbing.cpp LIBRARIES app_backend app_model)
 qs_add_test(tst_scrubbing sim tst_scrubbing)
 qs_add_test(swarm_of_3 sim ${python} ${here}/swarm.py ${sim} 200)
-qs_add_test(swarm_of_4 sim ${sim} swarm --seeds 1..10 --replicas 4)
-qs_add_test(swarm_of_5 sim ${sim} swarm --seeds 1..15 --replicas 5)
-qs_add_test(swarm_of_paxos sim ${sim} swarm --protocol paxos --seeds 1..1000)
-set_tests_properties(swarm_of_paxos PROPERTIES FAIL_REGULAR_EXPRESSION "not reached")  # goals of verification.md 4c
-qs_add_test(swarm_of_paxos_5 sim ${sim} swarm --protocol paxos --seeds 1..300 --replicas 5)
-qs_add_test(swarm_of_eventual sim ${sim} swarm --protocol eventual --seeds 1..300)
-qs_add_test(swarm_of_eventual_5 sim ${sim} swarm --protocol eventual --seeds 1..100 --replicas 5)
-qs_add_test(swarm_of_recipes sim ${sim} swarm --recipes --seeds 1..200)
+qs_add_test(swarm_of_4 sim ${sim} fuzz --seeds 1..10 --replicas 4)
+qs_add_test(swarm_of_5 sim ${sim} fuzz --seeds 1..15 --replicas 5)
+qs_add_test(swarm_of_paxos sim ${sim} fuzz --protocol paxos --seeds 1..1000)
+set_tests_properties(swarm_of_paxos PROPERTIES FAIL_REGULAR_EXPRESSION "not reached")  # coverage goals in verification.md 4c
+qs_add_test(swarm_of_paxos_5 sim ${sim} fuzz --protocol paxos --seeds 1..300 --replicas 5)
+qs_add_test(swarm_of_eventual sim ${sim} fuzz --protocol eventual --seeds 1..300)
+qs_add_test(swarm_of_eventual_5 sim ${sim} fuzz --protocol eventual --seeds 1..100 --replicas 5)
+qs_add_test(swarm_of_recipes sim ${sim} fuzz --recipes --seeds 1..200)
 qs_add_test(operators sim ${python} ${here}/operators.py ${sim} 300)
 qs_add_test(same_binary_same_bytes sim ${python} ${here}/determinism.py ${root} ${sim} ${sim})
 qs_add_test(recorded_traces_read_back sim ${python} ${here}/recorded.py ${root} ${sim})
@@ -32,12 +32,12 @@ qs_add_test(debug_and_release_same_bytes "sim;full" ${python} ${here}/determinis
 qs_add_test(same_seed_same_trace "sim;full" ${python} ${here}/same_trace.py ${sim} ${debug_sim} ${clang_sim})
 qs_add_test(swarm_of_3_golden "sim;full" ${python} ${here}/swarm.py ${sim} 2000 ${root}/tests/golden/swarm_of_3.txt)
 
-qs_add_test(swarm_of_5_long "sim;slow" ${sim} swarm --seeds 1..300 --replicas 5)
-qs_add_test(swarm_of_9_long "sim;slow" ${sim} swarm --seeds 1..100 --replicas 9)
-qs_add_test(swarm_of_paxos_long "sim;slow" ${sim} swarm --protocol paxos --seeds 1..10000)
-qs_add_test(swarm_of_eventual_long "sim;slow" ${sim} swarm --protocol eventual --seeds 1..5000)
-qs_add_test(swarm_of_recipes_long "sim;slow" ${sim} swarm --recipes --seeds 1..5000 --replicas 5)
-qs_add_test(operators_long "sim;slow" ${sim} operators --seeds 1..10000)
-# Counts 2.8 million states and compares with the known number. Hash collisions or a full table would change the count.
+qs_add_test(swarm_of_5_long "sim;slow" ${sim} fuzz --seeds 1..300 --replicas 5)
+qs_add_test(swarm_of_9_long "sim;slow" ${sim} fuzz --seeds 1..100 --replicas 9)
+qs_add_test(swarm_of_paxos_long "sim;slow" ${sim} fuzz --protocol paxos --seeds 1..10000)
+qs_add_test(swarm_of_eventual_long "sim;slow" ${sim} fuzz --protocol eventual --seeds 1..5000)
+qs_add_test(swarm_of_recipes_long "sim;slow" ${sim} fuzz --recipes --seeds 1..5000 --replicas 5)
+qs_add_test(operators_long "sim;slow" ${sim} fuzz-ops --seeds 1..10000)
+# Checks the known count of 2.8 million states. Hash collisions or a full table would change the count.
 qs_add_test(paxos_of_four_ballots "engine;slow" test_engine_simulation tst_explore_paxos
             countsAreThoseOfTheOracle ENVIRONMENT QS_SLOW=1)

@@ -1,5 +1,5 @@
-"""Tests the command line of quorumscope-sim: output and exit status for help, versions, bad arguments, bad files and
-violated expectations.
+"""Tests the quorumscope-sim command line: output and exit codes for --help, --version, invalid arguments, invalid files
+and failed expectations.
 
 usage: command_line.py SIM ROOT"""
 
@@ -31,8 +31,8 @@ class CommandLine(unittest.TestCase):
             out.write(text)
         return path
 
-    def refused(self, *arguments):
-        """Expects exit status 2 and exactly one line, on standard error. Returns that line without its prefix."""
+    def error_of(self, *arguments):
+        """Expects exit code 2 and exactly one line on standard error. Returns that line without the program name."""
         done = sim(*arguments)
         self.assertEqual(done.returncode, 2, done)
         self.assertEqual(done.stdout, "")
@@ -40,9 +40,9 @@ class CommandLine(unittest.TestCase):
         self.assertTrue(done.stderr.startswith("quorumscope-sim: "), done.stderr)
         return done.stderr[len("quorumscope-sim: "):-1]
 
-    def test_help_and_version(self):
-        for arguments in (["--help"], ["run", "--help"], ["trace", "--help"], ["check", "--help"], ["swarm", "--help"],
-                          ["operators", "--help"], ["explore", "--help"], ["list", "--help"]):
+    def test_prints_help_and_version(self):
+        for arguments in (["--help"], ["run", "--help"], ["trace", "--help"], ["check", "--help"], ["fuzz", "--help"],
+                          ["fuzz-ops", "--help"], ["model-check", "--help"], ["list", "--help"]):
             done = sim(*arguments)
             self.assertEqual(done.returncode, 0)
             self.assertIn("--help", done.stdout)
@@ -50,49 +50,51 @@ class CommandLine(unittest.TestCase):
         self.assertEqual(version.returncode, 0)
         self.assertRegex(version.stdout, r"^quorumscope-sim \d+\.\d+\.\d+\n$")
 
-    def test_bad_arguments(self):
+    def test_rejects_invalid_arguments(self):
         for arguments in ([], ["dance"], ["run"], ["run", FIRST_LIGHT, "--sed", "1"], ["run", FIRST_LIGHT, "--seed", "x"],
                           ["run", FIRST_LIGHT, "--seed", "-1"], ["run", FIRST_LIGHT, "--seed", "18446744073709551616"],
-                          ["swarm", "--replicas", "0"], ["swarm", "--replicas", "ten"], ["swarm", "--seeds", "5"],
-                          ["swarm", "--seeds", "5..4"], ["swarm", "--seeds", "1..2..3"], ["swarm", "--seeds", "-1..2"],
-                          ["operators", "--seeds", "5..4"], ["list"], ["list", "mutants"], ["list", "scenarios", "--scenarios", "/nowhere"],
-                          ["explore"], ["explore", "--scenario", FIRST_LIGHT, "--depth", "-1"],
-                          ["explore", "--scenario", FIRST_LIGHT, "--states", "0"],
-                          ["swarm", "--mutant", "EpochNotIncremented"]):
+                          ["fuzz", "--replicas", "0"], ["fuzz", "--replicas", "ten"], ["fuzz", "--seeds", "5"],
+                          ["fuzz", "--seeds", "5..4"], ["fuzz", "--seeds", "1..2..3"], ["fuzz", "--seeds", "-1..2"],
+                          ["fuzz-ops", "--seeds", "5..4"], ["list"], ["list", "mutants"], ["list", "scenarios", "--scenarios", "/nowhere"],
+                          ["model-check"], ["model-check", "--scenario", FIRST_LIGHT, "--depth", "-1"],
+                          ["model-check", "--scenario", FIRST_LIGHT, "--states", "0"],
+                          ["fuzz", "--mutant", "EpochNotIncremented"]):
             with self.subTest(arguments=arguments):
-                self.refused(*arguments)
+                self.error_of(*arguments)
 
-    def test_explore(self):
-        begin = self.scenario(b"ensemble zab replicas=3\nexpect leader\n")
-        done = sim("explore", "--scenario", begin, "--depth", "3", "--set", "crashes=1")
-        self.assertEqual(self.refused("explore", "--scenario", begin, "--set", "crashes=1"),
-                         begin + ': there is no parameter "crashes" to set')
+    def test_model_check_reports_search_results(self):
+        initial = self.scenario(b"ensemble zab replicas=3\nexpect leader\n")
+        done = sim("model-check", "--scenario", initial, "--depth", "3", "--set", "crashes=1")
+        self.assertEqual(self.error_of("model-check", "--scenario", initial, "--set", "crashes=1"),
+                         initial + ': cannot set unknown parameter "crashes"')
         self.assertEqual(done.returncode, 2)
-        begin = self.scenario(b"param crashes=0\nensemble zab replicas=3\nexpect leader\n")
-        done = sim("explore", "--scenario", begin, "--depth", "3", "--set", "crashes=1")
+        initial = self.scenario(b"param crashes=0\nensemble zab replicas=3\nexpect leader\n")
+        done = sim("model-check", "--scenario", initial, "--depth", "3", "--set", "crashes=1")
         self.assertEqual(done.returncode, 0, done)
-        self.assertRegex(done.stdout, r"^depth 3, not complete, \d+ transitions\n"
-                                      r"\d+\.\d\d s of CPU, \d+ states a second\nno violation\n\d+ distinct states\n$")
-        found = json.loads(sim("explore", "--scenario", begin, "--depth", "3", "--json").stdout)
+        self.assertRegex(done.stdout, r"^depth 3, incomplete, \d+ transitions\n"
+                                      r"\d+\.\d\d s CPU time, \d+ states per second\nno violation\n\d+ distinct states\n$")
+        found = json.loads(sim("model-check", "--scenario", initial, "--depth", "3", "--json").stdout)
         self.assertEqual(set(found), {"states", "transitions", "depth", "complete", "cpuSeconds", "statesPerSecond", "violation"})
         self.assertIsNone(found["violation"])
-        self.assertIn("cannot happen here", self.refused("explore", "--scenario", self.scenario(b"restart 1\n")))
+        self.assertIn("this event is not possible in the current state",
+                      self.error_of("model-check", "--scenario", self.scenario(b"restart 1\n")))
 
-    def test_explore_paxos(self):
-        begin = os.path.join(ROOT, "resources/explore/paxos.scenario")
-        def explore(*settings):
-            return sim("explore", "--scenario", begin, "--depth", "200", *[word for s in settings for word in ("--set", s)])
-        done = explore("acceptors=3", "values=1", "ballots=2")
+    def test_model_check_finds_paxos_violation(self):
+        initial = os.path.join(ROOT, "resources/explore/paxos.scenario")
+        def model_check(*settings):
+            return sim("model-check", "--scenario", initial, "--depth", "200", *[word for s in settings for word in ("--set", s)])
+        done = model_check("acceptors=3", "values=1", "ballots=2")
         self.assertEqual(done.returncode, 0, done)
         self.assertTrue(done.stdout.endswith("no violation\n1681 distinct states\n"), done.stdout)
-        done = explore("variant=notes")
+        done = model_check("variant=ignore-accepted")
         self.assertEqual(done.returncode, 3, done)
-        self.assertIn("VIOLATION P-01 after 12 events: coffee and tea are chosen\n    propose P1 tea\n", done.stdout)
-        self.assertIn("the Lab breaks P-01", done.stdout)
-        self.assertIn("from 1 to 4", self.refused("explore", "--scenario", begin, "--set", "values=5"))
-        self.assertIn("no room", self.refused("explore", "--scenario", begin, "--set", "ballots=9"))
+        self.assertIn("VIOLATION P-01 after 12 events: coffee and tea were both chosen\n    propose P1 tea\n",
+                      done.stdout)
+        self.assertIn("reproduced in the simulator: P-01", done.stdout)
+        self.assertIn("from 1 to 4", self.error_of("model-check", "--scenario", initial, "--set", "values=5"))
+        self.assertIn("too many acceptors", self.error_of("model-check", "--scenario", initial, "--set", "ballots=9"))
 
-    def test_compare(self):
+    def test_compare_reports_metrics_and_history(self):
         plan = os.path.join(ROOT, "resources/comparisons/one_cut_two_answers.comparison")
         out = os.path.join(self.folder, "history")
         done = sim("compare", plan, "--json", "--history", out)
@@ -107,14 +109,15 @@ class CommandLine(unittest.TestCase):
         self.assertEqual(sum(e["type"] == "invoke" for e in events), sum(e["type"] == "ok" for e in events))
         self.assertEqual([e["time"] for e in events], sorted(e["time"] for e in events))
         busy = set()
-        for event in events:  # as the checkers want it: one operation at a time for each process, which is a number
+        for event in events:  # Jepsen checkers require numeric process IDs and one pending operation per process.
             self.assertEqual(event["process"] in busy, event["type"] != "invoke")
             busy ^= {int(event["process"])}
         path = self.scenario(b"system zab\nat 1s\n")
-        self.assertEqual(self.refused("compare", path), path + ": a comparison has two to four lines that begin with system")
+        self.assertEqual(self.error_of("compare", path), path + ": a comparison needs two to four `system` lines")
 
     def compare(self, load, faults, store=""):
-        """Compares ZAB with a store on three nodes. Returns the plan's path and each system's figures and history."""
+        """Compares ZAB with the eventually consistent store on three nodes. Returns the path of the plan, and the
+        metrics and history of each system."""
         plan = self.scenario(("system zab\nsystem eventual %s\nload %s\n%s\nat 9s\n" % (store, load, faults)).encode())
         out = os.path.join(self.folder, "history")
         systems = json.loads(sim("compare", plan, "--json", "--history", out).stdout)["systems"]
@@ -129,10 +132,12 @@ class CommandLine(unittest.TestCase):
         return plan, systems
 
     @staticmethod
-    def losses_in(history):
-        """Returns a lower and an upper bound for the writes that were overwritten by an earlier write. A read is older
-        than a write if all its values were acknowledged before the write began. An older read proves the loss if its
-        node had already acknowledged or returned the write. Without any older read, the history shows no loss."""
+    def lost_write_bounds(history):
+        """Returns lower and upper bounds on the number of writes that were overwritten by an earlier write.
+
+        A read is stale with respect to a write if every value it returned was acknowledged before the write began. A
+        stale read proves the loss if its node had already acknowledged or returned the write. If there is no stale
+        read, the history shows no loss."""
         writes = {(op["key"], op["value"]): op for op in history if op["f"] == "write"}
         reads = [op for op in history if op["f"] == "read"]
         for read in reads:
@@ -144,9 +149,9 @@ class CommandLine(unittest.TestCase):
             for op in history:
                 if (op["key"], op["value"]) == (write["key"], write["value"]):
                     seen.setdefault(op["node"], op["time"])
-            older = [op for op in reads if op["key"] == write["key"] and op["written"] < write["began"] < op["time"]]
-            possible += bool(older)
-            proven += any(op["node"] in seen and seen[op["node"]] < op["began"] for op in older)
+            stale = [op for op in reads if op["key"] == write["key"] and op["written"] < write["began"] < op["time"]]
+            possible += bool(stale)
+            proven += any(op["node"] in seen and seen[op["node"]] < op["began"] for op in stale)
         return proven, possible
 
     def test_lost_writes_agree_with_the_history(self):
@@ -161,38 +166,40 @@ class CommandLine(unittest.TestCase):
                 (skew + "delay all<->all 500ms", "conflicts=siblings", False),
                 ("at 4s delay all<->all 500ms\nat 5s kill 1\nfreeze 2\nat 6s restart 1\nthaw 2", "", False)):
             with self.subTest(faults=faults, store=store):
-                zab, figures = self.compare("rate=200/s reads=98% keys=2", faults, store)[1]
-                proven, possible = self.losses_in(figures["history"])
-                lost = sum(figures["lost"].values()) - figures["lost"]["toOwnSide"]
-                self.assertEqual((sum(zab["lost"].values()), self.losses_in(zab["history"])[0]), (0, 0))
+                zab, metrics = self.compare("rate=200/s reads=98% keys=2", faults, store)[1]
+                proven, possible = self.lost_write_bounds(metrics["history"])
+                lost = sum(metrics["lost"].values()) - metrics["lost"]["toOwnSide"]
+                self.assertEqual((sum(zab["lost"].values()), self.lost_write_bounds(zab["history"])[0]), (0, 0))
                 self.assertEqual((proven > 0, lost > 0), (loses, loses))
                 self.assertTrue(proven <= lost <= possible, (proven, lost, possible))
 
-    def test_availability_names_excluded_requests(self):
+    def test_availability_reports_excluded_requests(self):
         plan, systems = self.compare("rate=10/s until=8s", "at 2s kill 1")
         self.assertEqual([system["excludedRequests"] for system in systems], [50, 50])
-        self.assertIn("100 % (100 of 100 requests); 50 requests to crashed or frozen nodes", sim("compare", plan).stdout)
+        self.assertIn("100% (100 of 100 requests); excludes 50 requests to crashed or frozen nodes",
+                      sim("compare", plan).stdout)
 
-    def test_files_that_cannot_be_used(self):
-        self.assertEqual(self.refused("run", "/nowhere.scenario"), "/nowhere.scenario: cannot be read")
-        self.assertEqual(self.refused("run", self.folder), self.folder + ": a directory, not a scenario file")
+    def test_rejects_invalid_scenario_files(self):
+        self.assertEqual(self.error_of("run", "/nowhere.scenario"), "/nowhere.scenario: unreadable")
+        self.assertEqual(self.error_of("run", self.folder), self.folder + ": is a directory, not a scenario file")
         path = self.scenario(b"expect leader\n\nkill nobody\n")
-        self.assertEqual(self.refused("run", path),
+        self.assertEqual(self.error_of("run", path),
                          path + ':3:6: expected a node (1 to 63, leader, followers, follower, observers, minority, majority, '
                                 'all or a bound name), found "nobody"')
-        for rubbish in (b"", b"\x00\x01\x02", b"\xff" * 100, b"(" * 100000, b"x" * (1 << 21)):
-            self.refused("run", self.scenario(rubbish))
+        for garbage in (b"", b"\x00\x01\x02", b"\xff" * 100, b"(" * 100000, b"x" * (1 << 21)):
+            self.error_of("run", self.scenario(garbage))
 
-    def test_futures_and_parameters(self):
+    def test_selects_branches_and_sets_parameters(self):
         path = self.scenario(b'param who=1\nexpect leader\nbranch "a"\n  kill $who\nbranch "b"\n  kill 9\n')
         self.assertEqual(sim("run", path).returncode, 1)
         self.assertEqual(sim("run", path, "--branch", "a").returncode, 0)
         self.assertEqual(sim("run", path, "--branch", "a", "--set", "who=9").returncode, 1)
-        self.assertEqual(self.refused("run", path, "--branch", "c"), path + ": there is no branch c")
-        self.assertEqual(self.refused("run", path, "--set", "x=1"), path + ': there is no parameter "x" to set')
-        self.assertEqual(self.refused("run", path, "--set", "x"), "--set: expected NAME=VALUE, found x")
+        self.assertEqual(self.error_of("run", path, "--branch", "c"), path + ": no such branch: c")
+        self.assertEqual(self.error_of("run", path, "--set", "x=1"), path + ': cannot set unknown parameter "x"')
+        self.assertEqual(self.error_of("run", path, "--set", "x"), "--set: expected NAME=VALUE, found x")
         out = os.path.join(self.folder, "trace")
-        self.assertEqual(self.refused("run", path, "--trace", out), path + ": a trace is of one future; choose one with --branch")
+        self.assertEqual(self.error_of("run", path, "--trace", out),
+                         path + ": a trace can record only one branch; select one with --branch")
         self.assertFalse(os.path.exists(out))
 
     def test_burst_of_large_responses_is_bounded(self):
@@ -203,37 +210,37 @@ class CommandLine(unittest.TestCase):
             self.assertIn("256 MiB in responses", sim("run", file.name).stdout)
         self.assertLess(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss, 3 << 20)  # in KiB
 
-    def test_output_that_cannot_be_written(self):
+    def test_reports_unwritable_output(self):
         for option in ("--trace", "--trace-json", "--transcript"):
             done = sim("run", FIRST_LIGHT, option, "/nowhere/out")
             self.assertEqual(done.returncode, 2)
             self.assertEqual(done.stderr, "quorumscope-sim: /nowhere/out: No such file or directory\n")
 
-    def test_traces_that_cannot_be_used(self):
+    def test_rejects_invalid_trace_files(self):
         out = os.path.join(self.folder, "trace")
         self.assertEqual(sim("run", FIRST_LIGHT, "--trace", out).returncode, 0)
         with open(out, "rb") as file:
-            whole = file.read()
+            complete = file.read()
         for command in ("trace", "check"):
-            self.assertEqual(self.refused(command, self.folder), self.folder + ": a directory, not a trace file")
-            self.assertEqual(self.refused(command, "/nowhere"), "/nowhere: cannot be read")
-            self.assertEqual(self.refused(command, FIRST_LIGHT),
-                             FIRST_LIGHT + ": byte 0: not a trace: it does not begin QSTRACE")
+            self.assertEqual(self.error_of(command, self.folder), self.folder + ": is a directory, not a trace file")
+            self.assertEqual(self.error_of(command, "/nowhere"), "/nowhere: unreadable")
+            self.assertEqual(self.error_of(command, FIRST_LIGHT),
+                             FIRST_LIGHT + ": byte 0: not a trace file: missing QSTRACE signature")
         with open(out, "wb") as file:
-            file.write(whole[:-2])
+            file.write(complete[:-2])
         done = sim("trace", out)
         self.assertEqual(done.returncode, 2)
-        self.assertEqual(done.stderr, "quorumscope-sim: %s: byte %d: the stream ends in the middle of a value\n" % (out, len(whole) - 4))
+        self.assertEqual(done.stderr, "quorumscope-sim: %s: byte %d: unexpected end of stream\n" % (out, len(complete) - 4))
         self.assertEqual(sim("check", out).returncode, 2)
 
-    def test_a_trace_may_be_longer_than_2_gib(self):
+    def test_reads_trace_larger_than_2_gib(self):
         path = os.path.join(self.folder, "trace")
         sim("run", FIRST_LIGHT, "--trace", path)
-        whole = sim("trace", path).stdout
+        complete = sim("trace", path).stdout
         size = os.path.getsize(path)
         os.truncate(path, (2 << 30) + 100)
         done = sim("trace", path)
-        self.assertEqual(done.stdout, whole)
+        self.assertEqual(done.stdout, complete)
         self.assertTrue(done.stderr.startswith("quorumscope-sim: %s: byte %d: expected a text" % (path, size)), done.stderr)
 
     def test_external_text_is_escaped(self):
@@ -243,16 +250,16 @@ class CommandLine(unittest.TestCase):
         transcript = os.path.join(self.folder, "transcript")
         self.assertIn("ok: " + escaped, sim("run", path, "--transcript", transcript).stdout)
         with open(transcript) as file:
-            self.assertIn(r"says: \x1b", file.read())
+            self.assertIn(r"narration: \x1b", file.read())
         self.assertIn(escaped, sim("list", "scenarios", "--scenarios", self.folder).stdout)
-        self.assertEqual(self.refused("run", b"/\xff\x1b\n"), r"/\xff\x1b\x0a: cannot be read")
-        self.assertIn(r"--\x1b", self.refused("run", path, "--\x1b"))
+        self.assertEqual(self.error_of("run", b"/\xff\x1b\n"), r"/\xff\x1b\x0a: unreadable")
+        self.assertIn(r"--\x1b", self.error_of("run", path, "--\x1b"))
         done = sim("compare", self.scenario(name + b"system zab\nsystem eventual\nat 4s\n"), "--json")
         self.assertRegex(done.stdout, r"^[ -~]+\n$")
         self.assertEqual(json.loads(done.stdout)["name"], "\ufffd\x1b\x7f\x9b\n")
 
-    def test_an_error_quotes_only_the_start_of_a_long_word(self):
-        self.assertLess(len(self.refused("run", self.scenario(b"x" * 100000))), 2000)
+    def test_error_truncates_long_token(self):
+        self.assertLess(len(self.error_of("run", self.scenario(b"x" * 100000))), 2000)
 
     def test_held_messages_are_limited(self):
         path = self.scenario(b"ensemble paxos retry=1ms\nhold all<->all\npropose 1 x\nwait 400s\n")
@@ -260,22 +267,22 @@ class CommandLine(unittest.TestCase):
         self.assertEqual(done.returncode, 1, done)
         self.assertIn(path + ":4: the run exceeds the limit of 1000000 messages in flight", done.stdout)
 
-    def test_a_file_without_end(self):
+    def test_rejects_device_file(self):
         for command in ("run", "compare", "trace", "check", "replay"):
-            self.assertEqual(self.refused(command, "/dev/zero"), "/dev/zero: not a regular file")
+            self.assertEqual(self.error_of(command, "/dev/zero"), "/dev/zero: not a regular file")
 
-    def test_a_long_scenario(self):
-        """A saved run may have 16 MiB."""
+    def test_accepts_large_scenario(self):
+        """A saved run can be as large as 16 MiB."""
         self.assertEqual(sim("run", self.scenario(b"expect leader\n" + b"# nothing\n" * 1600000)).returncode, 0)
 
-    def test_exit_codes_of_a_run(self):
+    def test_exit_code_reflects_expectations(self):
         self.assertEqual(sim("run", FIRST_LIGHT).returncode, 0)
         path = self.scenario(b"expect leader\nexpect no leader within 1s\n")
         done = sim("run", path)
         self.assertEqual(done.returncode, 1)
-        self.assertIn(path + ":2: there still is a leader within 1s", done.stdout)
+        self.assertIn(path + ":2: there is still a leader after 1s", done.stdout)
 
-    def test_seed(self):
+    def test_seed_determines_trace(self):
         traces = []
         for arguments in (["--seed", "1"], ["--seed", "1"], ["--seed", "2"]):
             out = os.path.join(self.folder, "trace")
@@ -285,16 +292,16 @@ class CommandLine(unittest.TestCase):
         self.assertEqual(traces[0], traces[1])
         self.assertNotEqual(traces[0], traces[2])
 
-    def test_lists(self):
-        self.assertIn("first_light.scenario  First light", sim("list", "scenarios").stdout)
+    def test_lists_scenarios_and_checks(self):
+        self.assertIn("first_light.scenario  ZAB overview", sim("list", "scenarios").stdout)
         elsewhere = subprocess.run([SIM, "list", "scenarios"], capture_output=True, text=True, cwd="/", timeout=60)
-        self.assertIn("first_light.scenario  First light", elsewhere.stdout)
+        self.assertIn("first_light.scenario  ZAB overview", elsewhere.stdout)
         checks = sim("list", "checks").stdout
         for check in ("Z-01", "Z-03", "Z-11"):
             self.assertIn(check, checks)
 
-    def test_swarm_as_json(self):
-        done = sim("swarm", "--seeds", "1..12", "--json")
+    def test_fuzz_prints_json_report(self):
+        done = sim("fuzz", "--seeds", "1..12", "--json")
         self.assertEqual(done.returncode, 0, done)
         report = json.loads(done.stdout)
         self.assertEqual((report["seeds"], report["violations"], report["invalid"]), (12, 0, 0))

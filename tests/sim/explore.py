@@ -1,5 +1,5 @@
-"""Runs the explorer on its example scenarios. It must find no violation in the sound engine. In each mutant it must
-find the violation listed here, with a scenario that breaks the same check when the simulator runs it.
+"""Runs the model checker on its example scenarios. It must find no violation in the unmodified engine. For each mutant,
+it must find the violation listed below and produce a counterexample that reproduces it in the simulator.
 
 usage: explore.py SIM SIM-MUTANTS ROOT"""
 
@@ -10,7 +10,7 @@ import sys
 import tempfile
 
 VIOLATION = 3
-# Columns: mutant, scenario, values for its parameters, check that must fail.
+# Columns: mutant, scenario, parameter values, invariant that must be violated.
 KILLS = [
     ("CommitOnFirstAck", "one_write", ["resets=0", "crashes=0"], "Z-11"),
     ("AckBeforeFsync", "one_write", ["resets=0", "crashes=0"], "Z-12"),
@@ -34,47 +34,48 @@ def fail(text):
     sys.exit("FAILED: " + text)
 
 
-def explore(sim, root, name, depth, bounds=(), more=()):
-    """Runs the explorer. Returns (exit status, JSON report)."""
-    command = [sim, "explore", "--scenario", os.path.join(root, "resources/explore", name + ".scenario"), "--depth", str(depth), "--json"]
+def model_check(sim, root, name, depth, bounds=(), extra=()):
+    """Runs the model checker. Returns (exit code, JSON report)."""
+    command = [sim, "model-check", "--scenario", os.path.join(root, "resources/explore", name + ".scenario"),
+               "--depth", str(depth), "--json"]
     for bound in bounds:
         command += ["--set", bound]
-    done = subprocess.run(command + list(more), capture_output=True, text=True)
+    done = subprocess.run(command + list(extra), capture_output=True, text=True)
     if done.returncode not in (0, VIOLATION):
         fail("%s: exit %d: %s" % (name, done.returncode, done.stderr))
     return done.returncode, json.loads(done.stdout)
 
 
-def sound_engine(sim, root):
-    code, found = explore(sim, root, "first_election", 1000)
-    if code != 0 or not found["complete"] or found["violation"] is not None:
-        fail("first_election: %s" % found)
-    # After about twenty events a leader orders a follower to truncate a transaction, and then commits this transaction
-    # with the copies of other nodes. Z-15 must accept the truncation.
+def check_unmodified_engine(sim, root):
+    code, report = model_check(sim, root, "first_election", 1000)
+    if code != 0 or not report["complete"] or report["violation"] is not None:
+        fail("first_election: %s" % report)
+    # After about 20 events, a leader tells a follower to truncate a transaction and then commits that transaction using
+    # the copies on other nodes. Z-15 must allow the truncation.
     for name, depth in (("one_write", 22), ("next_epoch", 16)):
-        code, found = explore(sim, root, name, depth)
-        if code != 0 or found["violation"] is not None or found["states"] < 10000:
-            fail("%s: %s" % (name, found))
-        print("%s: %d states, depth %d, %d a second" % (name, found["states"], found["depth"], found["statesPerSecond"]))
+        code, report = model_check(sim, root, name, depth)
+        if code != 0 or report["violation"] is not None or report["states"] < 10000:
+            fail("%s: %s" % (name, report))
+        print("%s: %d states, depth %d, %d states per second" % (name, report["states"], report["depth"], report["statesPerSecond"]))
 
 
 def kill(mutants, root, mutant, name, bounds, check, folder):
-    code, found = explore(mutants, root, name, 60, bounds, ["--mutant", mutant, "--out", folder])
-    if code != VIOLATION or found["violation"]["check"] != check:
-        fail("%s: expected %s: %s" % (mutant, check, found))
-    file = found["violation"]["scenario"]
+    code, report = model_check(mutants, root, name, 60, bounds, ["--mutant", mutant, "--out", folder])
+    if code != VIOLATION or report["violation"]["check"] != check:
+        fail("%s: expected %s: %s" % (mutant, check, report))
+    file = report["violation"]["scenario"]
     run = subprocess.run([mutants, "run", file, "--mutant", mutant], capture_output=True, text=True)
-    broken = [line.split(" ", 1)[0] for line in run.stdout.splitlines() if ": VIOLATED" in line]
-    if run.returncode != VIOLATION or check not in broken:
-        fail("%s: the Lab does not break %s, but %s:\n%s" % (mutant, check, broken, run.stdout))
-    sound = subprocess.run([mutants, "run", file], capture_output=True, text=True)
-    if sound.returncode == VIOLATION:
-        fail("%s: the sound engine breaks a check by the same events" % mutant)
-    print("%s: %s after %d events, %d states" % (mutant, check, found["violation"]["events"], found["states"]))
+    violated = [line.split(" ", 1)[0] for line in run.stdout.splitlines() if ": VIOLATED" in line]
+    if run.returncode != VIOLATION or check not in violated:
+        fail("%s: expected the simulator to violate %s, got %s:\n%s" % (mutant, check, violated, run.stdout))
+    baseline = subprocess.run([mutants, "run", file], capture_output=True, text=True)
+    if baseline.returncode == VIOLATION:
+        fail("%s: the counterexample also violates an invariant in the unmodified engine" % mutant)
+    print("%s: %s after %d events, %d states" % (mutant, check, report["violation"]["events"], report["states"]))
 
 
 def main(sim, mutants, root):
-    sound_engine(sim, root)
+    check_unmodified_engine(sim, root)
     with tempfile.TemporaryDirectory() as folder:
         for mutant, name, bounds, check in KILLS:
             kill(mutants, root, mutant, name, bounds, check, folder)

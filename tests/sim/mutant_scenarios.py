@@ -1,5 +1,6 @@
-"""Runs each tests/scenarios/mutants/NAME.scenario, a short schedule that shows the mutant NAME. The sound engine must
-pass it. The mutant must break the check that `list mutants` names, or the one in a line "# Seen by Z-08." of the file.
+"""Runs each tests/scenarios/mutants/NAME.scenario, a short schedule that exposes the mutant NAME. The unmodified engine
+must pass it. The mutant must violate the invariant that `list mutants` reports for it, unless the file names another
+one in a comment such as "# Detected by Z-08.".
 
 usage: mutant_scenarios.py SIM SIM-MUTANTS FOLDER"""
 
@@ -20,31 +21,31 @@ def checks_of(sim):
     return {name: check for name, check, _, _ in (line.split("  ", 3) for line in lines)}
 
 
-def problem(sim, mutants, file, name, check):
-    """Returns the reason why the scenario fails as a test; empty if it passes."""
+def check_scenario(sim, mutants, file, name, check):
+    """Returns an error message, or an empty string if the scenario kills the mutant."""
     with open(file, encoding="utf-8") as text:
-        named = re.search(r"^# Seen by ([A-Z]-\d\d)\.$", text.read(), re.M)
+        named = re.search(r"^# Detected by ([A-Z]-\d\d)\.$", text.read(), re.M)
     check = named.group(1) if named else check
-    healthy = run([sim, "run", file])
-    if healthy.returncode != 0:
-        return "the healthy engine ends with %d:\n%s" % (healthy.returncode, healthy.stdout)
-    broken = run([mutants, "run", file, "--mutant", name])
-    seen = [line.split(" ", 1)[0] for line in broken.stdout.splitlines() if ": VIOLATED" in line]
-    if broken.returncode != VIOLATION or check not in seen:
-        return "the mutant ends with %d, and %s is not among the checks that speak: %s" % (broken.returncode, check, seen)
+    baseline = run([sim, "run", file])
+    if baseline.returncode != 0:
+        return "the unmodified engine exited with code %d:\n%s" % (baseline.returncode, baseline.stdout)
+    mutated = run([mutants, "run", file, "--mutant", name])
+    violated = [line.split(" ", 1)[0] for line in mutated.stdout.splitlines() if ": VIOLATED" in line]
+    if mutated.returncode != VIOLATION or check not in violated:
+        return "the mutant exited with code %d; expected a violation of %s, got %s" % (mutated.returncode, check, violated)
     return ""
 
 
 def main(sim, mutants, folder):
     known = checks_of(mutants)
     files = sorted(os.listdir(folder))
-    bad = 0
+    failures = 0
     for file in files:
         name = file.removesuffix(".scenario")
-        text = problem(sim, mutants, os.path.join(folder, file), name, known[name]) if name in known else "no such mutant"
-        bad += bool(text)
-        print("%-8s %s %s" % ("FAILS" if text else "killed", name, text))
-    return 1 if bad or not files else 0
+        text = check_scenario(sim, mutants, os.path.join(folder, file), name, known[name]) if name in known else "no such mutant"
+        failures += bool(text)
+        print("%-8s %s %s" % ("FAILED" if text else "killed", name, text))
+    return 1 if failures or not files else 0
 
 
 if __name__ == "__main__":

@@ -1,8 +1,8 @@
-"""Runs random campaigns on every mutant, a deliberately broken engine, except those in SCENARIO_ONLY. Each
-must be caught by the check listed for it, and each check must catch a mutant.
+"""Fuzzes every mutant (a deliberately broken engine) except those in SCENARIO_ONLY. Each mutant must be killed by the
+checker listed for it, and each checker must kill at least one mutant.
 
 usage: mutants.py SIM-MUTANTS GOLDEN
-GOLDEN is the file with the expected table of mutants. QS_UPDATE_GOLDEN=1 writes the table of this run there."""
+GOLDEN is the file with the expected table of mutants. Set QS_UPDATE_GOLDEN=1 to regenerate it."""
 
 import json
 import re
@@ -13,17 +13,18 @@ import tempfile
 import golden
 
 SEEDS = 400
-# Number of seeds for a mutant that needs a rare coincidence.
+# Seed counts for mutants that need a rare combination of events.
 RARE = {"SnapInMemoryOnly": 1000, "StaleServerAccepts": 1000, "AnyReportWins": 5000, "BallotUsedTwice": 1500}
-# Mutants that only tests/scenarios/mutants can kill. RotIsEndOfFile needs a damaged log record and a newer log file
-# behind it. StaleAckAfterTrunc needs an ack, a reset and a TRUNC while one proposal is outstanding, and SyncOutlivesLink
-# a sync, a reset and another sync. VoteFileNotSynced needs a crash between two file operations, and then a loss of power.
+# Mutants that only the scenarios in tests/scenarios/mutants can kill. RotIsEndOfFile needs a corrupt log record
+# followed by a newer log file. StaleAckAfterTrunc needs an ack, a reset and a TRUNC while one proposal is outstanding.
+# SyncOutlivesLink needs a sync, a reset and another sync. VoteFileNotSynced needs a crash between two file operations,
+# followed by a power failure.
 SCENARIO_ONLY = {"RotIsEndOfFile", "StaleAckAfterTrunc", "SyncOutlivesLink", "VoteFileNotSynced"}
-EQUIVALENT = re.compile(r"\(equivalent at (\d) voters: .*\)$")  # marks a mutant without effect with that many voters
-SIZES = (3, 5)  # some mutants, such as ServesOnFirstAck, differ from the sound engine only in larger ensembles
-LARGER_FIRST = {"HistoryNotAdopted"}  # mutants that would survive minutes of runs with 3 voters
-OPERATORS = "O-"  # checks of the campaign "operators", which draws the sizes of its ensembles
-PROTOCOLS = {"P-": "paxos", "A-": "eventual"}  # protocols by the ids of their checks
+EQUIVALENT = re.compile(r"\(equivalent at (\d) voters: .*\)$")  # the mutant has no effect with this many voters
+SIZES = (3, 5)  # some mutants, such as ServesOnFirstAck, only change behavior in larger ensembles
+LARGER_FIRST = {"HistoryNotAdopted"}  # mutants that survive minutes of fuzzing with 3 voters
+FUZZ_OPS_PREFIX = "O-"  # ID prefix of the fuzz-ops checkers; fuzz-ops picks its ensemble sizes at random
+PROTOCOLS = {"P-": "paxos", "A-": "eventual"}  # maps a checker ID prefix to its protocol
 VIOLATION = 3
 SHRUNK = ("StaleCandidateWins", "RecoveryDropsLast")  # shrinking the failures of all mutants would take minutes
 
@@ -33,19 +34,19 @@ def mutants(sim):
     return [line.split("  ", 3) for line in lines]
 
 
-def sizes_for(name, check, words):
-    if check.startswith(OPERATORS):
+def sizes_for(name, check, description):
+    if check.startswith(FUZZ_OPS_PREFIX):
         return ["-"]
-    equivalent = EQUIVALENT.search(words)
+    equivalent = EQUIVALENT.search(description)
     sizes = [n for n in SIZES if not equivalent or n != int(equivalent.group(1))]
     return sizes[::-1] if name in LARGER_FIRST else sizes
 
 
 def kill(sim, name, check, sizes, folder):
-    """Returns the first size and failure in which `check` catches the mutant; None if it survives. The shrunk
-    scenario goes to `folder`; an empty `folder` turns shrinking off."""
+    """Returns the first (ensemble size, failure) in which `check` kills the mutant, or None if the mutant survives.
+    Writes the shrunk scenario to `folder`. An empty `folder` disables shrinking."""
     for replicas in sizes:
-        campaign = ["operators"] if check.startswith(OPERATORS) else ["swarm", "--replicas", str(replicas)]
+        campaign = ["fuzz-ops"] if check.startswith(FUZZ_OPS_PREFIX) else ["fuzz", "--replicas", str(replicas)]
         if check[:2] in PROTOCOLS:
             campaign += ["--protocol", PROTOCOLS[check[:2]]]
         command = [sim, *campaign, "--seeds", "1..%d" % RARE.get(name, SEEDS), "--json", "--mutant", name]
@@ -59,20 +60,20 @@ def kill(sim, name, check, sizes, folder):
     return None
 
 
-def play_shrunk(sim, name, check, failure):
-    """Plays the shrunk scenario of a failure, which must break the same check."""
+def replay_shrunk(sim, name, check, failure):
+    """Replays the shrunk scenario of a failure, which must violate the same invariant."""
     run = subprocess.run([sim, "run", failure["scenario"], "--mutant", name], capture_output=True, text=True)
-    broken = [line.split(" ", 1)[0] for line in run.stdout.splitlines() if ": VIOLATED" in line]
-    if run.returncode != VIOLATION or check not in broken:
-        sys.exit("%s: the shrunk scenario does not break %s:\n%s" % (name, check, run.stdout))
+    violated = [line.split(" ", 1)[0] for line in run.stdout.splitlines() if ": VIOLATED" in line]
+    if run.returncode != VIOLATION or check not in violated:
+        sys.exit("%s: the shrunk scenario does not violate %s:\n%s" % (name, check, run.stdout))
 
 
-def judge(sim, name, check, words, shrink):
-    shrink = shrink and not check.startswith("M-")  # M- checks judge the campaign itself, so no scenario can break them
+def check_mutant(sim, name, check, description, shrink):
+    shrink = shrink and not check.startswith("M-")  # M- checkers validate the campaign; no scenario violates them
     with tempfile.TemporaryDirectory() as folder:
-        killed = kill(sim, name, check, sizes_for(name, check, words), folder if shrink else "")
+        killed = kill(sim, name, check, sizes_for(name, check, description), folder if shrink else "")
         if killed and shrink:
-            play_shrunk(sim, name, check, killed[1])
+            replay_shrunk(sim, name, check, killed[1])
         return killed
 
 
@@ -82,17 +83,17 @@ def checks(sim):
 
 
 def table(kills):
-    lines = ["# Deliberately broken engines",
+    lines = ["# Mutants",
              "",
-             "Each is caught by the check listed for it, with all other checks switched off. Random campaigns find them at",
-             "the seed given; `quorumscope-sim-mutants` is the only program that contains them.",
+             "A mutant is a deliberately broken engine. Each is killed by the listed checker, with all other checkers disabled.",
+             "Fuzzing finds it at the listed seed. Only `quorumscope-sim-mutants` contains the mutants.",
              "",
-             "| mutant | museum | what is broken | killed by | voters | seed |",
+             "| Mutant | References | Injected bug | Killed by | Voters | Seed |",
              "|---|---|---|---|---|---|"]
-    for name, check, row, words, killed in kills:
+    for name, check, references, description, killed in kills:
         found = "%s | %d" % (killed[0], killed[1]["seed"]) if killed else "- | survives"
-        lines.append("| %s | %s | %s | %s | %s |" % (name, row, words, check, found))
-    lines += ["", "Campaigns are too short for these; they die by a scenario of `tests/scenarios/mutants`: %s."
+        lines.append("| %s | %s | %s | %s | %s |" % (name, references, description, check, found))
+    lines += ["", "Fuzzing runs are too short for these mutants, so scenarios in `tests/scenarios/mutants` kill them: %s."
               % ", ".join(sorted(SCENARIO_ONLY))]
     return "\n".join(lines) + "\n"
 
@@ -100,18 +101,18 @@ def table(kills):
 def main(sim, path):
     known = mutants(sim)
     if not known:
-        sys.exit("no mutants: is this the mutant build?")
-    kills = [(name, check, row, words, judge(sim, name, check, words, name in SHRUNK))
-             for name, check, row, words in known if name not in SCENARIO_ONLY]
+        sys.exit("no mutants found; pass the path of quorumscope-sim-mutants")
+    kills = [(name, check, references, description, check_mutant(sim, name, check, description, name in SHRUNK))
+             for name, check, references, description in known if name not in SCENARIO_ONLY]
     survivors = [name for name, _, _, _, killed in kills if killed is None]
-    idle = sorted(set(checks(sim)) - {check for _, check, _, _, killed in kills if killed})
+    unused = sorted(set(checks(sim)) - {check for _, check, _, _, killed in kills if killed})
     print("%d of %d mutants killed" % (len(kills) - len(survivors), len(kills)))
     for name in survivors:
-        print("SURVIVES  %s" % name)
-    for check in idle:
-        print("IDLE      %s has killed no mutant" % check)
+        print("SURVIVED  %s" % name)
+    for check in unused:
+        print("UNUSED    %s did not kill any mutant" % check)
     same = golden.compare(path, table(kills))
-    return 0 if same and not survivors and not idle else 1
+    return 0 if same and not survivors and not unused else 1
 
 
 if __name__ == "__main__":

@@ -1,5 +1,5 @@
-"""Runs the campaign of what operators do on the sound engine. No promise may be broken, and every act and every promise
-must have been exercised.
+"""Fuzzes operator actions on the unmodified engine. No invariant may be violated, and every action and invariant must
+be exercised.
 
 usage: operators.py SIM SEEDS"""
 
@@ -8,7 +8,7 @@ import sys
 
 
 def main(sim, seeds):
-    done = subprocess.run([sim, "operators", "--seeds", "1.." + seeds], capture_output=True, text=True)
+    done = subprocess.run([sim, "fuzz-ops", "--seeds", "1.." + seeds], capture_output=True, text=True)
     print(done.stdout + done.stderr)
     return 1 if done.returncode != 0 or "not exercised" in done.stdout else 0
 

@@ -1,5 +1,5 @@
-"""Checks that a trace file reads back as the trace that was run: for every future of every scenario, the JSON lines and
-the results of the checks must be the same.
+"""Checks that trace files round-trip. For every branch of every scenario, reading the trace back must produce the same
+JSON Lines and the same checker results as the original run.
 
 usage: recorded.py ROOT SIM"""
 
@@ -9,7 +9,7 @@ import subprocess
 import sys
 import tempfile
 
-from determinism import futures
+from determinism import branch_arguments
 
 VIOLATION = 3
 
@@ -19,23 +19,23 @@ def main(root, sim):
     violated = 0
     with tempfile.TemporaryDirectory() as folder:
         stream, lines = os.path.join(folder, "trace"), os.path.join(folder, "lines")
-        for scenario, future in [(scenario, future) for scenario in scenarios for future in futures(scenario)]:
-            run = subprocess.run([sim, "run", scenario] + future + ["--trace", stream, "--trace-json", lines],
+        for scenario, branch in [(scenario, branch) for scenario in scenarios for branch in branch_arguments(scenario)]:
+            run = subprocess.run([sim, "run", scenario] + branch + ["--trace", stream, "--trace-json", lines],
                                  capture_output=True, text=True)
             read = subprocess.run([sim, "trace", stream, "--json"], capture_output=True)
             with open(lines, "rb") as file:
                 if read.returncode != 0 or read.stdout != file.read():
-                    sys.exit("%s %s: read back, it is another trace\n%s" % (scenario, future, read.stderr.decode()))
+                    sys.exit("%s %s: the trace differs after reading it back\n%s" % (scenario, branch, read.stderr.decode()))
             check = subprocess.run([sim, "check", stream], capture_output=True, text=True)
-            lamps = [[line for line in out.stdout.splitlines() if "(premise true" in line] for out in (run, check)]
-            if lamps[0] != lamps[1] or check.returncode != (VIOLATION if "VIOLATED" in run.stdout else 0):
-                sys.exit("%s %s: read back, it is judged otherwise\n%s%s" % (scenario, future, run.stdout, check.stdout))
+            statuses = [[line for line in out.stdout.splitlines() if "(premise true" in line] for out in (run, check)]
+            if statuses[0] != statuses[1] or check.returncode != (VIOLATION if "VIOLATED" in run.stdout else 0):
+                sys.exit("%s %s: the checker results differ for the recorded trace\n%s%s" % (scenario, branch, run.stdout, check.stdout))
             violated += check.returncode == VIOLATION
-            words = subprocess.run([sim, "trace", stream], capture_output=True)
-            if words.returncode != 0 or words.stdout.count(b"\n") < read.stdout.count(b"\n"):
-                sys.exit("%s %s: not a line a record" % (scenario, future))
+            printed = subprocess.run([sim, "trace", stream], capture_output=True)
+            if printed.returncode != 0 or printed.stdout.count(b"\n") < read.stdout.count(b"\n"):
+                sys.exit("%s %s: expected at least one line per record" % (scenario, branch))
     if not scenarios or not violated:
-        sys.exit("no scenario, or none that leaves the model")
+        sys.exit("found no scenario that violates an invariant")
     return 0
 
 
