@@ -1,6 +1,6 @@
 """Checks that no class of engine/ or app/ has more than 40 methods, or defines its methods in several source files.
 
-Overloads count once, so a class may handle each alternative of a variant in an overload of its own. Constructors,
+Overloads count once, so a class may handle each alternative of a variant in a separate overload. Constructors,
 destructors, operators and Qt signals do not count.
 
 usage: classes.py ROOT"""
@@ -13,7 +13,7 @@ import sys
 import sources
 
 MAX_METHODS = 40
-# Classes that may break the rules, each with the reason.
+# Classes that are exempt from the rules, and why.
 EXCEPTIONS = {
     "app/views/history/timeline/TimelineView": "A sequence diagram is about to replace it.",
     "engine/protocols/zab/Core": "It holds the state that all roles share. Almost half of its methods are accessors.",
@@ -27,7 +27,7 @@ SIGNALS = re.compile(r"\bsignals:.*?(?=\b(?:public|protected|private)\b[\w ]*:|\
 
 
 def outermost(text, start):
-    """Returns the text from `start` to the closing brace, without what is inside nested braces and parentheses."""
+    """Returns the text from `start` to the closing brace, omitting the contents of nested braces and parentheses."""
     kept, depth = [], 0
     for character in text[start:]:
         if depth == 0:
@@ -39,7 +39,7 @@ def outermost(text, start):
 
 
 def methods(body):
-    """Returns the method names in the outermost text of a class."""
+    """Returns the method names in a class body returned by outermost()."""
     first_calls = (re.match(r"[^(=]*?\b([a-z]\w*)\(", member) for member in SIGNALS.sub("", body).split(";"))
     return {match.group(1) for match in first_calls if match} - {"operator", "static_assert", "void", "bool"}
 

@@ -8,14 +8,14 @@ import sys
 
 import sources
 
-# What the files below a path may use, and why. Everything else in engine/ is checked, including any new module.
+# Exceptions by path prefix, and the reason for each. Everything else in engine/ is checked, including any new module.
 ALLOWED = {
     # These modules connect the deterministic core to the operating system.
     "engine/base/io/": ".", "engine/server/files/": ".", "engine/server/net/": ".", "engine/server/process/": ".",
     "engine/simulation/cli/": ".",
     # Hash tables memoize results and are never iterated.
     "engine/simulation/model_check/": "unordered_map",
-    # Reports state times in seconds or hours.
+    # Reports show durations in seconds or hours.
     "engine/simulation/model_check/explore.": "double|ctime",
     "engine/simulation/scenario/report.cpp": "double",
     # The transport interface passes durations as std::chrono types.

@@ -1,5 +1,5 @@
-"""Checks single files: a source in engine/ or app/ uses no unsafe Qt class, and no
-text contains a path of one machine or an unfinished merge.
+"""Checks individual files. Sources in engine/ and app/ must not use unsafe Qt classes, and no text file may contain a
+machine-specific path or a merge conflict marker.
 
 usage: files.py ROOT"""
 
@@ -9,9 +9,9 @@ import sys
 
 import sources
 
-MERGE_MARK = re.compile(r"(?:<<<<<<<|>>>>>>>|\|\|\|\|\|\|\|) ")
-# Paths below the folders in which people and build machines keep checkouts. The names of znodes in tests must not look
-# like such a path.
+CONFLICT_MARKER = re.compile(r"(?:<<<<<<<|>>>>>>>|\|\|\|\|\|\|\|) ")
+# Paths under the directories that typically hold checkouts on developer and build machines. Znode paths in tests must
+# not match this pattern.
 MACHINE_PATH = re.compile(r"(?<![\w.~<>*)}/-])/(?:home|Users|root|work|farm)/[\w.]+")
 # Qt classes that must not be used directly, and their replacements.
 UNSAFE = {re.compile(r"\b(QSaveFile|QImageWriter)\b"): "saveFile() from app/common/save_file.h",
@@ -29,9 +29,9 @@ def check(root):
         for number, line in enumerate((text or "").splitlines(), 1):
             match = MACHINE_PATH.search(line)
             if match:
-                findings.append("%s:%d: a path of one machine: %s" % (path, number, match.group(0)))
-            if MERGE_MARK.match(line):
-                findings.append("%s:%d: a merge that was not finished" % (path, number))
+                findings.append("%s:%d: machine-specific path: %s" % (path, number, match.group(0)))
+            if CONFLICT_MARKER.match(line):
+                findings.append("%s:%d: unresolved merge conflict" % (path, number))
     return findings
 
 

@@ -12,8 +12,8 @@ MAJOR = 14
 
 
 def find_tool():
-    """Returns the name of a clang-format of the right major version, because others format differently; None if
-    there is none."""
+    """Returns the name of a clang-format executable with the required major version, or None if there is none. Other
+    versions format differently."""
     for name in ("clang-format-%d" % MAJOR, "clang-format"):
         try:
             version = subprocess.run([name, "--version"], capture_output=True, text=True).stdout

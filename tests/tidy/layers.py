@@ -2,10 +2,10 @@
 app/CMakeLists.txt.
 
 - A module includes only the modules that it declares, and uses every module that it declares.
-- A module depends only on earlier modules, and the modules of one top-level directory are declared together. So neither
-  modules nor directories can form a cycle.
+- A module depends only on earlier modules, and the modules in a top-level directory are declared together. This rules
+  out cycles between modules and between directories.
 - The engine does not include Qt. The application's models, backends and command line do not depend on Qt Widgets.
-- In the simulator, only process.* and storage.* include a particular protocol.
+- In the simulator, only process.* and storage.* include protocol-specific headers.
 
 usage: layers.py ROOT"""
 
@@ -66,17 +66,17 @@ def check(root):
         text = sources.blank(sources.read(root, path), literals=False)
         for match in INCLUDE.finditer(text):
             quoted, angled = match.groups()
-            place = "%s:%d" % (path, text.count("\n", 0, match.start()) + 1)
+            location = "%s:%d" % (path, text.count("\n", 0, match.start()) + 1)
             if angled:
                 if module.startswith("engine/") and QT_HEADER.match(angled):
-                    findings.append("%s: the engine must not include Qt: <%s>" % (place, angled))
+                    findings.append("%s: the engine must not include Qt: <%s>" % (location, angled))
             elif not quoted.startswith(("engine/", "app/")):
                 if not MOC_OUTPUT.fullmatch(quoted):
-                    findings.append('%s: write "%s" relative to the root of the repository' % (place, quoted))
+                    findings.append('%s: write "%s" relative to the root of the repository' % (location, quoted))
             elif os.path.dirname(quoted) not in allowed:
-                findings.append("%s: %s does not declare that it uses %s" % (place, module, os.path.dirname(quoted)))
+                findings.append("%s: %s does not declare that it uses %s" % (location, module, os.path.dirname(quoted)))
             elif PROTOCOL_INDEPENDENT.match(path) and PROTOCOL.match(quoted):
-                findings.append("%s: this part of the simulator must not depend on a protocol" % place)
+                findings.append("%s: this part of the simulator must not depend on a protocol" % location)
             else:
                 included[module].add(os.path.dirname(quoted))
     return findings + ["%s declares %s but does not include it" % (module, pattern)

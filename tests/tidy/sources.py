@@ -4,7 +4,7 @@ import os
 import re
 
 SKIPPED_FOLDERS = {".git", "build", "__pycache__"}
-SKIPPED_FILES = {"CMakeUserPresets.json", ".git"}  # .git is a file in a second work tree
+SKIPPED_FILES = {"CMakeUserPresets.json", ".git"}  # .git is a file in a linked worktree
 
 TOKEN = re.compile(
     r'//[^\n]*'                                      # line comment
@@ -15,15 +15,14 @@ TOKEN = re.compile(
     re.DOTALL)
 
 
-def walk(root, folders=("",), endings=None):
-    """Returns the sorted paths, relative to `root`, of all files below `folders` whose names end with one of
-    `endings`."""
+def walk(root, folders=("",), extensions=None):
+    """Returns the sorted paths, relative to `root`, of all files under `folders` that have one of `extensions`."""
     found = []
     for folder in folders:
         for path, names, files in os.walk(os.path.join(root, folder)):
             names[:] = [name for name in names if name not in SKIPPED_FOLDERS]
             found += [os.path.relpath(os.path.join(path, file), root) for file in files
-                      if file not in SKIPPED_FILES and (endings is None or file.endswith(endings))]
+                      if file not in SKIPPED_FILES and (extensions is None or file.endswith(extensions))]
     return sorted(found)
 
 
@@ -32,7 +31,7 @@ def cpp_files(root, folders=("engine", "app")):
 
 
 def read(root, path):
-    """Returns the text of a file; None if it is not UTF-8, such as a picture."""
+    """Returns the text of a file, or None if it is not UTF-8 (an image, for example)."""
     with open(os.path.join(root, path), "rb") as file:
         try:
             return file.read().decode()
@@ -41,7 +40,7 @@ def read(root, path):
 
 
 def blank(text, literals):
-    """Replaces comments, and literals if asked, by spaces. Line numbers stay the same."""
+    """Replaces comments, and optionally literals, with spaces. Line numbers are preserved."""
     def replacement(match):
         token = match.group(0)
         if token.startswith("/") or literals:

@@ -10,6 +10,7 @@ import core
 import files
 import formatted
 import layers
+import terms
 import translations
 
 GOOD = {
@@ -32,7 +33,7 @@ class Tree(unittest.TestCase):
                 file.write(text)
         return folder.name
 
-    def only_finding(self, findings, *parts):
+    def assert_one_finding(self, findings, *parts):
         self.assertEqual(len(findings), 1, findings)
         for part in parts:
             self.assertIn(part, findings[0])
@@ -47,71 +48,86 @@ class Layers(Tree):
 
     def test_include_of_an_undeclared_module(self):
         found = self.findings(**{"engine/base/ids.h": '// first\n  #  include "engine/tree/tree.h"\n'})
-        self.only_finding(found, "engine/base/ids.h:2: ", "engine/base does not declare that it uses engine/tree")
+        self.assert_one_finding(found, "engine/base/ids.h:2: ", "engine/base does not declare that it uses engine/tree")
 
     def test_dependencies_are_not_inherited(self):
         found = self.findings(**{"app/model/model.cpp": '#include "engine/base/ids.h"\n'})
-        self.only_finding(found, "app/model/model.cpp:1: ", "uses engine/base")
+        self.assert_one_finding(found, "app/model/model.cpp:1: ", "uses engine/base")
 
     def test_unused_dependency(self):
-        self.only_finding(self.findings(**{"engine/tree/tree.h": "\n"}), "engine/tree declares engine/base but")
+        self.assert_one_finding(self.findings(**{"engine/tree/tree.h": "\n"}), "engine/tree declares engine/base but")
 
     def test_include_in_a_comment_does_not_count(self):
         self.assertEqual(self.findings(**{"engine/base/ids.h": '/*\n#include "engine/tree/tree.h"\n*/\n'}), [])
 
     def test_relative_include(self):
-        self.only_finding(self.findings(**{"engine/tree/a.h": '#include "../base/ids.h"\n'}), "engine/tree/a.h:1: ")
+        self.assert_one_finding(self.findings(**{"engine/tree/a.h": '#include "../base/ids.h"\n'}), "engine/tree/a.h:1: ")
 
     def test_qt_in_the_engine(self):
         for header in ("QString", "QtCore/QString", "qglobal.h"):
             found = self.findings(**{"engine/base/ids.h": "#include <%s>\n" % header})
-            self.only_finding(found, "engine/base/ids.h:1: the engine must not include Qt")
+            self.assert_one_finding(found, "engine/base/ids.h:1: the engine must not include Qt")
 
     def test_source_outside_every_module(self):
         for path in "engine/zab/core.h", "engine/loose.h":
-            self.only_finding(self.findings(**{path: "\n"}), path + ": no qs_module()")
+            self.assert_one_finding(self.findings(**{path: "\n"}), path + ": no qs_module()")
 
     def test_protocol_in_the_simulator(self):
         modules = GOOD["engine/CMakeLists.txt"] + "qs_module(protocols/zab)\nqs_module(simulation/simulator USES protocols/zab)\n"
         include = '#include "engine/protocols/zab/peer.h"\n'
         found = self.findings(**{"engine/CMakeLists.txt": modules, "engine/simulation/simulator/process.h": include,
                                  "engine/simulation/simulator/network.h": include})
-        self.only_finding(found, "network.h:1: ", "must not depend on a protocol")
+        self.assert_one_finding(found, "network.h:1: ", "must not depend on a protocol")
 
     def test_cycle_of_modules(self):
-        self.only_finding(layers.check_order({"app/a": (["app/b"], []), "app/b": (["app/a"], [])}), "app/a uses app/b")
+        self.assert_one_finding(layers.check_order({"app/a": (["app/b"], []), "app/b": (["app/a"], [])}), "app/a uses app/b")
 
     def test_cycle_of_directories(self):
         modules = {"app/a/x": ([], []), "app/b/y": (["app/a/x"], []), "app/a/z": (["app/b/y"], [])}
-        self.only_finding(layers.check_order(modules), "app/a are not declared together")
+        self.assert_one_finding(layers.check_order(modules), "app/a are not declared together")
 
     def test_model_that_depends_on_widgets(self):
         modules = {"app/ui/style": ([], ["Qt6::Widgets"]), "app/model/run": (["app/ui/*"], [])}
-        self.only_finding(layers.check_order(modules), "app/model/run must not depend on Qt Widgets")
+        self.assert_one_finding(layers.check_order(modules), "app/model/run must not depend on Qt Widgets")
 
 
 class Core(Tree):
     def findings(self, text, path="engine/base/ids.h"):
         return core.check(self.tree(**{path: text}))
 
-    def test_each_forbidden_thing(self):
+    def test_each_forbidden_construct(self):
         for line in ("#include <thread>", "#include <unordered_map>", "float x;", "const double y = 1;",
                      "auto n = std::rand();", "std::random_device d;", "std::chrono::seconds s;", "x = rand();",
                      "seed = time(nullptr);", "std::unordered_set<int> s;"):
-            self.only_finding(self.findings("\n%s\n" % line), "engine/base/ids.h:2: ")
+            self.assert_one_finding(self.findings("\n%s\n" % line), "engine/base/ids.h:2: ")
 
     def test_comments_and_literals_do_not_count(self):
         self.assertEqual(self.findings('// a double\n/* float */ auto s = "double"; auto r = R"(float)";\n'), [])
 
-    def test_digit_separator_opens_no_literal(self):
-        self.only_finding(self.findings("auto n = 1'000; double x; auto m = 2'000;\n"), "floating point: double")
+    def test_digit_separator_does_not_start_a_literal(self):
+        self.assert_one_finding(self.findings("auto n = 1'000; double x; auto m = 2'000;\n"), "floating point: double")
 
-    def test_names_that_only_look_alike(self):
-        self.assertEqual(self.findings("int doubled; auto t = lab.time(); auto c = virtual_time(0);\n"), [])
+    def test_similar_names_are_allowed(self):
+        self.assertEqual(self.findings("int doubled; auto t = simulator.time(); auto c = virtual_time(0);\n"), [])
 
     def test_only_listed_modules_are_exempt(self):
         self.assertEqual(self.findings("double x;\n", "engine/simulation/cli/main.cpp"), [])
-        self.only_finding(self.findings("double x;\n", "engine/protocols/new/node.cpp"), "floating point")
+        self.assert_one_finding(self.findings("double x;\n", "engine/protocols/new/node.cpp"), "floating point")
+
+
+class Terms(Tree):
+    WORD = "ledger"  # terms: allow
+
+    def findings(self, path, text):
+        return terms.check(self.tree(**{path: text}))
+
+    def test_term_in_prose_identifier_and_file_name(self):
+        self.assert_one_finding(self.findings("README.md", "\nThe %s.\n" % self.WORD), "README.md:2: ", "write: tracker")
+        self.assert_one_finding(self.findings("app/a.h", "class Request%s;\n" % self.WORD.title()), "app/a.h:1: ")
+        self.assert_one_finding(self.findings("app/request_%s.h" % self.WORD, ""), ".h:0: ")
+
+    def test_marked_line_is_allowed(self):
+        self.assertEqual(self.findings("app/a.h", "// A BookKeeper %s. terms: allow\n" % self.WORD), [])
 
 
 class Files(Tree):
@@ -119,22 +135,22 @@ class Files(Tree):
         return files.check(self.tree(**changes))
 
     def test_unsafe_qt_class(self):
-        self.only_finding(self.findings(**{"app/shell/a.cpp": "QSaveFile out(file);\n"}), "app/shell/a.cpp: use saveFile()")
+        self.assert_one_finding(self.findings(**{"app/shell/a.cpp": "QSaveFile out(file);\n"}), "app/shell/a.cpp: use saveFile()")
 
     def test_machine_path_in_any_text(self):
         for folder in ("home", "root", "work"):
             text = "first\nsee /%s/somebody/checkout\n" % folder
-            self.only_finding(self.findings(**{"README.md": text}), "README.md:2: ")
+            self.assert_one_finding(self.findings(**{"README.md": text}), "README.md:2: ")
 
-    def test_part_of_a_longer_path_is_none(self):
+    def test_part_of_a_longer_path_is_allowed(self):
         self.assertEqual(self.findings(**{"README.md": "app/home/x, $x/work/y, https://a.example/root/z\n"}), [])
 
-    def test_an_unfinished_merge(self):
+    def test_merge_conflict_marker(self):
         text = "one\n" + "<" * 7 + " HEAD\ntwo\n"
-        self.only_finding(self.findings(**{"README.md": text}), "README.md:2: a merge that was not finished")
+        self.assert_one_finding(self.findings(**{"README.md": text}), "README.md:2: unresolved merge conflict")
         self.assertEqual(self.findings(**{"README.md": "one << two\n=======\n"}), [])
 
-    def test_built_files_do_not_count(self):
+    def test_build_outputs_do_not_count(self):
         self.assertEqual(self.findings(**{"build/log": "/%s/x\n" % "home"}), [])
 
 
@@ -149,7 +165,7 @@ class Classes(Tree):
 
     def test_too_many_methods(self):
         self.assertEqual(self.findings(**self.header(40)), [])
-        self.only_finding(self.findings(**self.header(40, "void more(int a = 0);")), "app/model/Big has 41 methods")
+        self.assert_one_finding(self.findings(**self.header(40, "void more(int a = 0);")), "app/model/Big has 41 methods")
 
     def test_overloads_signals_and_fields_do_not_count(self):
         more = "int get0(int); int m_a = make(); std::function<void()> m_b; signals: void changed(); private: int m_c;"
@@ -157,11 +173,11 @@ class Classes(Tree):
 
     def test_class_in_two_source_files(self):
         spread = {"app/model/a.cpp": "Big::Big() {}\n", "app/model/b.cpp": "const std::string& Big::name() {}\n"}
-        self.only_finding(self.findings(**spread), "app/model/Big is defined in a.cpp, b.cpp")
+        self.assert_one_finding(self.findings(**spread), "app/model/Big is defined in a.cpp, b.cpp")
         self.assertEqual(self.findings(["app/model/Big"], **spread), [])
 
     def test_stale_exception(self):
-        self.only_finding(self.findings(["app/model/Big"]), "no longer needs its exception")
+        self.assert_one_finding(self.findings(["app/model/Big"]), "no longer needs its exception")
 
 
 class Cited(Tree):
@@ -175,23 +191,23 @@ class Cited(Tree):
             self.assertEqual(self.findings(text), [])
 
     def test_document_that_does_not_exist(self):
-        self.only_finding(self.findings("// As in air.md 2.\n"), "engine/tree/tree.cpp: cites air.md", "is none")
+        self.assert_one_finding(self.findings("// As in air.md 2.\n"), "engine/tree/tree.cpp: cites air.md", "does not exist")
 
-    def test_name_of_two_documents(self):
+    def test_ambiguous_document_name(self):
         found = cited.check(self.tree(**{**self.DOCUMENT, "app/wire.md": "", "engine/tree/tree.cpp": "// wire.md\n"}))
-        self.only_finding(found, "cites wire.md", "are 2")
+        self.assert_one_finding(found, "cites wire.md", "matches 2 files")
 
     def test_section_that_does_not_exist(self):
         for section in ("3", "2.3", "2.1 to 2.3", "R8"):
-            self.only_finding(self.findings("// wire.md %s\n" % section), "wire.md has no section " + section[-3:])
+            self.assert_one_finding(self.findings("// wire.md %s\n" % section), "wire.md has no section " + section[-3:])
 
     def test_source_path_in_a_page(self):
         self.assertEqual(self.findings("see `engine/base/ids.h`\n", "README.md"), [])
-        self.only_finding(self.findings("see `engine/base/old.h`\n", "README.md"), "there is no engine/base/old.h")
+        self.assert_one_finding(self.findings("see `engine/base/old.h`\n", "README.md"), "path not found: engine/base/old.h")
 
     def test_link_from_a_page(self):
         self.assertEqual(self.findings("see [it](engine/base/wire.md#frames)\n", "README.md"), [])
-        self.only_finding(self.findings("see [it](wire.md)\n", "README.md"), "README.md: there is no wire.md")
+        self.assert_one_finding(self.findings("see [it](wire.md)\n", "README.md"), "README.md: path not found: wire.md")
 
 
 TS = '<?xml version="1.0" encoding="utf-8"?><!DOCTYPE TS><TS version="2.1" language="%s">%s</TS>'
@@ -208,34 +224,34 @@ class Translations(Tree):
         self.assertEqual(self.findings(HELLO % "\u4f60\u597d %1"), [])
 
     def test_untranslated(self):
-        self.only_finding(self.findings(""), "Window: 'Hello %1' is not translated")
+        self.assert_one_finding(self.findings(""), "Window: 'Hello %1' is not translated")
 
-    def test_texts_of_the_engine(self):
+    def test_engine_strings(self):
         phrase = {"engine/base/phrases_disks.def": 'PHRASE(Gone,\n       "%1 is "\n       "gone")\n'}
-        self.only_finding(self.findings("", "int a;\n", **phrase), "Phrases: '%1 is gone' is not translated")
+        self.assert_one_finding(self.findings("", "int a;\n", **phrase), "Phrases: '%1 is gone' is not translated")
         check = {"engine/invariants/order.cpp": 'Order() : TreeCheck("Z-03", "Order", "Nothing " "overtakes.", {}) {}\n'}
         self.assertEqual([finding.split(": ", 1)[1] for finding in self.findings("", "int a;\n", **check)],
                          ["Checks: 'Nothing overtakes.' is not translated", "Checks: 'Order' is not translated"])
 
-    def test_other_place_holders(self):
-        self.only_finding(self.findings(HELLO % "\u4f60\u597d %2"), "other place holders")
+    def test_mismatched_placeholders(self):
+        self.assert_one_finding(self.findings(HELLO % "\u4f60\u597d %2"), "mismatched placeholders")
 
-    def test_left_over(self):
-        self.only_finding(self.findings(HELLO % "\u4f60\u597d %1", "int a;\n"), "no source has ('Window', 'Hello %1')")
+    def test_obsolete_entry(self):
+        self.assert_one_finding(self.findings(HELLO % "\u4f60\u597d %1", "int a;\n"), "obsolete entry ('Window', 'Hello %1')")
 
-    def test_second_word_for_one_thing(self):
-        self.only_finding(self.findings(HELLO % "%1 \u8ba1\u65f6\u5668"), "says \u8ba1\u65f6\u5668, not \u5b9a\u65f6\u5668")
+    def test_inconsistent_terminology(self):
+        self.assert_one_finding(self.findings(HELLO % "%1 \u8ba1\u65f6\u5668"), "uses \u8ba1\u65f6\u5668 instead of \u5b9a\u65f6\u5668")
 
 
 class Formatted(Tree):
     def test_unformatted_source(self):
         root = self.tree(**{"app/model/model.h": "int a;\n", "engine/base/ids.h": "#include <cstdint>\n\nint   a;\n",
                             ".clang-format": "BasedOnStyle: Google\n"})
-        self.only_finding(formatted.check(root, formatted.find_tool()), "engine/base/ids.h:3: not formatted")
+        self.assert_one_finding(formatted.check(root, formatted.find_tool()), "engine/base/ids.h:3: not formatted")
 
-    def test_tool_that_fails(self):
+    def test_tool_failure(self):
         root = self.tree(**{".clang-format": "BasedOnStyle: [\n"})
-        self.only_finding(formatted.check(root, formatted.find_tool()), "clang-format")
+        self.assert_one_finding(formatted.check(root, formatted.find_tool()), "clang-format")
 
 
 if __name__ == "__main__":

@@ -1,8 +1,8 @@
-"""Checks that every text of the window is translated: no entry is unfinished, missing or left over, and each
-translation has the placeholders of its source, and one word for one thing.
+"""Checks that every UI string is translated. No entry may be unfinished, missing or obsolete. Each translation must have
+the same placeholders as its source and use consistent terminology.
 
 usage: translations.py ROOT [--update]
---update brings the .ts files up to date with the sources; new entries stay unfinished."""
+--update updates the .ts files from the sources. New entries are marked as unfinished."""
 
 import glob
 import os
@@ -13,46 +13,46 @@ import sys
 import tempfile
 import xml.etree.ElementTree as xml
 
-PLACE = re.compile(r"%(?:L?\d+|n)")
+PLACEHOLDER = re.compile(r"%(?:L?\d+|n)")
 LITERAL = r'((?:"(?:[^"\\]|\\.)*"\s*)+)'
 PHRASE = re.compile(r'PHRASE\(\w+,\s*' + LITERAL + r'\)')
-# Id, name and promise of a check, as its constructor gives them.
-CHECK = re.compile(r'Checker\(\s*"[A-Z]-\d+",\s*' + LITERAL + r',\s*' + LITERAL)
-# A call of tr() or trPlural() (engine/trace/text/description.h), a comment for translators, or any other comment.
+# The ID, name and invariant that a checker passes to its base class constructor.
+CHECK = re.compile(r'Check\(\s*"[A-Z]-\d+",\s*' + LITERAL + r',\s*' + LITERAL)
+# A call to tr() or trPlural() (engine/trace/text/description.h), a comment for translators, or any other comment.
 PATTERN = re.compile(r'\btr(Plural)?\(\s*' + LITERAL + r'|(//:.*)|//.*')
-# Options of lupdate for each language. English needs only the plural forms.
+# lupdate options for each language. English needs only the plural forms.
 LANGUAGES = {"zh_CN": [], "en": ["-pluralonly"]}
-# Words that translations do not use, and those that they use instead.
-REPLACED = {"计时器": "定时器", "模型之外": "超出模型", "投票者": "投票节点", "少用": "高级", "扣住": "拦截",
+# Terms that translations must avoid, mapped to the preferred terms.
+PREFERRED_TERMS = {"计时器": "定时器", "模型之外": "超出模型", "投票者": "投票节点", "少用": "高级", "扣住": "拦截",
             "扣留": "拦截"}
 
 
 def lupdate():
-    for place in (shutil.which("lupdate6"), "/usr/lib/qt6/bin/lupdate", shutil.which("lupdate")):
-        if place and os.path.exists(place):
-            return place
-    sys.exit("no lupdate: install qt6-l10n-tools")
+    for path in (shutil.which("lupdate6"), "/usr/lib/qt6/bin/lupdate", shutil.which("lupdate")):
+        if path and os.path.exists(path):
+            return path
+    sys.exit("lupdate not found: install qt6-l10n-tools")
 
 
-def texts_of_engine(root):
-    """The phrases (engine/base/phrases.h), the texts of the checks and the descriptions of records, as source code in
-    which lupdate finds them."""
+def engine_strings(root):
+    """Returns the engine's phrases (engine/base/phrases.h), invariant texts and record descriptions as source code
+    that lupdate can scan."""
     def found(files, pattern):
         for file in sorted(glob.glob(os.path.join(root, "engine", files))):
             with open(file) as text:
                 yield from pattern.findall(text.read())
-    texts = [("Phrases", words) for words in found("base/phrases_*.def", PHRASE)]
-    texts += [("Checks", words) for both in found("invariants/*.cpp", CHECK) for words in both]
+    texts = [("Phrases", literal) for literal in found("base/phrases_*.def", PHRASE)]
+    texts += [("Checks", literal) for pair in found("invariants/*.cpp", CHECK) for literal in pair]
     lines = ['QT_TRANSLATE_NOOP("%s", %s);' % text for text in texts]
-    for plural, words, comment in found("trace/text/*.cpp", PATTERN):
-        lines.append('QT_TRANSLATE%s_NOOP("Trace", %s);' % ("_N" if plural else "", words) if words else comment)
+    for plural, literal, comment in found("trace/text/*.cpp", PATTERN):
+        lines.append('QT_TRANSLATE%s_NOOP("Trace", %s);' % ("_N" if plural else "", literal) if literal else comment)
     return "\n".join(lines) + "\n"
 
 
 def update(root, language, file):
     with tempfile.NamedTemporaryFile("w", suffix=".cpp") as engine:
         if language != "en":  # the engine forms its own English plurals
-            engine.write(texts_of_engine(root))
+            engine.write(engine_strings(root))
         engine.flush()
         command = [lupdate(), "-silent", "-no-obsolete", "-locations", "none", "-no-ui-lines", "-source-language", "en", "-target-language",
                    language, *LANGUAGES[language], "-recursive", os.path.join(root, "app"), engine.name, "-ts", file]
@@ -82,17 +82,17 @@ def findings(root):
             update(root, language, fresh)
             wanted = messages(fresh)
         for key in messages(committed).keys() - wanted.keys():
-            yield "%s: no source has %s any more" % (name, key[:2])
+            yield "%s: obsolete entry %s" % (name, key[:2])
         for (context, source, _), (state, forms) in sorted(wanted.items(), key=str):
-            place = "%s: %s: %r" % (name, context, source)
+            location = "%s: %s: %r" % (name, context, source)
             if state or not all(forms):
-                yield place + " is not translated"
+                yield location + " is not translated"
             for form in forms:
-                missing = set(PLACE.findall(source)) - set(PLACE.findall(form)) - ({"%n"} if len(forms) > 1 else set())
-                if all(forms) and (missing or set(PLACE.findall(form)) - set(PLACE.findall(source))):
-                    yield "%s has other place holders in %r" % (place, form)
-                for word in (word for word in REPLACED if word in form):
-                    yield "%s says %s, not %s" % (place, word, REPLACED[word])
+                missing = set(PLACEHOLDER.findall(source)) - set(PLACEHOLDER.findall(form)) - ({"%n"} if len(forms) > 1 else set())
+                if all(forms) and (missing or set(PLACEHOLDER.findall(form)) - set(PLACEHOLDER.findall(source))):
+                    yield "%s has mismatched placeholders in %r" % (location, form)
+                for word in (word for word in PREFERRED_TERMS if word in form):
+                    yield "%s uses %s instead of %s" % (location, word, PREFERRED_TERMS[word])
 
 
 def main(root, arguments):
