@@ -9,7 +9,7 @@ set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)  # moc need not wait for the libraries tha
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
 option(QS_WERROR "Treat warnings as errors" OFF)
-option(QS_BUILD_APP "Build the window (needs Qt 6)" ON)
+option(QS_BUILD_APP "Build the GUI (needs Qt 6)" ON)
 option(QS_BENCH "Build the engine's benchmarks (needs Google Benchmark)" OFF)
 option(QS_MUTANTS "Build quorumscope-sim-mutants, which contains deliberate bugs (engine/base/mutant.h)" OFF)
 option(QS_FUZZ "Build the libFuzzer targets (needs clang)" OFF)
@@ -17,7 +17,7 @@ set(QS_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, empty for none")
 
 find_program(CCACHE ccache)
 if(CCACHE)
-  # Precompiled headers need both settings. Outside its depend mode, ccache can return a stale precompiled header.
+  # Precompiled headers need both settings. Without depend mode, ccache can return a stale precompiled header.
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros
       ${CCACHE})
 endif()
@@ -28,11 +28,11 @@ if(MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
 
-# Compiler options of all libraries and programs. Every target links qs_options.
+# Compiler options for all libraries and programs. Every target links qs_options.
 add_library(qs_options INTERFACE)
 target_compile_options(qs_options INTERFACE -Wall -Wextra -Wconversion -Wshadow $<$<BOOL:${QS_WERROR}>:-Werror>
                        -fstack-protector-strong
-                       # GCC 12 sees uninitialised members behind every moved std::variant (GCC PR 105562).
+                       # GCC 12 falsely reports uninitialized members in a moved std::variant (GCC PR 105562).
                        $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 # GCC otherwise spends a tenth of its time collecting garbage. The unit is KiB.
 target_compile_options(qs_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
@@ -53,8 +53,9 @@ if(QS_MUTANTS)
   target_compile_definitions(qs_options INTERFACE QS_MUTANTS=1)
 endif()
 
-# qs_precompile(NAME [LINKS LIBRARY...] HEADERS HEADER...) precompiles headers, and qs_use_precompiled(TARGET NAME) makes
-# a target use them. Only unity builds do so, so that the preset "dev" still detects a missing include.
+# qs_precompile(NAME [LINKS LIBRARY...] HEADERS HEADER...) precompiles headers, and qs_use_precompiled(TARGET NAME)
+# makes a target use them. Only unity builds use precompiled headers, so the "dev" preset still detects missing
+# includes.
 function(qs_precompile name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "LINKS;HEADERS")
   if(CMAKE_UNITY_BUILD)
@@ -87,9 +88,9 @@ endfunction()
 # qs_module(DIRECTORY [USES MODULE...] [LINKS LIBRARY...]) adds the sources in a directory of engine/ or app/ to their
 # static library.
 #
-# USES lists the modules whose headers the module may include, which tests/tidy/layers.py enforces. They must be
-# declared earlier, so there can be no cycle. "model/*" stands for all modules below model/. LINKS lists third-party
-# libraries. The variable `precompiled` selects the precompiled headers.
+# USES lists the modules whose headers this module may include, as enforced by tests/tidy/layers.py. Those modules must
+# be declared earlier, which rules out cycles. "model/*" matches all modules under model/. LINKS lists third-party
+# libraries. The `precompiled` variable selects the precompiled headers.
 function(qs_module directory)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "USES;LINKS")
   cmake_path(GET CMAKE_CURRENT_SOURCE_DIR FILENAME side)

@@ -3,7 +3,7 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Network Svg Charts LinguistTool
 find_package(CLI11 REQUIRED)
 qt_standard_project_setup()
 add_compile_definitions(QT_NO_CAST_FROM_ASCII QT_NO_FOREACH)
-# The application spends its time in Qt and in the engine. -O1 compiles much faster than -O2.
+# The application spends most of its time in Qt and in the engine. -O1 compiles much faster than -O2.
 add_compile_options($<$<CONFIG:Release>:-O1>)
 
 set(headers "\"engine/trace/command/command.h\"" "\"engine/trace/record/record.h\""
@@ -106,7 +106,7 @@ qt_add_resources(app_workspaces code PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
 file(GLOB comparisons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/comparisons/*)
 qt_add_resources(app_workspaces comparisons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${comparisons})
 
-# Translations: tests/tidy/translations.py --update brings the .ts files up to date with the sources.
+# Translations: tests/tidy/translations.py --update updates the .ts files from the sources.
 file(GLOB translations CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/translations/*.ts)
 qt_add_lrelease(app_shell TS_FILES ${translations} QM_FILES_OUTPUT_VARIABLE compiled)
 qt_add_resources(app_shell translations PREFIX /translations BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${compiled})

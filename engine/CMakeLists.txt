@@ -18,7 +18,7 @@ if(QS_SANITIZE STREQUAL "thread")
 endif()
 
 # A znode tree consists of many small allocations. mimalloc stores no header per allocation, which saves about 5 % of
-# the server's memory. Sanitizers bring their own allocator.
+# the server's memory. Sanitizers use their own allocator.
 add_library(qs_allocator INTERFACE)
 if(NOT QS_SANITIZE)
   find_package(mimalloc REQUIRED)
@@ -90,7 +90,7 @@ endif()
 add_executable(quorumscope-replica server/process/main.cpp)
 target_link_libraries(quorumscope-replica PRIVATE engine_server_process CLI11::CLI11)
 
-# These targets mostly parse and format text, and are on no hot path. -O1 compiles much faster than -O2.
+# These targets mostly parse and format text and are not on a hot path. -O1 compiles much faster than -O2.
 foreach(target engine_zookeeper_config engine_trace_command engine_trace_text engine_server_replay
                engine_simulation_scenario engine_simulation_cli quorumscope-sim quorumscope-replica)
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)

@@ -15,7 +15,7 @@ function(qs_test_program name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "LIBRARIES")
   add_executable(${name} ${arg_UNPARSED_ARGUMENTS})
   target_link_libraries(${name} PRIVATE Qt6::Test ${arg_LIBRARIES})
-  # In a unity build GCC treats each test file as a header, and would warn of types that use its unnamed namespace.
+  # In a unity build GCC treats each test file as a header, and would warn about types that use its anonymous namespace.
   target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   target_compile_definitions(${name} PRIVATE QS_SOURCE_DIR="${CMAKE_SOURCE_DIR}" QS_BIN_DIR="${CMAKE_BINARY_DIR}/bin")
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
@@ -24,8 +24,8 @@ function(qs_test_program name)
   endif()
 endfunction()
 
-# qs_add_test(NAME LABELS COMMAND... [ENVIRONMENT NAME=VALUE...]) adds a test. The label "full" or "slow" keeps the test
-# out of the default run. The timeouts only stop a test that hangs, so they allow for a busy machine and for sanitizers.
+# qs_add_test(NAME LABELS COMMAND... [ENVIRONMENT NAME=VALUE...]) adds a test. The "full" and "slow" labels exclude a
+# test from the default run. Timeouts only catch hangs, so they are generous enough for busy machines and sanitizers.
 function(qs_add_test name labels)
   cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "ENVIRONMENT")
   set(seconds 600)
@@ -39,8 +39,8 @@ function(qs_add_test name labels)
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT ${seconds} ENVIRONMENT "${environment}")
 endfunction()
 
-# tests/MODULE/tst_*.cpp are the unit tests of MODULE. The tests below one top-level directory are linked into one
-# program, such as test_engine_protocols, whose first argument names the test file to run. Each file has its own
+# tests/MODULE/tst_*.cpp are the unit tests for MODULE. All tests under a top-level directory are linked into one
+# executable, such as test_engine_protocols. Its first argument selects the test file to run. Each file has its own
 # namespace.
 get_property(modules GLOBAL PROPERTY QS_MODULES)
 list(TRANSFORM modules REPLACE "^([a-z]+/[a-z]+).*" "\\1" OUTPUT_VARIABLE directories)
@@ -88,7 +88,7 @@ qs_add_test(saved_runs_long "app;slow" test_app_backend tst_saved_runs ENVIRONME
 qs_add_test(nothing_is_lost_long "app;slow" test_app_views tst_nothing_is_lost
             ENVIRONMENT QS_TEXT_SEED=100 QS_TEXT_SEEDS=100 QS_TEXT_STEPS=2000)
 
-# Builds what the tests with the label "app" need. The sanitizer stages of `installer/bootstrap test --full` use it.
+# Builds everything that the "app" tests need. Used by the sanitizer stages of `installer/bootstrap test --full`.
 add_custom_target(app_tests DEPENDS quorumscope quorumscope-replica ${app_programs})
 
 foreach(directory tidy sim scenarios interop gallery)

@@ -1,22 +1,22 @@
-# Installation rules and the Debian package. `installer/bootstrap package` makes the package; `cmake --install` installs
-# the same files below a prefix.
+# Installation rules and the Debian package. `installer/bootstrap package` builds the package. `cmake --install`
+# installs the same files under a prefix.
 include(GNUInstallDirs)
 
-# Texts of the menu entry, of the page in software centres and of the package's description.
-set(summary "Run a consensus ensemble and watch it at work")
-set(summary_zh_CN "运行一个共识集群，并观看它如何工作")
-set(description "Quorumscope runs an ensemble of replicas that agree by ZAB, the protocol of
-ZooKeeper, and shows every vote, proposal and acknowledgement between them.
-Replicas can be killed, links cut and disks filled while ordinary ZooKeeper
+# Text for the menu entry, the software center page and the package description.
+set(summary "Visualize and test consensus protocols")
+set(summary_zh_CN "共识协议可视化与测试工具")
+set(description "Quorumscope runs an ensemble of replicas using ZAB, ZooKeeper's consensus
+protocol, and shows every vote, proposal and acknowledgment they exchange.
+You can crash replicas, cut links and fill disks while standard ZooKeeper
 clients are connected.")
-set(description_zh_CN "Quorumscope 运行一组通过 ZAB（ZooKeeper 的协议）达成一致的副本，并显示它们之间的每一次投票、提议和确认。普通的 ZooKeeper 客户端保持连接时，可以终止副本、切断链路、写满磁盘。")
+set(description_zh_CN "Quorumscope 运行基于 ZAB（ZooKeeper 的共识协议）的集群，并展示副本之间的每一次投票、提案和确认。可以在标准 ZooKeeper 客户端保持连接的同时，注入副本崩溃、链路中断、磁盘写满等故障。")
 set(maintainer "Quorumscope maintainers <maintainers@quorumscope.invalid>")
-# string(TIMESTAMP) uses SOURCE_DATE_EPOCH, which bootstrap sets, or else the present time.
+# string(TIMESTAMP) uses SOURCE_DATE_EPOCH, which bootstrap sets, and falls back to the current time.
 string(TIMESTAMP today "%Y-%m-%d" UTC)
 string(TIMESTAMP now "%a, %d %b %Y %H:%M:%S +0000" UTC)
 
-# qt_standard_project_setup() sets a search path for libraries beside the program. The programs of the package use
-# the system's libraries.
+# qt_standard_project_setup() adds a library search path next to the executable. The packaged executables use the system
+# libraries instead.
 set_target_properties(quorumscope PROPERTIES INSTALL_RPATH "")
 install(TARGETS quorumscope quorumscope-sim quorumscope-replica RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 
@@ -29,7 +29,7 @@ install(FILES quorumscope.mime.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/mime/pac
 install(FILES ${CMAKE_SOURCE_DIR}/resources/quorumscope.svg
         DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
 
-# The window and `quorumscope-sim list scenarios` read this directory.
+# The GUI and `quorumscope-sim list scenarios` read this directory.
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/resources/scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/quorumscope
         FILES_MATCHING PATTERN "*.scenario" PATTERN "order.txt" PATTERN "search.txt")
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/resources/comparisons DESTINATION ${CMAKE_INSTALL_DATADIR}/quorumscope)
@@ -39,8 +39,8 @@ configure_file(changelog.in changelog @ONLY)
 execute_process(COMMAND gzip -9nf ${CMAKE_CURRENT_BINARY_DIR}/changelog COMMAND_ERROR_IS_FATAL ANY)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/changelog.gz DESTINATION ${CMAKE_INSTALL_DOCDIR})
 
-# Manual pages are built by the target `manual` only, because they need help2man. `cmake --install` leaves out pages
-# that were not built.
+# Man pages require help2man, so only the `manual` target builds them. `cmake --install` skips pages that were not
+# built.
 add_custom_target(manual)
 foreach(page quorumscope.1 quorumscope-sim.1 quorumscope-replica.8)
   get_filename_component(program ${page} NAME_WE)
@@ -64,10 +64,10 @@ set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_STRIP_FILES ON)
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE
     WORLD_READ WORLD_EXECUTE)
-# dpkg-shlibdeps finds the linked libraries. CPACK_DEBIAN_PACKAGE_DEPENDS names what the window loads at run time: the
-# plugin for SVG icons, Qt's own translations, and fonts. A Chinese font is required, because the Chinese window shows
-# boxes without one. WenQuanYi Micro Hei comes first for its size: 1.6 MB, where Noto has 56 MB. apt installs WenQuanYi
-# Micro Hei only if none of the other fonts is installed.
+# dpkg-shlibdeps finds the linked libraries. CPACK_DEBIAN_PACKAGE_DEPENDS lists what the GUI loads at run time: the SVG
+# icon plugin, Qt's translations, and fonts. Without a Chinese font, the Chinese UI shows empty boxes. WenQuanYi Micro
+# Hei is listed first because it is small (1.6 MB, compared with 56 MB for Noto). apt installs it only if none of the
+# other fonts is installed.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "libqt6svg6, qt6-translations-l10n, fonts-dejavu-core, \
 fonts-wqy-microhei | fonts-noto-cjk | fonts-wqy-zenhei | fonts-droid-fallback")

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Scenario files are known by their names alone: their grammar asks for no first line. -->
+<!-- Scenario files are identified only by their extension, because the format has no required header. -->
 <mime-info xmlns="http://www.freedesktop.org/standards/shared-mime-info">
   <mime-type type="text/x-quorumscope-scenario">
     <comment>Quorumscope scenario</comment>

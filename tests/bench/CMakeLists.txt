@@ -1,6 +1,6 @@
-# Benchmarks. Those of the window and of checkpoints run as tests, which limit allocations and memory. The engine and the
-# servers are measured by hand on a quiet machine, with build/bench/bin/bench_engine and bench_servers from the preset
-# "bench".
+# Benchmarks. The GUI and checkpoint benchmarks run as tests that enforce limits on allocations and memory. Run the
+# engine and server benchmarks manually on an idle machine, using build/bench/bin/bench_engine and bench_servers from
+# the "bench" preset.
 if(QS_BUILD_APP)
   foreach(name canvas loggrid timeline znodes window)
     qs_test_program(bench_${name} bench_${name}.cpp LIBRARIES app_shell)
@@ -21,7 +21,7 @@ find_package(CLI11 REQUIRED)
 file(GLOB servers CONFIGURE_DEPENDS servers/*.cpp)
 add_executable(bench_servers ${servers})
 target_link_libraries(bench_servers PRIVATE engine_zookeeper_codec CLI11::CLI11 Threads::Threads)
-# Checks only that the tool works: so short a measurement says nothing about speed.
+# Checks only that the tool works. The run is too short to measure performance.
 add_test(NAME bench_servers_measures COMMAND bench_servers $<TARGET_FILE:quorumscope-replica> --pairs 1 --seconds 0.3
          --warm 0 --idle 1 --group serving --without-apache)
 set_tests_properties(bench_servers_measures PROPERTIES LABELS "interop;full" RUN_SERIAL ON TIMEOUT 120)

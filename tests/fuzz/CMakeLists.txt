@@ -1,5 +1,5 @@
-# libFuzzer targets, one per kind of input from outside. The preset "fuzz" (clang) builds them. Other build trees define
-# only the tests and run the targets in build/fuzz.
+# libFuzzer targets, one for each kind of external input. The "fuzz" preset builds them with clang. Other build trees
+# only define the tests, which run the targets in build/fuzz.
 set(targets fuzz_scenario fuzz_command fuzz_trace fuzz_client_bytes fuzz_disk fuzz_peer_bytes fuzz_inputs fuzz_zoo_config)
 
 if(QS_FUZZ)

@@ -1,5 +1,5 @@
-# Target "gallery": draws pictures for visual inspection into build/release/gallery. To run it: cmake --build --preset
-# release --target gallery
+# The "gallery" target renders screenshots into build/release/gallery for visual inspection. To run it:
+#   cmake --build --preset release --target gallery
 if(QS_BUILD_APP)
   add_executable(draw_gallery EXCLUDE_FROM_ALL gallery.cpp)
   target_link_libraries(draw_gallery PRIVATE app_shell Qt6::Widgets)
