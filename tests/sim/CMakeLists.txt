@@ -39,5 +39,5 @@ qs_add_test(swarm_of_eventual_long "sim;slow" ${sim} fuzz --protocol eventual --
 qs_add_test(swarm_of_recipes_long "sim;slow" ${sim} fuzz --recipes --seeds 1..5000 --replicas 5)
 qs_add_test(operators_long "sim;slow" ${sim} fuzz-ops --seeds 1..10000)
 # Checks the known count of 2.8 million states. Hash collisions or a full table would change the count.
-qs_add_test(paxos_of_four_ballots "engine;slow" test_engine_simulation tst_explore_paxos
-            countsAreThoseOfTheOracle ENVIRONMENT QS_SLOW=1)
+qs_add_test(paxos_of_four_ballots "engine;slow" test_engine_simulation tst_paxos_model
+            stateCountsMatchTlc ENVIRONMENT QS_SLOW=1)

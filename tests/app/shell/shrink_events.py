@@ -32,7 +32,7 @@ def shrink(test, seed, events, folder):
 
 
 def main(program, workspace, seed, count):
-    test = [program, "tst_random_events", "noneOfThemCrashesOrHangsTheWindow:" + workspace]
+    test = [program, "tst_random_events", "survivesRandomEvents:" + workspace]
     events = list(range(1, int(count) + 1))
     with tempfile.TemporaryDirectory() as folder:
         if not breaks(test, seed, events, folder):
