@@ -217,7 +217,7 @@ struct PanelShot {
 };
 
 QList<PanelShot> panelShots() {
-    const QString overview = u"first_light"_s;
+    const QString overview = u"zab_overview"_s;
     const QString partition = u"minority_partition"_s;
     return {{{}, u"five_nodes_split"_s, 3000},
             {u"znodes"_s, overview, 6000, details(u"/greeting"_s, 1)},
@@ -254,11 +254,11 @@ QList<Shot> allVariants(const Shot& shot) {
 
 /// The Start and Compare tabs, and the Explore tab with each panel.
 QList<Shot> shotsOfPanels() {
-    QList<Shot> out = allVariants({u"start"_s, u"first_light"_s, 172, startPage});
+    QList<Shot> out = allVariants({u"start"_s, u"zab_overview"_s, 172, startPage});
     for (const auto& [name, what] : {std::pair(u"cut"_s, ComparisonPhase::Partitioned),
                                      {u"healed"_s, ComparisonPhase::Healed},
                                      {u"apart"_s, ComparisonPhase::Apart}})
-        out += allVariants({u"compare-"_s + name, u"first_light"_s, 172, comparison(what)});
+        out += allVariants({u"compare-"_s + name, u"zab_overview"_s, 172, comparison(what)});
     for (const PanelShot& each : panelShots()) {
         const QString panelName = each.panel.isEmpty() ? u"alone"_s : each.panel;
         Shot shot{u"explore-"_s + (each.name.isEmpty() ? panelName : each.name), each.scenario, each.millis,
@@ -382,10 +382,10 @@ QList<Shot> shotsOfLessons() {
 QList<Shot> shotsOfRecipes() {
     QList<Shot> out;
     for (const auto& [name, scenario, millis] : {std::tuple(u"lock"_s, u"lock_held_twice"_s, 7500),
-                                                 {u"registry"_s, u"registry_forgets_slowly"_s, 6000},
-                                                 {u"config"_s, u"values_nobody_saw"_s, 4000},
-                                                 {u"names"_s, u"names_run_over"_s, 2500},
-                                                 {u"election"_s, u"leader_of_programs"_s, 4000}})
+                                                 {u"registry"_s, u"service_discovery"_s, 6000},
+                                                 {u"config"_s, u"missed_config_updates"_s, 4000},
+                                                 {u"names"_s, u"sequence_overflow"_s, 2500},
+                                                 {u"election"_s, u"leader_election_recipe"_s, 4000}})
         out += allVariants({u"recipes-"_s + name, scenario, millis, recipe(name)});
     return out;
 }
@@ -436,7 +436,7 @@ QList<Shot> shotsOfDebug() {
 }
 
 QList<Shot> shots() {
-    const QString overview = u"first_light"_s;
+    const QString overview = u"zab_overview"_s;
     const QString partition = u"minority_partition"_s;
     ManagedServers servers;
     servers.directory = u"/srv/ensemble"_s;

@@ -6,9 +6,9 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Charts)
 add_executable(lock_words lock_words.cpp)
 target_link_libraries(lock_words PRIVATE app_model)
 set_target_properties(lock_words PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-add_executable(look_into look_into.cpp)
-target_link_libraries(look_into PRIVATE app_workspaces)
-set_target_properties(look_into PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
+add_executable(inspect_external inspect_external.cpp)
+target_link_libraries(inspect_external PRIVATE app_workspaces)
+set_target_properties(inspect_external PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 qs_test_program(look_at_apache look_at_apache.cpp LIBRARIES app_workspaces Qt6::Charts)
 # This GUI executable must be next to quorumscope-replica, which it launches from its own directory.
 add_executable(press_in_debug press_in_debug.cpp)
@@ -33,7 +33,7 @@ qs_interop_tests(interop quorumscope-replica replica orders moved settings words
 qs_interop_tests("interop;full" quorumscope programs witnesses ci code bad_bytes)
 qs_interop_tests("interop;full" quorumscope-replica clients lost_writes reconfig mixed disks replay turns greedy
                  kazoo_suite)
-qs_interop_tests("interop;full" look_into attach)
+qs_interop_tests("interop;full" inspect_external attach)
 
 # Checks that hostile.py works and that sessions survive. The run is too short to measure performance.
 qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/hostile.py

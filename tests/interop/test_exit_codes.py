@@ -14,7 +14,7 @@ from servers import Servers
 SIM = PROGRAM + "-sim"
 REPLICA = PROGRAM + "-replica"
 RESOURCES = pathlib.Path(__file__).resolve().parents[2] / "resources"
-COMPARISON = RESOURCES / "comparisons/no_fault_still_a_price.comparison"
+COMPARISON = RESOURCES / "comparisons/tradeoffs_without_faults.comparison"
 LESSON = RESOURCES / "scenarios/stale_read.scenario"
 PREVIOUS_REPORT = '<testsuite tests="1" failures="0"/>\n'
 

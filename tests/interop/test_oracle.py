@@ -1,5 +1,5 @@
 """Sends byte-identical requests to Quorumscope and Apache ZooKeeper, and expects the same responses. ZooKeeper's
-responses are recorded in oracle_answers.txt. Run `test_oracle.py --record PORT` to record them again from a running
+responses are recorded in oracle_responses.txt. Run `test_oracle.py --record PORT` to record them again from a running
 server. DIFFERENCES lists the responses that are expected to differ, with the reasons."""
 
 import os
@@ -10,7 +10,7 @@ from wire import (CONTAINER, EPHEMERAL, EPHEMERAL_SEQUENTIAL, SEQUENTIAL, TTL, T
                   buffer, create, delete, multi, number, set_acl, set_data, set_watches, text, watch)
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-ANSWERS = os.path.join(HERE, "oracle_answers.txt")
+ANSWERS = os.path.join(HERE, "oracle_responses.txt")
 
 
 # The recording is from ZooKeeper 3.8.0, but Quorumscope follows 3.8.6. Maps a step name to (expected response,

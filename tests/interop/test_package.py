@@ -19,7 +19,7 @@ ROOT = sys.argv[1]
 INSTALLER = os.path.join(ROOT, "installer")
 BARE = os.environ.get("QS_BARE")  # root of the minimal system; set by bare-system, which reruns this script
 INSIDE = [os.path.join(INSTALLER, "bare-system"), "inside"]
-SCENARIO = "/usr/share/quorumscope/scenarios/first_light.scenario"
+SCENARIO = "/usr/share/quorumscope/scenarios/zab_overview.scenario"
 
 
 def inside(*command, **options):

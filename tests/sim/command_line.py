@@ -12,7 +12,7 @@ import tempfile
 import unittest
 
 SIM, ROOT = sys.argv[1:3]
-FIRST_LIGHT = os.path.join(ROOT, "resources/scenarios/first_light.scenario")
+ZAB_OVERVIEW = os.path.join(ROOT, "resources/scenarios/zab_overview.scenario")
 
 
 def sim(*arguments):
@@ -51,13 +51,13 @@ class CommandLine(unittest.TestCase):
         self.assertRegex(version.stdout, r"^quorumscope-sim \d+\.\d+\.\d+\n$")
 
     def test_rejects_invalid_arguments(self):
-        for arguments in ([], ["dance"], ["run"], ["run", FIRST_LIGHT, "--sed", "1"], ["run", FIRST_LIGHT, "--seed", "x"],
-                          ["run", FIRST_LIGHT, "--seed", "-1"], ["run", FIRST_LIGHT, "--seed", "18446744073709551616"],
+        for arguments in ([], ["dance"], ["run"], ["run", ZAB_OVERVIEW, "--sed", "1"], ["run", ZAB_OVERVIEW, "--seed", "x"],
+                          ["run", ZAB_OVERVIEW, "--seed", "-1"], ["run", ZAB_OVERVIEW, "--seed", "18446744073709551616"],
                           ["fuzz", "--replicas", "0"], ["fuzz", "--replicas", "ten"], ["fuzz", "--seeds", "5"],
                           ["fuzz", "--seeds", "5..4"], ["fuzz", "--seeds", "1..2..3"], ["fuzz", "--seeds", "-1..2"],
                           ["fuzz-ops", "--seeds", "5..4"], ["list"], ["list", "mutants"], ["list", "scenarios", "--scenarios", "/nowhere"],
-                          ["model-check"], ["model-check", "--scenario", FIRST_LIGHT, "--depth", "-1"],
-                          ["model-check", "--scenario", FIRST_LIGHT, "--states", "0"],
+                          ["model-check"], ["model-check", "--scenario", ZAB_OVERVIEW, "--depth", "-1"],
+                          ["model-check", "--scenario", ZAB_OVERVIEW, "--states", "0"],
                           ["fuzz", "--mutant", "EpochNotIncremented"]):
             with self.subTest(arguments=arguments):
                 self.error_of(*arguments)
@@ -80,7 +80,7 @@ class CommandLine(unittest.TestCase):
                       self.error_of("model-check", "--scenario", self.scenario(b"restart 1\n")))
 
     def test_model_check_finds_paxos_violation(self):
-        initial = os.path.join(ROOT, "resources/explore/paxos.scenario")
+        initial = os.path.join(ROOT, "resources/model_check/paxos.scenario")
         def model_check(*settings):
             return sim("model-check", "--scenario", initial, "--depth", "200", *[word for s in settings for word in ("--set", s)])
         done = model_check("acceptors=3", "values=1", "ballots=2")
@@ -95,7 +95,7 @@ class CommandLine(unittest.TestCase):
         self.assertIn("too many acceptors", self.error_of("model-check", "--scenario", initial, "--set", "ballots=9"))
 
     def test_compare_reports_metrics_and_history(self):
-        plan = os.path.join(ROOT, "resources/comparisons/one_cut_two_answers.comparison")
+        plan = os.path.join(ROOT, "resources/comparisons/one_partition_two_outcomes.comparison")
         out = os.path.join(self.folder, "history")
         done = sim("compare", plan, "--json", "--history", out)
         self.assertEqual(done.returncode, 0, done)
@@ -212,20 +212,20 @@ class CommandLine(unittest.TestCase):
 
     def test_reports_unwritable_output(self):
         for option in ("--trace", "--trace-json", "--transcript"):
-            done = sim("run", FIRST_LIGHT, option, "/nowhere/out")
+            done = sim("run", ZAB_OVERVIEW, option, "/nowhere/out")
             self.assertEqual(done.returncode, 2)
             self.assertEqual(done.stderr, "quorumscope-sim: /nowhere/out: No such file or directory\n")
 
     def test_rejects_invalid_trace_files(self):
         out = os.path.join(self.folder, "trace")
-        self.assertEqual(sim("run", FIRST_LIGHT, "--trace", out).returncode, 0)
+        self.assertEqual(sim("run", ZAB_OVERVIEW, "--trace", out).returncode, 0)
         with open(out, "rb") as file:
             complete = file.read()
         for command in ("trace", "check"):
             self.assertEqual(self.error_of(command, self.folder), self.folder + ": is a directory, not a trace file")
             self.assertEqual(self.error_of(command, "/nowhere"), "/nowhere: unreadable")
-            self.assertEqual(self.error_of(command, FIRST_LIGHT),
-                             FIRST_LIGHT + ": byte 0: not a trace file: missing QSTRACE signature")
+            self.assertEqual(self.error_of(command, ZAB_OVERVIEW),
+                             ZAB_OVERVIEW + ": byte 0: not a trace file: missing QSTRACE signature")
         with open(out, "wb") as file:
             file.write(complete[:-2])
         done = sim("trace", out)
@@ -235,7 +235,7 @@ class CommandLine(unittest.TestCase):
 
     def test_reads_trace_larger_than_2_gib(self):
         path = os.path.join(self.folder, "trace")
-        sim("run", FIRST_LIGHT, "--trace", path)
+        sim("run", ZAB_OVERVIEW, "--trace", path)
         complete = sim("trace", path).stdout
         size = os.path.getsize(path)
         os.truncate(path, (2 << 30) + 100)
@@ -276,7 +276,7 @@ class CommandLine(unittest.TestCase):
         self.assertEqual(sim("run", self.scenario(b"expect leader\n" + b"# nothing\n" * 1600000)).returncode, 0)
 
     def test_exit_code_reflects_expectations(self):
-        self.assertEqual(sim("run", FIRST_LIGHT).returncode, 0)
+        self.assertEqual(sim("run", ZAB_OVERVIEW).returncode, 0)
         path = self.scenario(b"expect leader\nexpect no leader within 1s\n")
         done = sim("run", path)
         self.assertEqual(done.returncode, 1)
@@ -286,16 +286,16 @@ class CommandLine(unittest.TestCase):
         traces = []
         for arguments in (["--seed", "1"], ["--seed", "1"], ["--seed", "2"]):
             out = os.path.join(self.folder, "trace")
-            self.assertEqual(sim("run", FIRST_LIGHT, "--trace", out, *arguments).returncode, 0)
+            self.assertEqual(sim("run", ZAB_OVERVIEW, "--trace", out, *arguments).returncode, 0)
             with open(out, "rb") as trace:
                 traces.append(trace.read())
         self.assertEqual(traces[0], traces[1])
         self.assertNotEqual(traces[0], traces[2])
 
     def test_lists_scenarios_and_checks(self):
-        self.assertIn("first_light.scenario  ZAB overview", sim("list", "scenarios").stdout)
+        self.assertIn("zab_overview.scenario  ZAB overview", sim("list", "scenarios").stdout)
         elsewhere = subprocess.run([SIM, "list", "scenarios"], capture_output=True, text=True, cwd="/", timeout=60)
-        self.assertIn("first_light.scenario  ZAB overview", elsewhere.stdout)
+        self.assertIn("zab_overview.scenario  ZAB overview", elsewhere.stdout)
         checks = sim("list", "checks").stdout
         for check in ("Z-01", "Z-03", "Z-11"):
             self.assertIn(check, checks)

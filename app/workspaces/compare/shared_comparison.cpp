@@ -10,7 +10,7 @@ namespace {
 
 /// Returns the built-in comparison that the tab opens with.
 compare::Plan builtInPlan() {
-    const QString name = QStringLiteral(":/comparisons/by_hand.comparison");
+    const QString name = QStringLiteral(":/comparisons/interactive.comparison");
     QFile file(name);
     QS_CHECK(file.open(QIODevice::ReadOnly));
     return compare::parsePlan(file.readAll().toStdString(), name.toStdString()).value();

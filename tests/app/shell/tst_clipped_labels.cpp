@@ -122,7 +122,7 @@ private slots:
     void comparisonsFit() {
         QFETCH(QString, language);
         QFETCH(QSize, size);
-        const auto scene = openAtFourSeconds(language, u"first_light"_s, size);
+        const auto scene = openAtFourSeconds(language, u"zab_overview"_s, size);
         scene->window().frame().open(u"compare"_s);
         auto* page = static_cast<ComparePage*>(scene->window().frame().currentView());
         page->comparison().setSpeed(20);
@@ -149,7 +149,7 @@ private slots:
     void comparisonsFitInPresenterMode_data() { eventTimesFit_data(); }
     void comparisonsFitInPresenterMode() {
         QFETCH(QString, language);
-        const auto scene = openAtFourSeconds(language, u"first_light"_s, {1280, 720});
+        const auto scene = openAtFourSeconds(language, u"zab_overview"_s, {1280, 720});
         MainWindow& window = scene->window();
         window.presenter().setOn(true);
         window.setWindowState(Qt::WindowNoState);
@@ -209,7 +209,7 @@ private slots:
 
     /// Every visible row of the event list shows its full text, regardless of length.
     void eventRowsShowFullText() {
-        const auto scene = openAtFourSeconds(u"en"_s, u"first_light"_s, {1280, 720});
+        const auto scene = openAtFourSeconds(u"en"_s, u"zab_overview"_s, {1280, 720});
         scene->window().frame().panels().open(u"events"_s);
         test::finishSlicedWork();
         auto* table = scene->window().findChild<QTableView*>(u"eventTable"_s);
@@ -234,7 +234,7 @@ private slots:
     }
 
     void znodeTreeShowsAtLeastSixRows() {
-        const auto scene = openAtFourSeconds(u"en"_s, u"first_light"_s, {1280, 720});
+        const auto scene = openAtFourSeconds(u"en"_s, u"zab_overview"_s, {1280, 720});
         scene->window().frame().panels().open(u"znodes"_s);
         scene->settle();
         const auto* tree = scene->window().findChild<QTreeView*>(u"znodeTree"_s);

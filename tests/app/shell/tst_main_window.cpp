@@ -74,7 +74,7 @@ class TestMainWindow : public QObject {
     Q_OBJECT
 private slots:
     void init() {
-        const auto played = playScenario(QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/first_light.scenario"),
+        const auto played = playScenario(QStringLiteral(QS_SOURCE_DIR "/resources/scenarios/zab_overview.scenario"),
                                          VirtualTime::ofMs(1500));
         QVERIFY(played.ok());
         m_run = std::make_unique<Run>(played->setting);
@@ -276,7 +276,7 @@ private slots:
     void fileDialogsShareLastFolder() {
         const QTemporaryDir folder;
         rememberFolderOf(folder.filePath(u"some.csv"_s));
-        rememberFolderOf(builtInScenarioDirectory() + u"/first_light.scenario"_s);
+        rememberFolderOf(builtInScenarioDirectory() + u"/zab_overview.scenario"_s);
         m_window->files().setInitialOptions(EnsembleOptions{});
         const auto initialFolder = [](const std::function<void()>& openDialog) {
             QString initial;

@@ -181,11 +181,11 @@ private slots:
     /// folder is never remembered because users do not save there.
     void fileDialogsOpenInLastUsedFolder() {
         const QString builtIn = folderOf(u"Ctrl+O"_s);
-        QVERIFY(QFile::exists(builtIn + u"/first_light.scenario"_s));
+        QVERIFY(QFile::exists(builtIn + u"/zab_overview.scenario"_s));
         for (const bool repeat : {false, true}) {
             QVERIFY(QDir(m_folder->path()).mkpath(QString::number(repeat)));
             m_files->addRecent(path(u"%1/a.scenario"_s.arg(repeat)), repeat);
-            m_files->addRecent(builtIn + u"/first_light.scenario"_s, false);
+            m_files->addRecent(builtIn + u"/zab_overview.scenario"_s, false);
             for (const QString& keys : {u"Ctrl+O"_s, u"Ctrl+Shift+O"_s})
                 QCOMPARE(QDir(folderOf(keys)), QDir(path(QString::number(repeat))));
         }

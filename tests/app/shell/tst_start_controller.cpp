@@ -133,7 +133,7 @@ private slots:
         m_files->addRecent(u"/runs/long.scenario"_s, true, 100);
         m_files->addRecent(u"/runs/short.scenario"_s, true, 40);
         m_files->addRecent(u"/runs/mine.scenario"_s, false);
-        m_files->addRecent(builtInScenarioDirectory() + u"/first_light.scenario"_s, false);
+        m_files->addRecent(builtInScenarioDirectory() + u"/zab_overview.scenario"_s, false);
         make();
         QStringList labels;
         for (int i = 1; i <= 3; ++i) {

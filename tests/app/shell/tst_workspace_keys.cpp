@@ -86,7 +86,7 @@ class TestWorkspaceKeys : public QObject {
 private slots:
     /// Qt silently ignores an ambiguous shortcut, so this test checks all menus and panels.
     void noTwoActionsShareAShortcut() {
-        const auto scene = openAt(u"first_light"_s);
+        const auto scene = openAt(u"zab_overview"_s);
         QVERIFY(scene.ok());
         WindowFrame& frame = (*scene)->window().frame();
         for (const Panel& panel : frame.panels().panels())
@@ -112,7 +112,7 @@ private slots:
     }
     void shortcutsAffectOnlyVisibleRun() {
         QFETCH(QString, keys);
-        const auto played = playScenario(pathOf(u"first_light"_s), VirtualTime::ofMs(1500));
+        const auto played = playScenario(pathOf(u"zab_overview"_s), VirtualTime::ofMs(1500));
         QVERIFY(played.ok());
         for (const QString& workspace : {u"explore"_s, u"start"_s, u"learn"_s, u"compare"_s}) {
             Fixture fixture(*played);

@@ -37,7 +37,7 @@ private slots:
     void describesTradeOffs() {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"report.html"_s);
-        QCOMPARE(runAndWriteReport(BuiltInPath.arg(u"one_cut_two_answers"_s), file), QString());
+        QCOMPARE(runAndWriteReport(BuiltInPath.arg(u"one_partition_two_outcomes"_s), file), QString());
         const QString html = QString::fromUtf8(contentOf(file));
         for (const QString& expected :
              {u"One partition, two outcomes"_s, u"What does each system give up during a network partition?"_s,
@@ -49,7 +49,7 @@ private slots:
     }
 
     void reportsWritesAtRiskDuringPartition() {
-        IndexedRun run(*compare::parsePlan(contentOf(BuiltInPath.arg(u"one_cut_two_answers"_s)).toStdString(), "f"));
+        IndexedRun run(*compare::parsePlan(contentOf(BuiltInPath.arg(u"one_partition_two_outcomes"_s)).toStdString(), "f"));
         run.runFor(VirtualTime::ofMs(12'000));
         const ComparisonStatePtr moment = run.buildState();
         const QString html = reportHtml(*moment);
@@ -61,7 +61,7 @@ private slots:
     }
 
     void eachPartitionHasConclusionAndRow() {
-        IndexedRun run(*compare::parsePlan(contentOf(BuiltInPath.arg(u"by_hand"_s)).toStdString(), "f"));
+        IndexedRun run(*compare::parsePlan(contentOf(BuiltInPath.arg(u"interactive"_s)).toStdString(), "f"));
         std::vector<std::size_t> atRisk;
         for (const FaultPreset preset : {FaultPreset::LeaderWithThree, FaultPreset::NoMajority}) {
             run.runFor(VirtualTime::ofMs(6000));
@@ -92,7 +92,7 @@ private slots:
     }
 
     void embeddedPlanReproducesRun() {
-        IndexedRun run(*compare::parsePlan(contentOf(BuiltInPath.arg(u"no_fault_still_a_price"_s)).toStdString(), "f"));
+        IndexedRun run(*compare::parsePlan(contentOf(BuiltInPath.arg(u"tradeoffs_without_faults"_s)).toStdString(), "f"));
         run.runFor(VirtualTime::ofMs(11'995));  // between two requests
         const QString html = reportHtml(*run.buildState());
         QString lines = lastIn(html, u"pre"_s);
@@ -129,7 +129,7 @@ private slots:
     void writesPdf() {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"report.pdf"_s);
-        QCOMPARE(runAndWriteReport(BuiltInPath.arg(u"no_fault_still_a_price"_s), file), QString());
+        QCOMPARE(runAndWriteReport(BuiltInPath.arg(u"tradeoffs_without_faults"_s), file), QString());
         QVERIFY(contentOf(file).startsWith("%PDF"));
     }
 
@@ -137,7 +137,7 @@ private slots:
         const QTemporaryDir folder;
         QVERIFY(runAndWriteReport(folder.filePath(u"none"_s), folder.filePath(u"r.html"_s)).contains(u"none"_s));
         QCOMPARE(runAndWriteReport(u"/dev/null"_s, folder.filePath(u"r.html"_s)), u"/dev/null: not a regular file"_s);
-        const QString good = BuiltInPath.arg(u"one_cut_two_answers"_s);
+        const QString good = BuiltInPath.arg(u"one_partition_two_outcomes"_s);
         QVERIFY(!runAndWriteReport(good, folder.filePath(u"no/folder/r.html"_s)).isEmpty());
     }
 };

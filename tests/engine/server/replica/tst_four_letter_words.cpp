@@ -1,5 +1,5 @@
 // Tests a replica's responses to four-letter words, without sockets. The responses use the format of Apache ZooKeeper
-// 3.8.0. tests/interop/test_words.py compares the two servers.
+// 3.8.0. tests/interop/test_four_letter_words.py compares the two servers.
 #include <QTest>
 
 #include <regex>

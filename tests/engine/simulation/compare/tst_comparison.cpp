@@ -48,7 +48,7 @@ class TestComparison : public QObject {
 
 private slots:
     void initTestCase() {
-        const Plan plan = loadPlan("one_cut_two_answers");
+        const Plan plan = loadPlan("one_partition_two_outcomes");
         QVERIFY(plan.systems[0].config.protocol == Protocol::Zab &&
                 plan.systems[1].config.protocol == Protocol::Eventual);
         m_comparison.emplace(plan);
@@ -102,7 +102,7 @@ private slots:
     }
     void lostWritesMatchClientObservations() {
         QFETCH(QString, cut);
-        Plan plan = loadPlan("one_cut_two_answers");
+        Plan plan = loadPlan("one_partition_two_outcomes");
         plan.systems.erase(plan.systems.begin());
         plan.script.clear();
         for (const QString& command : cut.split("; "))
@@ -245,7 +245,7 @@ private slots:
 
     /// A plan can be saved with all commands added to it, and reproduces the same run.
     void planRoundTripsThroughText() {
-        Comparison comparison(loadPlan("by_hand"));
+        Comparison comparison(loadPlan("interactive"));
         comparison.runUntil(VirtualTime::ofMs(5000));
         comparison.add({VirtualTime::ofMs(5000), "cut 1,2<->3,4,5"});
         comparison.add({VirtualTime::ofMs(7000), "heal all"});
@@ -274,7 +274,7 @@ private slots:
 
     /// Two distant servers out of five do not slow down the others. With a third distant server, every write is slow.
     void writeLatencyDependsOnDistanceToQuorum() {
-        Plan plan = loadPlan("no_fault_still_a_price");
+        Plan plan = loadPlan("tradeoffs_without_faults");
         plan.script = {{VirtualTime::ofMs(4000), "delay 1,2<->3,4,5 90ms"},
                        {VirtualTime::ofMs(8000), "delay 3<->4,5 90ms"}};
         Comparison comparison(plan);
@@ -297,7 +297,7 @@ private slots:
     /// A sync before each read makes the read wait for the leader. No read is stale, every read takes longer, and the
     /// minority side serves no reads once the partition begins.
     void syncPreventsStaleReads() {
-        Plan plan = loadPlan("one_cut_two_answers");
+        Plan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[1] = plan.systems[0];
         plan.systems[1].syncsReads = true;
         const auto read = parsePlan(format(plan), "f");
@@ -329,7 +329,7 @@ private slots:
 
     /// Servers on the minority side become read-only and reject existing sessions, so their readers open new sessions.
     void readOnlyServerServesReads() {
-        Plan plan = loadPlan("one_cut_two_answers");
+        Plan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[1] = plan.systems[0];
         plan.systems[1].config.readOnly = true;
         plan.load.until = VirtualTime::never();
@@ -359,7 +359,7 @@ private slots:
     /// A leader that has lost its quorum exposes uncommitted writes once it becomes read-only. These are newer than
     /// anything its clients have seen, so reads remain monotonic.
     void uncommittedReadDoesNotViolateMonotonicity() {
-        Plan plan = loadPlan("one_cut_two_answers");
+        Plan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[0].config.readOnly = true;
         plan.load.until = VirtualTime::never();
         plan.script = {{CutAt, "cut 1,2<->3,4,5"}, {CutAt, "cut 3,4<->5"}};
@@ -376,7 +376,7 @@ private slots:
     /// A partitioned leader that becomes read-only exposes its last, unacknowledged writes. They become stale as the
     /// majority side accepts new writes.
     void unacknowledgedValueBecomesStale() {
-        Plan plan = loadPlan("one_cut_two_answers");
+        Plan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[0].config.readOnly = true;
         plan.load.until = VirtualTime::never();
         plan.script = {{CutAt, "cut 4,5<->1,2,3"}};
@@ -398,7 +398,7 @@ private slots:
 
     /// Clients keep their sessions during a brief election, as they do without read-only mode.
     void electionKeepsSessionsInReadOnlyMode() {
-        Plan plan = loadPlan("one_cut_two_answers");
+        Plan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[1] = plan.systems[0];
         plan.systems[1].config.readOnly = true;
         plan.load.until = VirtualTime::never();
@@ -419,7 +419,7 @@ private slots:
 
     /// With r=2 and w=2, both sides of a 3 | 2 partition serve requests, but an isolated server does not.
     void quorumOfTwoServesBothSidesButNotIsolatedNode() {
-        Plan plan = loadPlan("one_cut_two_answers");
+        Plan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[1].config.eventual.rules = {2, 2};
         plan.script = {{VirtualTime::ofMs(5000), "cut 1,2<->3,4,5"}, {VirtualTime::ofMs(9000), "cut 1<->2"}};
         const auto read = parsePlan(format(plan), "f");
@@ -445,7 +445,7 @@ private slots:
     /// Clients that read before writing lose no writes in a partition. They see the values from both sides and replace
     /// them.
     void siblingsPreventLostWrites() {
-        Plan plan = loadPlan("one_cut_two_answers");
+        Plan plan = loadPlan("one_partition_two_outcomes");
         plan.systems[1].config.eventual.rules.keepsSiblings = true;
         const auto read = parsePlan(format(plan), "f");
         QVERIFY(read.ok());

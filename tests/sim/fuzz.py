@@ -1,6 +1,6 @@
 """Fuzzes the unmodified engine. No invariant may be violated, and every invariant must be exercised.
 
-usage: swarm.py SIM SEEDS [GOLDEN]
+usage: fuzz.py SIM SEEDS [GOLDEN]
 GOLDEN is the expected report. If it is given, the campaign must also reach every coverage goal that fuzzing can reach
 (verification.md 4c)."""
 

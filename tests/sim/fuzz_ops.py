@@ -1,7 +1,7 @@
 """Fuzzes operator actions on the unmodified engine. No invariant may be violated, and every action and invariant must
 be exercised.
 
-usage: operators.py SIM SEEDS"""
+usage: fuzz_ops.py SIM SEEDS"""
 
 import subprocess
 import sys

@@ -1,6 +1,6 @@
 """Sends the same expensive requests to quorumscope-replica and Apache ZooKeeper. Time slicing and limits must not
 change any response. Inputs that crash the Apache server, such as a response larger than its heap, are tested only in
-test_turns.py."""
+test_time_slicing.py."""
 
 import socket
 import struct

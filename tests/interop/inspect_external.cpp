@@ -1,7 +1,7 @@
 // Connects to an ensemble the way `quorumscope --connect` does and reads one znode. Prints the connection status that
 // the GUI would show, one line per change, followed by the data.
 //
-// look_into ADDRESS PATH [AUTHORITIES [CERTIFICATE KEY]] (uses TLS if AUTHORITIES is given)
+// inspect_external ADDRESS PATH [AUTHORITIES [CERTIFICATE KEY]] (uses TLS if AUTHORITIES is given)
 //
 // Exit status: 0 if the znode was read, 1 if it was not read within ten seconds, 2 if a TLS file is unusable.
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 """Runs the model checker on its example scenarios. It must find no violation in the unmodified engine. For each mutant,
 it must find the violation listed below and produce a counterexample that reproduces it in the simulator.
 
-usage: explore.py SIM SIM-MUTANTS ROOT"""
+usage: model_check.py SIM SIM-MUTANTS ROOT"""
 
 import json
 import os
@@ -36,7 +36,7 @@ def fail(text):
 
 def model_check(sim, root, name, depth, bounds=(), extra=()):
     """Runs the model checker. Returns (exit code, JSON report)."""
-    command = [sim, "model-check", "--scenario", os.path.join(root, "resources/explore", name + ".scenario"),
+    command = [sim, "model-check", "--scenario", os.path.join(root, "resources/model_check", name + ".scenario"),
                "--depth", str(depth), "--json"]
     for bound in bounds:
         command += ["--set", bound]
