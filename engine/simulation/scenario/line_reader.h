@@ -76,7 +76,7 @@ public:
     /// Fails at `word` if the protocol does not support it. For KEY=VALUE, only the key is checked.
     void expectSupported(command::KeywordKind kind, const command::Token& word);
     template <class T, std::size_t N>
-    T keyword(const Words<T, N>& keywords) {
+    T keyword(const KeywordTable<T, N>& keywords) {
         const command::Token t = next(choices(keywords));
         for (const auto& [text, value] : keywords) {
             if (t.text == text) return value;
