@@ -85,7 +85,7 @@ qs_add_test(random_events_full "app;full" test_app_shell tst_random_events ENVIR
 qs_add_test(random_events_long "app;slow" test_app_shell tst_random_events
             ENVIRONMENT MALLOC_PERTURB_=165 QS_UI_SEED=2 QS_UI_EVENTS=200000)
 qs_add_test(saved_runs_long "app;slow" test_app_backend tst_saved_runs ENVIRONMENT QS_RUNS=2000)
-qs_add_test(nothing_is_lost_long "app;slow" test_app_views tst_unsaved_edits
+qs_add_test(unsaved_edits_long "app;slow" test_app_views tst_unsaved_edits
             ENVIRONMENT QS_TEXT_SEED=100 QS_TEXT_SEEDS=100 QS_TEXT_STEPS=2000)
 
 # Builds everything that the "app" tests need. Used by the sanitizer stages of `installer/bootstrap test --full`.

@@ -28,11 +28,11 @@ macro(qs_interop_tests labels program)
 endmacro()
 
 qs_interop_tests(interop quorumscope harness headless files exit_codes kazoo lock recipes faults cli_mt c_client
-                 java_client oracle local kills keep_running)
-qs_interop_tests(interop quorumscope-replica replica orders moved settings words long_transactions)
-qs_interop_tests("interop;full" quorumscope programs witnesses ci code bad_bytes)
-qs_interop_tests("interop;full" quorumscope-replica clients lost_writes reconfig mixed disks replay turns greedy
-                 kazoo_suite)
+                 java_client oracle local kills detach)
+qs_interop_tests(interop quorumscope-replica replica control_commands migration settings four_letter_words long_transactions)
+qs_interop_tests("interop;full" quorumscope external_client_faults client_fault_injection ci code bad_bytes)
+qs_interop_tests("interop;full" quorumscope-replica clients lost_writes reconfig mixed disks replay time_slicing
+                 expensive_requests kazoo_suite)
 qs_interop_tests("interop;full" inspect_external attach)
 
 # Checks that hostile.py works and that sessions survive. The run is too short to measure performance.
@@ -42,4 +42,5 @@ qs_add_test(hostile_clients "interop;full" ${python} ${CMAKE_CURRENT_SOURCE_DIR}
 qs_add_test(package_on_a_bare_system "interop;slow" ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_package.py
             ${CMAKE_SOURCE_DIR})
 # These tests saturate the machine or compare response times.
-set_tests_properties(interop_turns interop_greedy hostile_clients package_on_a_bare_system PROPERTIES RUN_SERIAL ON)
+set_tests_properties(interop_time_slicing interop_expensive_requests hostile_clients package_on_a_bare_system
+                     PROPERTIES RUN_SERIAL ON)
