@@ -180,7 +180,7 @@ class CommandLine(unittest.TestCase):
                       sim("compare", plan).stdout)
 
     def test_rejects_invalid_scenario_files(self):
-        self.assertEqual(self.error_of("run", "/nowhere.scenario"), "/nowhere.scenario: unreadable")
+        self.assertEqual(self.error_of("run", "/nowhere.scenario"), "/nowhere.scenario: cannot be read")
         self.assertEqual(self.error_of("run", self.folder), self.folder + ": is a directory, not a scenario file")
         path = self.scenario(b"expect leader\n\nkill nobody\n")
         self.assertEqual(self.error_of("run", path),
@@ -223,7 +223,7 @@ class CommandLine(unittest.TestCase):
             complete = file.read()
         for command in ("trace", "check"):
             self.assertEqual(self.error_of(command, self.folder), self.folder + ": is a directory, not a trace file")
-            self.assertEqual(self.error_of(command, "/nowhere"), "/nowhere: unreadable")
+            self.assertEqual(self.error_of(command, "/nowhere"), "/nowhere: cannot be read")
             self.assertEqual(self.error_of(command, ZAB_OVERVIEW),
                              ZAB_OVERVIEW + ": byte 0: not a trace file: missing QSTRACE signature")
         with open(out, "wb") as file:
@@ -252,7 +252,7 @@ class CommandLine(unittest.TestCase):
         with open(transcript) as file:
             self.assertIn(r"narration: \x1b", file.read())
         self.assertIn(escaped, sim("list", "scenarios", "--scenarios", self.folder).stdout)
-        self.assertEqual(self.error_of("run", b"/\xff\x1b\n"), r"/\xff\x1b\x0a: unreadable")
+        self.assertEqual(self.error_of("run", b"/\xff\x1b\n"), r"/\xff\x1b\x0a: cannot be read")
         self.assertIn(r"--\x1b", self.error_of("run", path, "--\x1b"))
         done = sim("compare", self.scenario(name + b"system zab\nsystem eventual\nat 4s\n"), "--json")
         self.assertRegex(done.stdout, r"^[ -~]+\n$")

@@ -33,7 +33,7 @@ public:
     /// Replaces the children and fires the child watch.
     void setNames(const std::vector<std::string>& names) {
         const auto change = [&] {
-            app::handoff::takeOver();
+            app::handoff::acquireFence();
             m_names = names;
             if (QTcpSocket* watcher = std::exchange(m_watcher, nullptr))
                 send(*watcher, codec::encodeWatcherEvent({tree::WatchEventType::NodeChildrenChanged, "/folder"}));
@@ -41,7 +41,7 @@ public:
         };
         app::handoff::releaseFence();
         QMetaObject::invokeMethod(m_server, change, Qt::BlockingQueuedConnection);
-        app::handoff::takeOver();
+        app::handoff::acquireFence();
     }
 
     std::atomic<int> closedSessions = 0;

@@ -248,7 +248,7 @@ void SessionView::openMenu(QPoint pos) {
     const auto clientItems =
         clientActions(currentClientName(), m_model->externalConnectionOf(currentSession()), m_index.live());
     menu.addSeparator();
-    for (const ClientAction& item : clientItems) {
+    for (const ClientMenuItem& item : clientItems) {
         // The menu already has these two actions, even for a session without a client.
         if (std::holds_alternative<command::ExpireSession>(item.command) || &item == &clientItems.front()) continue;
         QAction* action = menu.addAction(item.text, this, [this, item] { m_client.submit(item.command); });

@@ -22,16 +22,16 @@ trace::ClientLinkChanged faultOf(const std::string& client, const ClusterState& 
     return known == state.clientFaults().end() ? trace::ClientLinkChanged{} : known->second;
 }
 
-ClientAction reconnectAction(const std::string& client, NodeSet cutFrom) {
+ClientMenuItem reconnectAction(const std::string& client, NodeSet cutFrom) {
     return {Icon::Heal, ClientActions::tr("Reconnect"), command::HealClient{client, {}},
             ClientActions::tr("cut off from %1").arg(nodeListText(cutFrom))};
 }
 
 }  // namespace
 
-std::vector<ClientAction> clientActions(const std::string& client, ConnectionId external, const ClusterState& state) {
-    std::vector<ClientAction> out{{Icon::Partition, ClientActions::tr("Break connection"),
-                                   resetConnectionCommand(client, external), ClientActions::tr("will reconnect")}};
+std::vector<ClientMenuItem> clientActions(const std::string& client, ConnectionId external, const ClusterState& state) {
+    std::vector<ClientMenuItem> out{{Icon::Partition, ClientActions::tr("Break connection"),
+                                     resetConnectionCommand(client, external), ClientActions::tr("will reconnect")}};
     if (!command::isClientName(client)) return out;
     const trace::ClientLinkChanged fault = faultOf(client, state);
     out.push_back(fault.cutFrom != 0 ? reconnectAction(client, NodeSet{fault.cutFrom})
@@ -51,13 +51,13 @@ bool isClientIsolated(const std::string& client, const ClusterState& state) {
     return std::ranges::all_of(state.nodes(), [cutFrom](const auto& node) { return cutFrom.contains(node.first); });
 }
 
-ClientAction isolateClientAction(const std::string& client, const ClusterState& state) {
+ClientMenuItem isolateClientAction(const std::string& client, const ClusterState& state) {
     if (isClientIsolated(client, state)) return reconnectAction(client, NodeSet{faultOf(client, state).cutFrom});
     return {Icon::Partition, ClientActions::tr("Isolate from all servers"), command::CutClient{client, {}},
             ClientActions::tr("will expire", "the session of a client")};
 }
 
-ClientAction cutFromNodeAction(const std::string& client, NodeId node, const ClusterState& state) {
+ClientMenuItem cutFromNodeAction(const std::string& client, NodeId node, const ClusterState& state) {
     const NodeSet cutFrom{faultOf(client, state).cutFrom};
     if (!cutFrom.empty() && !isClientIsolated(client, state)) return reconnectAction(client, cutFrom);
     return {Icon::Partition, ClientActions::tr("Cut off from node %1").arg(node.value),

@@ -11,7 +11,7 @@
 
 namespace qs::app {
 
-struct ClientAction {
+struct ClientMenuItem {
     Icon icon;
     QString text;
     command::Command command;
@@ -20,13 +20,13 @@ struct ClientAction {
 
 /// Returns the actions for the named client in menu order, including those that clear its active faults. `external` is
 /// the connection of an external client, whose name might not be valid in commands.
-std::vector<ClientAction> clientActions(const std::string& client, ConnectionId external, const ClusterState& state);
+std::vector<ClientMenuItem> clientActions(const std::string& client, ConnectionId external, const ClusterState& state);
 /// Returns true if the client is cut off from every node.
 bool isClientIsolated(const std::string& client, const ClusterState& state);
 /// Returns the action that isolates the client from all nodes, or reconnects it if it is already isolated.
-ClientAction isolateClientAction(const std::string& client, const ClusterState& state);
+ClientMenuItem isolateClientAction(const std::string& client, const ClusterState& state);
 /// Returns the action that cuts the client off from `node` only, which makes it fail over. If the client is already cut
 /// off from some nodes but not all, the action reconnects it instead.
-ClientAction cutFromNodeAction(const std::string& client, NodeId node, const ClusterState& state);
+ClientMenuItem cutFromNodeAction(const std::string& client, NodeId node, const ClusterState& state);
 
 }  // namespace qs::app

@@ -153,7 +153,7 @@ Narrator::Text Narrator::eventText(quint64 seq) const {
     if (const auto* command = displayedCommand()) return describeCommand(*command);
     const Caption* caption = m_index.captions().at(seq);
     if (!caption) return {{}, tr("Nothing has happened yet."), {}};
-    const CaptionText text = captionText(*caption, m_index, m_requests);
+    const CaptionText text = app::captionText(*caption, m_index, m_requests);
     const QString violationText = latestViolationText(seq);
     // The Paxos view already shows this sentence as its headline.
     const bool isHeadline =
@@ -209,7 +209,7 @@ QString Narrator::effectOf(const std::string& text) const {
     auto each = std::ranges::upper_bound(log.captions(), seq, {}, [](const Caption& c) { return c.record.seq; });
     for (int i = 0; i < MaxLookahead && each != log.captions().end(); ++i, ++each)
         if (causeOf(*each, log, m_index.records()) == seq)
-            return asSentence(captionText(*each, m_index, m_requests).title);
+            return asSentence(app::captionText(*each, m_index, m_requests).title);
     return {};
 }
 

@@ -206,7 +206,7 @@ void Writer::fillClientMenu(QMenu& menu, const SelectedClient& client) {
         addCommand(Icon::Watch, tr("Read"), read);
         menu.addSeparator();
     }
-    for (const ClientAction& item : clientActions(client.name, client.externalConnection, m_context.run.index.live()))
+    for (const ClientMenuItem& item : clientActions(client.name, client.externalConnection, m_context.run.index.live()))
         addCommand(item.icon, item.text, item.command);
     if (client.externalConnection) return;
     const auto& clients = m_context.run.index.live().recipes().clients();

@@ -66,7 +66,7 @@ void ClientFaults::trigger(ButtonId id) {
     if (m_commands[id]) m_context.sink.submit(*m_commands[id]);
 }
 
-void ClientFaults::configureButton(ButtonId id, const ClientAction& action, const QString& disabledReason) {
+void ClientFaults::configureButton(ButtonId id, const ClientMenuItem& action, const QString& disabledReason) {
     PageButton& button = *m_buttons.at(id);
     button.setPlainText(action.text);
     button.setLineIcon(action.icon);
@@ -101,7 +101,7 @@ void ClientFaults::updateClientButtons(const PlacedClient* client) {
         const QString sinkReason = m_context.sink.disabledReason(command);
         return sinkReason.isEmpty() ? other : sinkReason;
     };
-    for (ClientAction action : clientActions(name, externalConnection, now)) {
+    for (ClientMenuItem action : clientActions(name, externalConnection, now)) {
         if (std::holds_alternative<command::ExpireSession>(action.command)) {
             const auto entry = now.clients().find(client ? client->connection : ConnectionId());
             if (isUnnamed && entry != now.clients().end())
@@ -116,7 +116,7 @@ void ClientFaults::updateClientButtons(const PlacedClient* client) {
         }
     }
     const NodeId node = client ? client->node : now.nodes().begin()->first;
-    const ClientAction cut = cutFromNodeAction(name, node, now);
+    const ClientMenuItem cut = cutFromNodeAction(name, node, now);
     const bool isCut = std::holds_alternative<command::HealClient>(cut.command);
     const QString isolatedReason =
         isClientIsolated(name, now) ? tr("This client is isolated from all servers.") : disconnectedReason;
@@ -124,7 +124,7 @@ void ClientFaults::updateClientButtons(const PlacedClient* client) {
                     disabledReason(cut.command, isUnnamed ? unnamedReason
                                                 : isCut   ? noClientReason
                                                           : isolatedReason));
-    const ClientAction all = isolateClientAction(name, now);
+    const ClientMenuItem all = isolateClientAction(name, now);
     const bool heals = std::holds_alternative<command::HealClient>(all.command);
     configureButton(CutAll, all,
                     disabledReason(all.command, isUnnamed ? unnamedReason

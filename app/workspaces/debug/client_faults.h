@@ -13,7 +13,7 @@ class QVBoxLayout;
 namespace qs::app {
 
 class PageButton;
-struct ClientAction;
+struct ClientMenuItem;
 
 class ClientFaults : public QWidget {
     Q_OBJECT
@@ -30,7 +30,7 @@ protected:
 private:
     enum ButtonId { Break, Expire, Delay, Cut, CutAll, Crash, Heal, ButtonCount };
 
-    void configureButton(ButtonId id, const ClientAction& action, const QString& disabledReason);
+    void configureButton(ButtonId id, const ClientMenuItem& action, const QString& disabledReason);
     void updateClientButtons(const PlacedClient* client);
     void updateEnsembleButtons();
     void trigger(ButtonId id);

@@ -31,7 +31,7 @@ RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::opt
     : QObject(parent), m_ensemble(ensemble), m_tls(tls), m_connection(new RemoteSession(ensemble, tls)) {
     connect(m_connection, &RemoteSession::stepped, this,
             [this](int generation, const std::shared_ptr<RemoteSession::Step>& step) {
-                handoff::takeOver();
+                handoff::acquireFence();
                 if (generation != m_generation) return;
                 m_session = step->session;
                 m_isConnected = step->isConnected;
@@ -40,7 +40,7 @@ RemoteClient::RemoteClient(const client::ConnectString& ensemble, const std::opt
             });
     connect(m_connection, &RemoteSession::connectionLost, this,
             [this](int generation, NodeId server, QAbstractSocket::SocketError error, const QString& why) {
-                handoff::takeOver();
+                handoff::acquireFence();
                 if (generation == m_generation) onConnectionLost(server, error, why);
             });
     open();

@@ -317,12 +317,12 @@ Result<std::vector<std::string>> DataDirectory::names() const {
 Result<std::size_t> DataDirectory::read(const std::string& name, std::uint64_t offset, std::span<char> into) const {
     const std::string path = m_open->pathOf(name).string();
     const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-    if (!file.ok()) return systemError(path, "unreadable");
+    if (!file.ok()) return systemError(path, "cannot be read");
     std::size_t count = 0;
     while (count < into.size()) {
         const ssize_t n =
             ::pread(file.get(), into.data() + count, into.size() - count, static_cast<off_t>(offset + count));
-        if (n < 0 && errno != EINTR) return systemError(path, "unreadable");
+        if (n < 0 && errno != EINTR) return systemError(path, "cannot be read");
         if (n == 0) break;
         if (n > 0) count += static_cast<std::size_t>(n);
     }

@@ -24,10 +24,10 @@ Result<InputFile> InputFile::open(const std::string& file, const std::string& ki
     const auto close = [](std::FILE* opened) { std::fclose(opened); };
     const std::unique_ptr<std::FILE, decltype(close)> in(std::fopen(file.c_str(), "rb"), close);
     out.m_size = std::filesystem::file_size(file, error);
-    if (!in || error) return Error{file, "unreadable"};
+    if (!in || error) return Error{file, "cannot be read"};
     if (out.m_size == 0) return out;
     void* mapped = ::mmap(nullptr, out.m_size, PROT_READ, MAP_PRIVATE, fileno(in.get()), 0);
-    if (mapped == MAP_FAILED) return Error{file, "unreadable"};
+    if (mapped == MAP_FAILED) return Error{file, "cannot be read"};
     out.m_bytes = {static_cast<const char*>(mapped),
                    [size = out.m_size](const char* bytes) { ::munmap(const_cast<char*>(bytes), size); }};
     return out;

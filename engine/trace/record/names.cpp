@@ -50,7 +50,7 @@ std::string_view toString(CommandSource v) {
 }
 
 std::string_view toString(DropReason v) {
-    static constexpr std::string_view Names[] = {"connection reset", "receiver down", "superseded",
+    static constexpr std::string_view Names[] = {"connection broken", "receiver down", "superseded",
                                                  "dropped by a command"};
     return enumName(v, Names);
 }

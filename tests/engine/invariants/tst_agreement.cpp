@@ -7,7 +7,7 @@
 namespace tst_agreement {
 
 using namespace qs;
-using namespace qs::checkerId;
+using namespace qs::check;
 
 class TestAgreement : public QObject {
     Q_OBJECT

@@ -8,7 +8,7 @@
 namespace tst_quorum_durable {
 
 using namespace qs;
-using namespace qs::checkerId;
+using namespace qs::check;
 
 class TestQuorumDurable : public QObject {
     Q_OBJECT

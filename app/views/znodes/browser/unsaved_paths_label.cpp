@@ -70,7 +70,7 @@ void UnsavedPathsLabel::showPaths() {
     constexpr std::size_t MaxListed = 3;
     const std::size_t count = std::min(m_paths.size(), MaxListed);
     if (count == 0) return clear();
-    const QString line = tr("Could not save the report: %1");
+    const QString line = tr("Not saved: %1");
     const int more = static_cast<int>(m_paths.size() - count);
     const QString rest = more > 0 ? tr("%n more", nullptr, more) : QString();
     const int available = width() - fontMetrics().horizontalAdvance(line + u", "_s + rest);

@@ -15,7 +15,7 @@ namespace qs::app {
 template <class Task>
 void startTask(Task task) {
     std::function<void()> run = [task = std::move(task)] {
-        handoff::takeOver();
+        handoff::acquireFence();
         task();
     };
     handoff::releaseFence();

@@ -369,8 +369,7 @@ void ZnodeEditor::handleResponse(const std::string& path, const std::string& byt
     if (path != m_document.path() || m_document.inFlight() != bytes || problem.isEmpty()) return;
     m_document.cancelSaves();
     const Offer offer = !m_document.latest() ? Offer::Create : m_document.hasConflict() ? Offer::Merge : Offer::None;
-    m_notice->showMessage(
-        (isKnown ? tr("Could not save the report: %1") : tr("May not have been saved: %1")).arg(problem), offer);
+    m_notice->showMessage((isKnown ? tr("Not saved: %1") : tr("May not have been saved: %1")).arg(problem), offer);
     refreshState();
 }
 
