@@ -33,5 +33,5 @@ void fuzz::run(std::string_view text) {
     QS_CHECK(again.ok());
     QS_CHECK(again->steps == parsed->steps && again->branches == parsed->branches);
     QS_CHECK(scenario::format(*again) == written);
-    if (text.size() <= ShortText) runAWhile(scenario::futures(*parsed).front());
+    if (text.size() <= ShortText) runAWhile(scenario::expandBranches(*parsed).front());
 }

@@ -43,7 +43,7 @@ std::vector<scenario::Scenario> scenarios(const std::filesystem::path& root, Cor
             std::ostringstream text;
             text << std::ifstream(entry.path(), std::ios::binary).rdbuf();
             texts.add(text.str());
-            for (scenario::Scenario& s : scenario::futures(scenario::parse(text.str(), entry.path().string()).value()))
+            for (scenario::Scenario& s : scenario::expandBranches(scenario::parse(text.str(), entry.path().string()).value()))
                 out.push_back(std::move(s));
         }
     }

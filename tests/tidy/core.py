@@ -16,7 +16,7 @@ ALLOWED = {
     # Hash tables memoize results and are never iterated.
     "engine/simulation/model_check/": "unordered_map",
     # Reports show durations in seconds or hours.
-    "engine/simulation/model_check/explore.": "double|ctime",
+    "engine/simulation/model_check/model_checker.": "double|ctime",
     "engine/simulation/scenario/report.cpp": "double",
     # The transport interface passes durations as std::chrono types.
     "engine/simulation/operator_fuzz/vote_network.cpp": "std::chrono",
